@@ -32,7 +32,6 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private static readonly TimeSpan StepOverdue = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    private readonly ConcurrentDictionary<string, string> _observed = new(StringComparer.Ordinal);
     private readonly RaftWatch _raft = new(faults.Scene, faults.Timeline, plan.Settings.Tuning.RetainedEntries);
     private readonly Dictionary<string, StepProgress> _progress = plan.Steps.ToDictionary(step => step.Id, _ => new StepProgress(), StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _awaited = new(StringComparer.Ordinal);
@@ -70,6 +69,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var run = new Context(
             new AvoidanceGate(plan, rule => _waits.ForSettlingAsync(rule, lateToken)),
             new StallWatch(_waits, () => !faults.IsBusy && (!faults.Active.Any() || !_awaited.IsEmpty), time),
+            new TriggerWaits(plan, faults, _waits, _raft),
             new OptionalSteps(plan, faults, () => time.GetElapsedTime(_start)),
             new StepObligations(plan, faults, _waits),
             new KeyOperationCaptures(faults, captures, _waits),
@@ -171,7 +171,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private async Task InjectAsync(FaultBeginStep step, bool isDue, Context run)
     {
         var admission = isDue ? await AdmitAsync(step, run) : null;
-        var observed = _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
+        var observed = run.Triggers.FindObserved(step);
         var targets = step.Fault.Targets.Select(target => target == FaultTarget.Observed ? observed : target);
         step = step with { Fault = step.Fault with { Targets = [.. targets] } };
         if (admission is null)
@@ -315,8 +315,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                 await Task.Delay(wait, time, timeUp);
             if (step is FaultEndStep end && trigger.After.Contains(end.Fault) && faults.HurtNow(end.Fault).IsEmpty)
                 return true; // A fault that was not injected is not kept up.
-            if (trigger.WaitsForCluster)
-                await WaitForClusterAsync(step, run);
+            if (trigger.WaitsForCluster && await run.Triggers.WaitAsync(step, what => _awaited[step.Id] = what, timeUp))
+                run.Stall.NoteProgress();
+            _awaited.TryRemove(step.Id, out _);
             var isScaled = step is FaultEndStep && plan.Policy.ScalesFaults;
             await Task.Delay(isScaled ? faults.Scene.Profile.FaultLength(trigger.Delay) : trigger.Delay, time, timeUp);
             return true;
@@ -331,66 +332,11 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>A wait that expires is recorded, and its step goes ahead: it may heal what kept the cluster waiting.</summary>
-    private async Task WaitForClusterAsync(Step step, Context run)
-    {
-        var (trigger, timeUp) = (step.When, run.TimeUp);
-        var entries = $"{trigger.Entries} more log entries";
-        var happened =
-            await WaitIfAsync(trigger.NoLeader, "the leader to step down", () => _waits.ForStepDownAsync(timeUp))
-            && await WaitIfAsync(trigger.Leader, "a leader that can commit", () => _waits.ForLeaderAsync(timeUp))
-            && await WaitIfAsync(trigger.Entries > 0, entries, ForEntriesAsync)
-            && await WaitIfAsync(trigger.Snapshot, "a snapshot on every node", () => _waits.ForSnapshotAsync(timeUp))
-            && await WaitIfAsync(
-                trigger.Log is not null,
-                $"the log line \"{trigger.Log}\"",
-                () => _waits.ForLineAsync(trigger.Log!, timeUp))
-            && await WaitIfAsync(trigger.On is not null, Describe(trigger.On), ForMomentAsync);
-        if (happened)
-            run.Stall.NoteProgress();
-        else
-            faults.Timeline.RecordData(PlanBegan.Kind, WaitExpired.Name, [], new WaitExpired(step.Id, _awaited[step.Id]));
-        _awaited.TryRemove(step.Id, out _);
-
-        // A random plan only hopes for its moments, and its coverage tells which of them it reached.
-        async Task<bool> ForMomentAsync() => await _raft.WaitAsync(trigger.On!.Value, timeUp) is { } node
-            ? _observed.TryAdd(step.Id, node)
-            : !plan.Policy.RequiresEveryStep;
-
-        Task<bool> ForEntriesAsync()
-        {
-            var isFilled = plan.Policy is { RequiresEveryStep: false, BudgetsFaults: false }
-                && step is FaultEndStep end && faults.Find(end.Fault) is { ForcesSnapshot: true };
-
-            // Only the default group's log is counted, and a dense workload sends it few writes.
-            return isFilled || plan.Settings is { Dense: true, GroupCount: > 1 }
-                ? _waits.FillLogAsync(trigger.Entries, Count, timeUp)
-                : _waits.ForEntriesAsync(trigger.Entries, Count, timeUp);
-        }
-
-        void Count(ulong soFar) => _awaited[step.Id] = $"{entries} ({soFar} so far)";
-
-        Task<bool> WaitIfAsync(bool isWanted, string what, Func<Task<bool>> wait)
-        {
-            if (!isWanted)
-                return Task.FromResult(true);
-            _awaited[step.Id] = what;
-            return wait();
-        }
-    }
-
-    private static string Describe(Moment? moment) => moment switch
-    {
-        Moment.Election => "an election",
-        Moment.NewLeader => "a new leader",
-        Moment.SnapshotTransfer => "a snapshot transfer",
-        _ => "a membership change",
-    };
-
     /// <summary>What the steps of one run share.</summary>
     private sealed record Context(
         AvoidanceGate Gate,
         StallWatch Stall,
+        TriggerWaits Triggers,
         OptionalSteps Optional,
         StepObligations Obligations,
         KeyOperationCaptures Results,
