@@ -187,7 +187,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
         }
 
-        return (question.Seen.IsAccepted && isRare) || (IsListed(question) && IsOutOfReach(question))
+        return (question.Seen.IsAccepted && isRare)
+            || (IsListed(question) && (IsOutOfReach(question) || IsStrayEffect(question, [.. otherRuns, .. _base])))
             ? answer with { Status = CauseStatus.Accepted }
             : answer;
 
@@ -223,6 +224,15 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>Whether it is a known issue, with not far more findings than the base has shown of it.</summary>
     private bool IsKnownAlike(Question question, int findingsOfBase) => IsListed(question)
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
+
+    /// <summary>
+    /// Chance decides which workloads a race hits. Once time is short, a few findings of known issues that the base has
+    /// shown are not pursued, unless they have already recurred.
+    /// </summary>
+    private bool IsStrayEffect(Question question, List<RunSample> baseRuns) =>
+        !question.Seen.EffectOf.IsEmpty && IsLate(question) && CountRecurrences(question) == 0
+        && IsKnownAlike(question, findingsOfBase: 0)
+        && question.Seen.EffectOf.All(issue => baseRuns.Exists(run => run.Symptoms.Any(one => one.Known == issue)));
 
     private int CountRecurrences(Question question) => _candidate.Count(question.Cause.IsShownBy) - 1;
 

@@ -50,7 +50,15 @@ internal sealed record RunSample(
             var name = $"{count.Signature} (found by {count.Checker}{keys})";
             var cause = verdict.Causes.FirstOrDefault(one => one.Parts.Any(part => part.Signature == count.Signature));
             var trigger = cause is null ? [] : milestones.FindTrigger(cause);
-            return new(name, name, int.CreateSaturating(count.Count), trigger) { IsCount = true, IsAccepted = true };
+            var issues = verdict.Causes
+                .Where(one => one.Parts.Any(part => (part.Signature, part.Checker) == (count.Signature, count.Checker)))
+                .Select(one => one.Known).ToList();
+            return new(name, name, int.CreateSaturating(count.Count), trigger)
+            {
+                IsCount = true,
+                IsAccepted = true,
+                EffectOf = count.Keys is null && !issues.Contains(item: null) ? [.. issues.OfType<string>()] : [],
+            };
         }
 
         IEnumerable<Symptom> Describe(Cause cause)

@@ -24,6 +24,10 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     /// <summary>The known issue that accepts it. Several can have one signature.</summary>
     public string? Known { get; init; }
 
+    /// <summary>For a count of anything but cleartext, the known issues that explain all of its findings.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> EffectOf { get; init; } = [];
+
     [JsonIgnore]
     public CauseIdentity Identity => new(Mechanism, Signature) { IsKnown = IsAccepted };
 

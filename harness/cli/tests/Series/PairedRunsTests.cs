@@ -132,6 +132,24 @@ internal sealed class PairedRunsTests
         Assert.That((runs.Conclude().Causes.Single().Status, runs.Base.Count), Is.EqualTo((status, baseRuns)));
     }
 
+    [TestCase("U-7", 3, 50, ExpectedResult = Verdict.Valid)]
+    [TestCase("U-7", 3, 0, ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-7", 30, 50, ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-8", 3, 50, ExpectedResult = Verdict.Invalid)]
+    public Verdict Lack_of_time_passes_a_few_other_effects_of_a_known_race_of_the_base(
+        string issue, int findings, int elapsed)
+    {
+        var other = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-7" }] };
+        var shown = other with { Symptoms = other.Symptoms.Add(Count("sets", findings) with { EffectOf = [issue] }) };
+        var group = new ComparisonGroup(shares: 1) { Budget = 100, Elapsed = elapsed };
+        var runs = group.Begin(shown);
+
+        while (group.Next() is { } turn)
+            runs.Add(turn.IsBase ? other : shown, turn.IsBase);
+
+        return runs.Conclude().Verdict;
+    }
+
     [TestCase(true, true, ExpectedResult = CauseStatus.New)]
     [TestCase(true, false, ExpectedResult = CauseStatus.Accepted)]
     [TestCase(false, true, ExpectedResult = CauseStatus.New)]
