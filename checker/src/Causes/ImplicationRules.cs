@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
@@ -98,7 +99,8 @@ internal static class ImplicationRules
         SameNode(root, other) && other.Finding.Variant?.Contains("sidecar", StringComparison.Ordinal) == true;
 
     /// <summary>A row's key is the client's key after a prefix such as <c>!redis|str|</c>.</summary>
-    private static string? ClientKey(Clue clue) => clue.Finding.Key is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;
+    private static string? ClientKey(Clue clue) =>
+        KeyEndings.Remove(clue.Finding.Key) is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;
 
     /// <param name="Root">The mechanism that explains the others.</param>
     /// <param name="IsRelated">Whether a clue of the root and another concern the same data.</param>

@@ -12,6 +12,7 @@ internal static class RequestKind
             ?? (operation.Value is { Count: > 0 } steps && steps[0] is { Count: > 1 } step
                 ? $"{step[0].Text} {step[1]}"
                 : "");
+        key = KeyEndings.Remove(key);
         var shape = key.Where((letter, at) => !char.IsAsciiDigit(letter) || at == 0 || !char.IsAsciiDigit(key[at - 1]))
             .Select(letter => char.IsAsciiDigit(letter) ? '*' : letter);
         return $"{operation.Function} {string.Concat(shape)}".TrimEnd();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -78,7 +79,7 @@ public sealed record FindingsExplanation : IssueExplanation
             && (FindingKind is null || FindingKind == finding.Kind)
             && (Fact is null || Fact == finding.Fact)
             && Parameters.Matches(Message, finding.Message)
-            && Parameters.Matches(Key, finding.Key)
+            && (Parameters.Matches(Key, finding.Key) || Parameters.Matches(Key, KeyEndings.Remove(finding.Key)))
             && Parameters.Matches(File, finding.File);
 
         // What is on a disk stays there after the trigger's effect has ended.

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -15,5 +16,5 @@ public sealed partial record FindingCount(
     private static partial Regex Number { get; }
 
     /// <summary>The same for all keys that one workload uses for one purpose.</summary>
-    internal static string? Generalize(string? key) => key is null ? null : Number.Replace(key, "#");
+    internal static string? Generalize(string? key) => key is null ? null : Number.Replace(KeyEndings.Remove(key), "#");
 }

@@ -17,7 +17,7 @@ public sealed record Avoidance
     /// <summary>Pairs of requests that are not released together, such as <c>SETNX + LPUSH</c> or <c>list: DEL + *</c>.</summary>
     public ImmutableArray<string> Pairs { get; init; } = [];
 
-    /// <summary>Kinds of awkward names that colliding requests do not use, such as <c>prefixes</c>.</summary>
+    /// <summary>Kinds of awkward names that workloads do not use, such as <c>prefixes</c>.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
     /// <summary>Optional settings of the node that swarm plans do not draw, such as <c>tso</c>.</summary>

@@ -22,6 +22,7 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "dynamodb",
     };
 

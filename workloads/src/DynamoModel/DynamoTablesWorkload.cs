@@ -25,6 +25,7 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "dynamodb",
     };
 

@@ -20,6 +20,7 @@ public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
         tools => new KeyPartsWorkload(tools))
     {
         IsUsual = false,
+        NeedsPlainKeys = true,
     };
 
     /// <summary>Keeps the collections small.</summary>

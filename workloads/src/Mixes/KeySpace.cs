@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
@@ -6,7 +7,12 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <param name="Letter">The letter.</param>
 public readonly record struct KeySpace(char Letter)
 {
-    public string Name(int number) => string.Create(CultureInfo.InvariantCulture, $"{Letter}{number}");
+    private const int AwkwardOneIn = 5;
+
+    /// <summary>Awkward names, of which every fifth key gets one after a dot.</summary>
+    internal ImmutableArray<string> Endings { get; init; }
+
+    public string Name(int number) => string.Create(CultureInfo.InvariantCulture, $"{Letter}{number}{EndingOf(number)}");
 
     /// <summary>The number of a key of this workload.</summary>
     public static int Number(string name)
@@ -15,4 +21,8 @@ public readonly record struct KeySpace(char Letter)
         var end = digits.IndexOf('.');
         return int.Parse(end < 0 ? digits : digits[..end], NumberStyles.None, CultureInfo.InvariantCulture);
     }
+
+    private string EndingOf(int number) => Endings.IsDefaultOrEmpty || (number + 1) % AwkwardOneIn != 0
+        ? ""
+        : $".{Endings[number / AwkwardOneIn % Endings.Length]}";
 }

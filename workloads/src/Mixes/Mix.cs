@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Names;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
@@ -58,12 +59,14 @@ public sealed class Mix : IWorkload
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);
         _random = new SeededRandom(seed);
+        var endings = settings is null ? [] : Awkward.ListEndings(settings.Avoid.SelectMany(one => one.Names));
         _parts =
         [
             .. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec)
             {
                 ShortLengths = form?.ShortLengths ?? [],
                 KeepsKeys = keepsKeys,
+                Keys = new KeySpace(kind.Letter) { Endings = kind.NeedsPlainKeys ? [] : endings },
             }))),
         ];
         _spare = new MixPart(

@@ -26,6 +26,9 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
     /// <summary>Whether a wrong clock stalls it, as when a message stays invisible for the hour of the error.</summary>
     public bool NeedsRightClocks { get; init; }
 
+    /// <summary>Whether its keys name queues, tables, accounts or groups of keys, and so get no awkward endings.</summary>
+    internal bool NeedsPlainKeys { get; init; }
+
     /// <summary>The ordered pairs of the commands that it must be seen to send.</summary>
     public int CountCommandPairs()
     {

@@ -17,7 +17,7 @@ public sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, Canary
     /// <summary>Whether to stay with the same keys, so that a correct node has no reason to hold more.</summary>
     internal bool KeepsKeys { get; init; }
 
-    public KeySpace Keys { get; } = new(kind.Letter);
+    public KeySpace Keys { get; internal init; } = new(kind.Letter);
 
     /// <summary>How long every third value is that need not be found on a disk: shorter than an envelope's header and tag. None if all are to be found.</summary>
     public ImmutableArray<int> ShortLengths { get; init; } = [];

@@ -59,6 +59,17 @@ internal static class Awkward
         .. Sizes.Where(size => size < 1024).Select(size => Fill(size, isCompressible: false)),
     ];
 
+    /// <summary>The sets that have none of these kinds.</summary>
+    public static IEnumerable<NameSet> ListSets(IEnumerable<string> avoided) =>
+        Sets.Where(set => !set.Kinds.Any(avoided.Contains));
+
+    /// <summary>For the keys of histories. Reports print those and match them with rows, so they are short ASCII.</summary>
+    public static ImmutableArray<string> ListEndings(IEnumerable<string> avoided) =>
+    [
+        .. ListSets(avoided).Where(set => set.Kinds is [NameSet.Separators])
+            .SelectMany(set => (string[])[set.A, set.B, set.C]),
+    ];
+
     public static IEnumerable<int> Around(int limit) => [limit - 1, limit, limit + 1];
 
     /// <summary>Letters and digits that depend only on the length.</summary>

@@ -24,6 +24,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        NeedsPlainKeys = true,
     };
 
     /// <summary>Sizes of collections beyond a page of 128 elements, and beyond a scan of 1,024 rows.</summary>

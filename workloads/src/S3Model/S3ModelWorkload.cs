@@ -26,6 +26,7 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "s3",
     };
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -78,7 +77,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
             if (page.Type != OperationType.Ok)
                 return page;
             for (var i = 0; i < page.Value[1].Count; i++)
-                found.Add(long.Parse(page.Value[1][i].Text.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture));
+                found.Add(KeySpace.Number(page.Value[1][i].Text!));
             cursor = page.Value[0].Text!;
             if (cursor == "0")
                 return page with { Value = OperationValue.Of([.. found.Select(key => OperationValue.Of(key))]) };

@@ -20,6 +20,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     {
         Stores = CanaryType.Message,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "sqs",
         NeedsRightClocks = true,
     };
@@ -32,6 +33,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     {
         Stores = CanaryType.Message,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "sqs",
         NeedsRightClocks = true,
     };

@@ -29,6 +29,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     {
         Stores = CanaryType.Conditional,
         IsUsual = false,
+        NeedsPlainKeys = true,
         Protocol = "sqs",
         NeedsRightClocks = true,
     };

@@ -36,7 +36,7 @@ internal sealed record OrphanedLock(string Key, long Begin, long End)
 
     /// <summary>Without a Raft log: the keys on which a node gave up a script, after retrying it.</summary>
     public static IEnumerable<OrphanedLock> FindInOutput(RunEvidence evidence) =>
-        new IssueTrigger(TriggerEvent.Log) { Line = @"retry limit exceeded: key: (?<key>[\w.]+): txn locked" }
+        new IssueTrigger(TriggerEvent.Log) { Line = @"retry limit exceeded: key: (?<key>\w\S*): txn locked" }
             .FindWindows(evidence)
             .Select(line => new OrphanedLock(line.Key!, line.Begin - Lifetime, line.End + Lifetime));
 

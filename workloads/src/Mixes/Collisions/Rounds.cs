@@ -41,11 +41,7 @@ internal sealed class Rounds
         _deck = [.. pairs, .. pairs.SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair) - 1))];
         _left = pairs.Count;
         var unused = avoid.SelectMany(avoided => avoided.Names).Concat(_table.IllegalNames).ToList();
-        _names =
-        [
-            .. Awkward.Sets.Where(set => !set.Kinds.Any(unused.Contains))
-                .SelectMany(set => Enumerable.Repeat(set, set.Weight)),
-        ];
+        _names = [.. Awkward.ListSets(unused).SelectMany(set => Enumerable.Repeat(set, set.Weight))];
     }
 
     public IEnumerable<Invocation> FinalReads => _reads;
