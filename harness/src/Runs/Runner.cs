@@ -220,6 +220,7 @@ public sealed class Runner
             Lifecycle = new LifecycleCalls(cluster, control) { Wrap = _workarounds.AddTo },
         };
         using var captures = new CaptureDriver(faults, cluster, _timeline, time);
+        _keeper.Points.Capture = captures.TakePausedAsync;
         try
         {
             var executor = _executor = new PlanExecutor(

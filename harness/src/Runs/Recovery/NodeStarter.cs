@@ -35,7 +35,7 @@ internal sealed class NodeStarter(
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
         node.RecordExit(timeline);
-        var start = await LaunchPastPointsAsync(node, cancellationToken);
+        var (start, followsKill) = await LaunchPastPointsAsync(node, cancellationToken);
         if (FlagRejection.Find(node.Node.Id, start.Exit) is { } rejection)
         {
             _rejection = rejection;
@@ -50,6 +50,8 @@ internal sealed class NodeStarter(
             node.Apply(status => status.Start());
         else if (start.Exit is not null)
             Worsen(node, status => status.Refuse());
+        if (start.Ready && followsKill)
+            await Points.CaptureAsync(node.Node, cancellationToken);
         return start.Ready;
     }
 
@@ -98,7 +100,8 @@ internal sealed class NodeStarter(
     }
 
     /// <summary>A start that dies at an armed point is repeated. A request arms at most two kills.</summary>
-    private async Task<NodeStart> LaunchPastPointsAsync(SupervisedNode node, CancellationToken cancellationToken)
+    private async Task<(NodeStart Start, bool FollowsKill)> LaunchPastPointsAsync(
+        SupervisedNode node, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -115,7 +118,7 @@ internal sealed class NodeStarter(
 
             if (kill is not null)
                 await Points.AfterStartAsync(node.Node, kill, cancellationToken);
-            return start;
+            return (start, kill is not null);
         }
     }
 

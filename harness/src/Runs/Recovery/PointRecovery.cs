@@ -12,6 +12,10 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 internal sealed class PointRecovery(Timeline timeline)
 {
     private readonly ConcurrentDictionary<string, NodeExit> _handled = new(StringComparer.Ordinal);
+    private int _captures;
+
+    /// <summary>Captures a running node's disk under a label; null before the plan begins.</summary>
+    public Func<string, INode, CancellationToken, Task>? Capture { get; set; }
 
     /// <summary>Only such an exit is expected while a point is armed. Any other is still a finding.</summary>
     public static bool IsKill(INode node, NodeExit? exit) => node.Points?.Table.FindKill(exit) is not null;
@@ -48,6 +52,11 @@ internal sealed class PointRecovery(Timeline timeline)
             await node.Points!.DisarmKillAsync(cancellationToken);
         await RecordDiskCallsAsync(node, DiskCallsExecuted.Recovery, cancellationToken);
     }
+
+    /// <summary>The node has fallen behind, so the leader's snapshot will soon replace what it has recovered.</summary>
+    public Task CaptureAsync(INode node, CancellationToken cancellationToken) =>
+        Capture?.Invoke($"recovery-{Interlocked.Increment(ref _captures)}", node, cancellationToken)
+            ?? Task.CompletedTask;
 
     /// <summary>Records nothing for a node without points.</summary>
     public async Task RecordDiskCallsAsync(INode node, string during, CancellationToken cancellationToken)
