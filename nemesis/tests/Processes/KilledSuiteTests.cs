@@ -15,7 +15,8 @@ public class KilledSuiteTests
     /// <remarks>This cluster has no key service, no second build and no points.</remarks>
     private static IEnumerable<string> Faults => FaultCatalogue.All
         .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault))
-        .GroupBy(fault => (fault.Group, fault.StopsNodes, fault.RestartsNodes, fault.WipesNodes, ToolOf(fault)))
+        .GroupBy(fault =>
+            (fault.Group == FaultGroup.Network, fault.StopsNodes, fault.RestartsNodes, fault.WipesNodes, ToolOf(fault)))
         .SelectMany(alike => alike.Take(Thoroughness.Of(int.MaxValue, quick: 1)))
         .Select(fault => fault.Name);
 

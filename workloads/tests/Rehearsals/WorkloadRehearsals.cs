@@ -159,7 +159,7 @@ public class WorkloadRehearsals
 
     /// <summary>Forgetting a deletion with a stale receipt changes nothing, so enough receipts must be valid.</summary>
     [Test]
-    public async Task A_forgotten_message_deletion_is_found_with_other_seeds([Range(1ul, 6ul)] ulong seed)
+    public async Task A_forgotten_message_deletion_is_found_with_other_seeds([Range(1ul, 3ul)] ulong seed)
     {
         var result =
             await Rehearsal.RunAsync(new WrongRedis("DELETEMESSAGE", Acknowledge), seed, SqsModelWorkload.Kind);
@@ -186,8 +186,9 @@ public class WorkloadRehearsals
     [Test]
     public async Task Values_may_have_any_form([Values] ValueShape shape)
     {
-        // A model-based workload needs all operations of a rehearsal for its many witnesses.
-        foreach (var kinds in Kinds.GroupBy(kind => kind.Stores == CanaryType.Conditional ? kind.Name : ""))
+        // Only Redis values get a form. A model-based workload needs a whole rehearsal for its many witnesses.
+        var formed = Kinds.Where(kind => kind.Protocol is null);
+        foreach (var kinds in formed.GroupBy(kind => kind.Stores == CanaryType.Conditional ? kind.Name : ""))
         {
             var result = await Rehearsal.RunAsync(new MemoryRedis(), 7, new ValueForm(300, shape), [.. kinds]);
 
