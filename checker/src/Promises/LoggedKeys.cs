@@ -99,7 +99,7 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         for (var index = first; index <= reply.Until && log.TryGetValue(index, out var entry); index++)
         {
             state = entry is null ? state : Apply(state, index, entry);
-            if (index < reply.From)
+            if (index < reply.From || (index > reply.From && entry is null))
                 continue;
             yield return state with
             {

@@ -81,6 +81,15 @@ public sealed class LoggedKeysTests
     }
 
     [Test]
+    public void A_reply_without_an_upper_bound_may_be_ahead_of_its_index_but_not_behind()
+    {
+        var open = Right with { Until = uint.MaxValue };
+
+        Assert.That(Agrees(Log.Compare(open with { From = Own.StorageCutover })), Is.True);
+        Assert.That(Agrees(Log.Compare(open with { RaftCutover = 0 })), Is.False);
+    }
+
+    [Test]
     public void Without_a_log_nothing_is_decided() => Assert.That(Agrees(new LoggedKeys([]).Compare(Right)), Is.Null);
 
     private static bool? Agrees(ProbeAnswered answer) =>

@@ -141,7 +141,7 @@ public sealed class Runner
                 .WatchAsync(_setup.Plan.Settings.Avoid.Any(avoidance => avoidance.LeadersApart), watching.Token),
             _workarounds.WatchAsync(watching.Token),
             _setup.Plan.Settings is { Dense: true, Unencrypted: false }
-                ? new StateReaders(_setup.Cluster, _setup.Control, _timeline, _setup.Time).WatchAsync(watching.Token)
+                ? new StateReaders(_setup.Cluster, _timeline, _setup.Time).WatchAsync(watching.Token)
                 : Task.CompletedTask,
             new ExitWatch(_setup.Cluster, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token),
             new HaltWatch(_setup.Cluster, _setup.Control, _keeper, _timeline, _setup.Time).WatchAsync(watching.Token));

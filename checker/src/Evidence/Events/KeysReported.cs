@@ -14,7 +14,7 @@ public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveR
     /// <summary>The node's applied index before the request.</summary>
     public ulong From { get; init; }
 
-    /// <summary>The end of its log after the reply.</summary>
+    /// <summary>The end of its log after the reply, or any later index.</summary>
     public ulong Until { get; init; }
 
     public bool? StorageEnvelope { get; init; }

@@ -1,6 +1,5 @@
 using System.Net;
 using Elastickv.Jepsen.Checker.Evidence;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Runs.Logs;
@@ -10,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// <summary>
 /// Operators who ask every node for its keys, through the port of every Raft group, while a rollout step changes them.
 /// </summary>
-internal sealed class StateReaders(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
+internal sealed class StateReaders(ICluster cluster, Timeline timeline, TimeProvider time)
 {
     private const int ReadersPerNode = 3;
 
@@ -63,8 +62,8 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
                 await nextStep.WaitAsync(stop);
             try
             {
-                if (trail.Add(await admin.GetSidecarStateAsync(Timeout, stop)) is [_, ..] changed)
-                    await RecordAsync(node, changed, stop);
+                foreach (var reply in trail.Add(await admin.GetSidecarStateAsync(Timeout, stop)))
+                    timeline.RecordData(RunEventKind.Note, "state-read", [node.Id], reply);
             }
             catch (GrpcException)
             {
@@ -72,12 +71,5 @@ internal sealed class StateReaders(ICluster cluster, IClusterControl control, Ti
                 await Task.Delay(Pause, time, stop);
             }
         }
-    }
-
-    private async Task RecordAsync(INode node, KeysReported[] replies, CancellationToken stop)
-    {
-        var until = (await control.GetPositionAsync(node, Timeout, stop)).Logged;
-        foreach (var reply in replies)
-            timeline.RecordData(RunEventKind.Note, "state-read", [node.Id], reply with { Until = until });
     }
 }

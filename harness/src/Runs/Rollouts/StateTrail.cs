@@ -22,7 +22,7 @@ internal sealed class StateTrail
         if (last is null)
             return [];
 
-        var (before, after) = (last.Describe(Probes.StateInChange), reply.Describe(Probes.StateInChange));
+        var (before, after) = (Describe(last), Describe(reply));
         return before.Describe() == after.Describe() ? [] :
         [
             before with { From = earlier },
@@ -30,4 +30,8 @@ internal sealed class StateTrail
             after with { From = last.LatestAppliedIndex },
         ];
     }
+
+    /// <summary>While a node applies an entry, its status may not show that entry yet, and so gives no upper bound.</summary>
+    private static KeysReported Describe(SidecarStateReport reply) =>
+        reply.Describe(Probes.StateInChange) with { Until = uint.MaxValue };
 }
