@@ -146,8 +146,8 @@ internal static class RankedMechanisms
 
     public static readonly Mechanism SnapshotHeader = new(
         "snapshot-header",
-        "a snapshot header has the wrong raft cutover index",
-        "a snapshot records the index from which the Raft log is encrypted");
+        "a snapshot has the wrong index, checksum or raft cutover",
+        "a snapshot matches its name and token, and records the index from which the Raft log is encrypted");
 
     public static readonly Mechanism CounterFell = new(
         "counter-fell", "a node's nonce counter decreased", "the nonce counter only increases within an epoch");
