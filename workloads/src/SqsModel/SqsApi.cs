@@ -29,12 +29,12 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     });
 
     public Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken) =>
-        CreateQueueAsync(queue, DefineQueue(queue).Body, cancellationToken);
+        CreateQueueAsync(queue, DefineQueue(queue).Body, isRead: true, cancellationToken);
 
     public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
     {
         if (request.Body["QueueName"] is { } name)
-            return await CreateQueueAsync($"{name}", request.Body, cancellationToken);
+            return await CreateQueueAsync($"{name}", request.Body, isRead, cancellationToken);
         var queue = $"{request.Body[Url]}";
         if (!urls.ContainsKey(queue) && await CreateQueueAsync(queue, cancellationToken) is { Reply: null } failed)
             return failed with { Type = OperationType.Fail };
@@ -54,9 +54,9 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     }
 
     private async Task<ServiceAnswer> CreateQueueAsync(
-        string queue, JsonObject body, CancellationToken cancellationToken)
+        string queue, JsonObject body, bool isRead, CancellationToken cancellationToken)
     {
-        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead: true, _ => false, cancellationToken);
+        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead, _ => false, cancellationToken);
         if (answer.Reply is not null)
             urls[queue] = $"{answer.Reply[Url]}";
         return answer;

@@ -11,10 +11,12 @@ namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 internal sealed class Round(string group, CollisionPair pair, NameSet names, CollisionTable table, WorkloadTools tools)
 {
     private const int AwkwardValueOneIn = 4;
+    private const int Abandoned = int.MaxValue / 2;
 
     /// <summary>Counts the setup's requests, then the pair as one, then the reads.</summary>
     private int _stage;
     private int _open;
+    private bool _hasReply;
     private string? _receipt;
 
     public string Group => group;
@@ -54,18 +56,20 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
         var isOk = completion.Type == OperationType.Ok;
         if (isOk && invocation.Function == FunctionName.Read && _stage > pair.Setup.Length)
             LastRead = invocation;
+        _hasReply |= isOk;
         if (--_open > 0)
             return;
         if (_stage >= pair.Setup.Length)
         {
-            _stage++;
+            // The later requests need the queue, table or bucket that the pair was to create.
+            _stage = _hasReply || !CollisionSubject.IsLifecycle(group) ? _stage + 1 : Abandoned;
             return;
         }
 
         _receipt ??= isOk ? table.FindReceipt(completion) : null;
         var lacksReceipt = _stage == pair.Setup.Length - 1 && _receipt is null
             && (pair.First.Request + pair.Second.Request).Contains("$receipt", StringComparison.Ordinal);
-        _stage = isOk && !lacksReceipt ? _stage + 1 : int.MaxValue / 2;
+        _stage = isOk && !lacksReceipt ? _stage + 1 : Abandoned;
     }
 
     private Invocation Send(CollisionStep step, OperationSlot slot)
