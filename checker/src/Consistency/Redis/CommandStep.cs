@@ -33,7 +33,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
 
     public IEnumerable<(Keyspace Contents, ImmutableArray<Deviation> Deviations)> Run(
         Keyspace contents, bool isAnswered, Func<Deviation, bool> admits) => FindOutcomes(contents)
-        .Where(outcome => !isAnswered || outcome.Reply.Matches(Reply))
+        .Where(outcome => !isAnswered || outcome.Reply.Matches(Reply) || IsRoundedByLua(outcome.Reply))
         .SelectMany(outcome => call.IsTransaction && position < call.Steps.Length - 1 ? [outcome] : Commit(outcome))
         .Where(outcome => outcome.Deviations.All(admits))
         .Select(outcome => (outcome.Keyspace, outcome.Deviations));
@@ -60,6 +60,12 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         outcome.Emptied is { Entry.Type: RedisEntry.List or RedisEntry.Hash or RedisEntry.Set } emptied
             ? outcome with { Keyspace = outcome.Keyspace.With(emptied.Key, emptied.Entry) }
             : outcome;
+
+    /// <summary>Lua has doubles. On x86, one that is rounded beyond the largest integer becomes the smallest.</summary>
+    private bool IsRoundedByLua(RedisReply expected) =>
+        call.Call.Function == RedisHistory.Script && (double?)expected.Value.Integer is { } rounded
+        && (Reply.Integer == long.CreateSaturating(rounded)
+            || (rounded >= long.MaxValue && Reply.Integer == long.MinValue));
 
     private IEnumerable<Outcome> FindOutcomes(Keyspace before)
     {

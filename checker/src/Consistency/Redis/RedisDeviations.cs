@@ -79,7 +79,7 @@ internal static class RedisDeviations
             ("SET", _) when command.Form.StartsWith("SET NX GET", StringComparison.Ordinal)
                 && (right.Reply.IsTypeError || !right.Reply.IsError) =>
                 new Outcome(before, RedisReply.Nil).Needing(OldValueHidden),
-            ("HINCRBY", true) => WrapField(command, before, call.Time, isScript),
+            ("HINCRBY", true) => WrapField(command, before, call.Time),
             ("INCR", true) when isScript && entry.Type == RedisEntry.Text
                 && RedisNumbers.ParseInteger(entry.Items[0].Text!) == long.MaxValue =>
                 Run(before, call.Time, "SET", keys[0], RedisNumbers.Format(long.MinValue), "KEEPTTL")
@@ -131,17 +131,12 @@ internal static class RedisDeviations
         return CountTwice(command, new Outcome(right.Keyspace.With(key, left), right.Reply), count);
     }
 
-    private static Outcome? WrapField(RedisCommand command, Keyspace before, TimeRange now, bool isScript)
+    private static Outcome? WrapField(RedisCommand command, Keyspace before, TimeRange now)
     {
         var (key, field) = (command.Words[1], command.Words[2]);
         var old = RedisNumbers.ParseInteger(Run(before, now, "HGET", key, field).Reply.Value.Text ?? "");
         return unchecked(old + RedisNumbers.ParseInteger(command.Words[3])) is { } sum
-            ? Run(before, now, "HSET", key, field, RedisNumbers.Format(sum)).Needing(FieldWraps) with
-            { Reply = isScript ? ThroughLua(sum) : sum }
+            ? Run(before, now, "HSET", key, field, RedisNumbers.Format(sum)).Needing(FieldWraps) with { Reply = sum }
             : null;
     }
-
-    /// <summary>Lua has doubles. One that is rounded beyond the largest integer becomes the smallest.</summary>
-    private static long ThroughLua(long number) =>
-        (double)number is var rounded && rounded >= long.MaxValue ? long.MinValue : (long)rounded;
 }

@@ -49,6 +49,14 @@ public sealed class RedisCheckTests
         Assert.That(result.Findings.Select(finding => finding.Kind), Has.None.EqualTo(RedisHistory.Incompatible));
     }
 
+    [TestCase("script", long.MaxValue, long.MinValue, ExpectedResult = Verdict.Valid)]
+    [TestCase("script", long.MaxValue - 2, long.MaxValue, ExpectedResult = Verdict.Valid)]
+    [TestCase("script", (1L << 53) + 1, 1L << 53, ExpectedResult = Verdict.Valid)]
+    [TestCase("script", 1L << 53, (1L << 53) + 1, ExpectedResult = Verdict.Invalid)]
+    [TestCase("multi", long.MaxValue, long.MinValue, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_script_rounds_large_integers_to_doubles(string function, long sum, long reply) =>
+        CallScript.Check(RedisHistory.ModelName, $"{function} [[HINCRBY k f {sum} {reply}] [HLEN k 1]]").Verdict;
+
     [Test]
     public void A_key_may_expire_at_any_time_after_a_clock_fault()
     {
