@@ -28,10 +28,10 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
     /// <summary>The numbers of those markers.</summary>
     public IEnumerable<int> All => Enumerable.Range(0, markers).Where(marker => _seen[marker] || _seen[Other(marker)]);
 
-    /// <summary>The first of them, in the order of the file.</summary>
+    /// <summary>The first of them, by <see cref="Sighting.Rank"/>.</summary>
     public IEnumerable<Sighting> First => _wholes.InOrder
         .Concat(_parts.InOrder.Where(part => !_seen[Other(part.Marker)]))
-        .OrderBy(entry => (entry.Sighting.Origin.Offset, entry.Marker)).Select(entry => entry.Sighting).Take(named);
+        .OrderBy(entry => (entry.Sighting.Rank, entry.Marker)).Select(entry => entry.Sighting).Take(named);
 
     public void Add(int marker, Sighting sighting)
     {

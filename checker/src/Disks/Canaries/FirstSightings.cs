@@ -5,21 +5,21 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 internal sealed class FirstSightings(int named)
 {
     private readonly Dictionary<int, Sighting> _sightings = [];
-    private readonly SortedSet<(long Offset, int Marker)> _order = [];
+    private readonly SortedSet<((bool, long) Rank, int Marker)> _order = [];
 
-    /// <summary>In the order of the file.</summary>
+    /// <summary>By <see cref="Sighting.Rank"/>.</summary>
     public IEnumerable<(int Marker, Sighting Sighting)> InOrder => _order.Select(place => (place.Marker, _sightings[place.Marker]));
 
     public void Add(int marker, Sighting sighting)
     {
-        var place = (sighting.Origin.Offset, marker);
+        var place = (sighting.Rank, marker);
         if (_order.Count >= named && (named == 0 || place.CompareTo(_order.Max) >= 0))
             return;
         if (_sightings.TryGetValue(marker, out var known))
         {
-            if (known.Origin.Offset <= sighting.Origin.Offset)
+            if (known.Rank.CompareTo(sighting.Rank) <= 0)
                 return;
-            _order.Remove((known.Origin.Offset, marker));
+            _order.Remove((known.Rank, marker));
         }
 
         _sightings[marker] = sighting;
@@ -28,7 +28,7 @@ internal sealed class FirstSightings(int named)
             Remove(_order.Max);
     }
 
-    private void Remove((long Offset, int Marker) place)
+    private void Remove(((bool, long) Rank, int Marker) place)
     {
         _order.Remove(place);
         _sightings.Remove(place.Marker);

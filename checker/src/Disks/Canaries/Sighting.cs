@@ -11,4 +11,7 @@ internal sealed record Sighting(Origin Origin, Marker Marker, bool Reversed, Lay
 {
     /// <summary>If not all of it stands there: where the part begins and how long it is, in bytes.</summary>
     public (int Start, int Length)? Part { get; init; }
+
+    /// <summary>One escape makes a text show all its plain values again, at its own offset. So those come last.</summary>
+    public (bool IsEscaped, long Offset) Rank => (Layer?.BeginsWithEscapes == true, Origin.Offset);
 }

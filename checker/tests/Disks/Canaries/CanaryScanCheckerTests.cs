@@ -111,6 +111,19 @@ public sealed class CanaryScanCheckerTests
     }
 
     [Test]
+    public void A_plain_value_after_an_escape_is_reported_at_its_own_offset()
+    {
+        var control = NewCanary(Phase.Phase0);
+        var value = new Canary(Phase.Phase2, "k", "CNRYmTb5ZzdgCRrnsZnag6MssrwhlQjE"u8.ToArray(), Acked: true);
+        var disk = new Disk("n1").With(Wal, Concat(control)).With(Store, [.. "SET r24.%31 "u8, .. value.Value.Span]);
+
+        var finding = Check([disk], [control, value]).Findings.Single();
+
+        Assert.That(finding.Offset, Is.EqualTo(12));
+        Assert.That(finding.Message, Does.Not.Contain("percent"));
+    }
+
+    [Test]
     public void A_value_in_a_file_name_is_found()
     {
         var control = NewCanary(Phase.Phase0);

@@ -17,5 +17,8 @@ internal sealed record Layer(string Name, Layer? Outer)
     /// <summary>Whether an encoding doubles a character. Any long run of that character looks deeply nested.</summary>
     public static bool HalvesRuns(string name) => name is EscapedText.Name or QuotedText.Csv or QuotedText.Sql;
 
+    /// <summary>Whether the outermost encoding leaves most characters as they are.</summary>
+    public bool BeginsWithEscapes => Outer?.BeginsWithEscapes ?? (Name == PercentText.Name || HalvesRuns(Name));
+
     public override string ToString() => Outer is null ? Name : $"{Name} inside {Outer}";
 }

@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 /// <summary>Decodes percent-encoded text, with plus signs as they are and as the spaces they are in forms.</summary>
 internal static class PercentText
 {
+    public const string Name = "percent encoding";
+
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
         if (!run.Contains((byte)'%'))
@@ -13,9 +15,9 @@ internal static class PercentText
         var view = ArrayPool<byte>.Shared.Rent(run.Length);
         if (TryDecode(run, view, out var length))
         {
-            sink.Take(view.AsSpan(0, length), 0, "percent encoding");
+            sink.Take(view.AsSpan(0, length), 0, Name);
             if (run.Contains((byte)'+') && TryDecode(Spaced(run), view, out length))
-                sink.Take(view.AsSpan(0, length), 0, "percent encoding");
+                sink.Take(view.AsSpan(0, length), 0, Name);
         }
 
         ArrayPool<byte>.Shared.Return(view);
