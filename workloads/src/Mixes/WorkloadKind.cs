@@ -26,7 +26,7 @@ public sealed record WorkloadKind(string Name, char Letter, string Summary, Func
     /// <summary>Whether a wrong clock stalls it, as when a message stays invisible for the hour of the error.</summary>
     public bool NeedsRightClocks { get; init; }
 
-    /// <summary>Whether its keys name queues, tables, accounts or groups of keys, and so get no awkward endings.</summary>
+    /// <summary>Whether its keys get no awkward endings: its protocol forbids them, or its checks derive the names.</summary>
     internal bool NeedsPlainKeys { get; init; }
 
     /// <summary>The ordered pairs of the commands that it must be seen to send.</summary>

@@ -33,7 +33,8 @@ internal sealed class LargeObject(WorkloadTools tools, int number, int firstPart
     private int _attempts;
     private int _readsDue;
 
-    public string Key { get; } = tools.Keys.Name(number);
+    /// <summary>Without an ending, so that it is also recognized in the histories of earlier releases.</summary>
+    public string Key { get; } = new KeySpace(tools.Keys.Letter).Name(number);
 
     public LargeBody Body { get; } = new(firstPartSize);
 

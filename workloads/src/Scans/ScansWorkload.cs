@@ -15,7 +15,10 @@ namespace Elastickv.Jepsen.Workloads.Scans;
 /// </summary>
 public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("scans", 'k', "Keys that are created (SET) while other clients iterate over the keyspace (SCAN).", tools => new ScansWorkload(tools));
+    public static readonly WorkloadKind Kind = new("scans", 'k', "Keys that are created (SET) while other clients iterate over the keyspace (SCAN).", tools => new ScansWorkload(tools))
+    {
+        NeedsPlainKeys = true,
+    };
 
     /// <summary>Of so many operations of the run one brings a new key, so that keys come as long as it lasts. Walks return all of them, so there are not too many.</summary>
     private const int OperationsOfAKey = 25;

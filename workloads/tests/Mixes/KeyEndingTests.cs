@@ -1,8 +1,10 @@
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Names;
+using Elastickv.Jepsen.Workloads.S3;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 
@@ -19,6 +21,15 @@ public sealed class KeyEndingTests
         Assert.That(
             numbers.Select(number => KeyEndings.Remove($"!redis|str|{keys.Name(number)}.z")),
             Is.EqualTo(numbers.Select(number => $"!redis|str|q{number}.z")));
+    }
+
+    [Test]
+    public void A_large_object_has_the_key_of_earlier_releases()
+    {
+        using var codec = new CanaryCodec(1);
+        var tools = new WorkloadTools(S3Workload.Kind, new(1), codec) { Keys = new KeySpace('o') { Endings = ["|"] } };
+
+        Assert.That(new LargeObject(tools, 1_000_004, 1 << 20, isMultipart: false).Key, Is.EqualTo("o1000004"));
     }
 
     [TestCase("registers", NameSet.Internal, ExpectedResult = true)]
