@@ -17,7 +17,11 @@ namespace Elastickv.Jepsen.Workloads.Banks;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("bank", 'b', "Bank transfers in scripts (EVAL), with all balances read in one transaction (MULTI, GET, EXEC).", tools => new BankWorkload(tools))
+    public static readonly WorkloadKind Kind = new(
+        "bank",
+        'b',
+        "Bank transfers in scripts (EVAL), with all balances read in one transaction (MULTI, GET, EXEC).",
+        tools => new BankWorkload(tools))
     {
         NeedsPlainKeys = true,
     };

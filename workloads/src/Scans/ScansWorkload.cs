@@ -15,7 +15,11 @@ namespace Elastickv.Jepsen.Workloads.Scans;
 /// </summary>
 public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 {
-    public static readonly WorkloadKind Kind = new("scans", 'k', "Keys that are created (SET) while other clients iterate over the keyspace (SCAN).", tools => new ScansWorkload(tools))
+    public static readonly WorkloadKind Kind = new(
+        "scans",
+        'k',
+        "Keys that are created (SET) while other clients iterate over the keyspace (SCAN).",
+        tools => new ScansWorkload(tools))
     {
         NeedsPlainKeys = true,
     };
