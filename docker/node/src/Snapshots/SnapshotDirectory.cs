@@ -45,9 +45,10 @@ internal sealed class SnapshotDirectory
         foreach (var old in records.Skip(Kept))
             File.Delete(Path.Combine(_records, SnapFile.FileName(old.Metadata.Term, old.Metadata.Index)));
 
-        // Also those that a process never recorded because it ended before.
-        var oldest = PathOf(records.Take(Kept).Min(record => record.Metadata.Index));
-        foreach (var older in Directory.EnumerateFiles(Files, "*.fsm").Where(path => string.CompareOrdinal(path, oldest) < 0).ToList())
+        // Also those that a crash left unrecorded. A newer file may still get its record.
+        var kept = records.Take(Kept).Select(record => PathOf(record.Metadata.Index));
+        var others = Directory.GetFiles(Files, "*.fsm").Except(kept, StringComparer.Ordinal);
+        foreach (var older in others.Where(path => string.CompareOrdinal(path, PathOf(metadata.Index)) < 0))
             File.Delete(older);
     }
 

@@ -35,6 +35,19 @@ public sealed class SnapshotDirectoryTests
     }
 
     [Test]
+    public void Files_that_crashes_left_unrecorded_go_with_the_next_snapshot()
+    {
+        Record(10);
+        WriteFile(20);
+        WriteFile(30);
+        WriteFile(50);
+
+        Record(40);
+
+        Assert.That(Names("fsm-snap"), Is.EqualTo(new ulong[] { 10, 40, 50 }.Select(FsmSnapshot.FileName)));
+    }
+
+    [Test]
     public void What_was_left_half_written_is_removed_and_nothing_else()
     {
         Record(10);
