@@ -52,10 +52,24 @@ internal sealed class SnapshotDirectory
             File.Delete(older);
     }
 
+    /// <summary>
+    /// Removes the record of a snapshot that a crash kept out of the log, before its file is written again. The new
+    /// file may have another checksum.
+    /// </summary>
+    public void RemoveRecord(ulong index)
+    {
+        foreach (var stale in SnapFile.List(_records).Where(record => record.Metadata.Index == index))
+        {
+            File.Delete(Path.Combine(_records, SnapFile.FileName(stale.Metadata.Term, index)));
+            PosixFile.SyncDirectory(_records);
+        }
+    }
+
     /// <summary>Gives a received file its place, durably.</summary>
     public FsmSnapshot Adopt(string received, ulong index)
     {
         var path = PathOf(index);
+        RemoveRecord(index);
         File.Move(received, path, overwrite: true);
         PosixFile.SyncDirectory(Files);
         return FsmSnapshotReader.Open(path);

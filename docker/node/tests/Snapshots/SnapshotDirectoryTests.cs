@@ -48,6 +48,18 @@ public sealed class SnapshotDirectoryTests
     }
 
     [Test]
+    public void A_file_that_is_written_again_does_not_count_under_its_old_record()
+    {
+        Record(10);
+        Record(20);
+
+        _snapshots.RemoveRecord(20);
+        WriteFile(20);
+
+        Assert.That(_snapshots.Newest()?.Metadata.Index, Is.EqualTo(10));
+    }
+
+    [Test]
     public void What_was_left_half_written_is_removed_and_nothing_else()
     {
         Record(10);

@@ -43,6 +43,7 @@ internal sealed class SnapshotKeeper(
         if (!(isUrgent || isDue) || core.DescribeSnapshot() is not { } metadata)
             return;
         _lastTaken = metadata.Index;
+        directory.RemoveRecord(metadata.Index);
         var header = new SnapshotHeader((ulong)state.CeilingMs, cipher?.Sidecar.RaftEnvelopeCutoverIndex ?? 0);
         var view = rows.OpenSnapshot();
         if (isUrgent)
