@@ -78,7 +78,7 @@ internal sealed record PromiseRow(
             promise,
             promise.Limit is null ? PromiseStatus.Kept : PromiseStatus.Limited,
             Why: null,
-            [.. counted.OrderByDescending(Total)],
+            [.. counted.OrderByDescending(Total).DistinctBy(run => run.Run.Id, StringComparer.Ordinal)],
             [.. evidence.Select(counter => (counter.Label, counted.Sum(run => Count(run, counter))))])
         {
             Discounted = provoked.Count - counted.Count,
@@ -134,7 +134,7 @@ internal sealed record PromiseRow(
         {
             Status = isNew ? PromiseStatus.Broken : PromiseStatus.Known,
             Why = isNew ? shown[false].First().cause.First.Message : string.Join(", ", issues),
-            Runs = [.. shown[!isNew].Select(one => one.run).DistinctBy(run => run.Entry)],
+            Runs = [.. shown[!isNew].Select(one => one.run).DistinctBy(run => run.Run.Id, StringComparer.Ordinal)],
             Issues = issues,
         };
     }

@@ -215,6 +215,15 @@ public sealed class PromiseRowTests
             Is.EqualTo(new PromiseChange(Id, PromiseStatus.Kept, PromiseStatus.Broken)));
     }
 
+    [Test]
+    public void Two_attempts_of_a_run_count_as_one_run()
+    {
+        var gate = Gate(Storage, Raft);
+        var again = gate.Outcomes[0] with { Entry = gate.Outcomes[0].Entry with { Folder = "again" } };
+
+        Assert.That(Find(Id, new CampaignResult(gate.Campaign, gate.Outcomes.Add(again))).Runs, Has.Length.EqualTo(2));
+    }
+
     private static PromiseRow Find(string id, CampaignResult result) =>
         PromiseRow.ListAll(result).Single(row => row.Promise.Id == id);
 
