@@ -22,7 +22,7 @@ export function operationList() {
 function whole(call) {
   const { calls, content } = app, value = valueOf(call);
   const facts = {
-    operation: `#${calls.invocation[call]}${calls.completion[call] ? ` – #${calls.completion[call]} in history.jsonl` : ", never completed"}`,
+    operation: `#${calls.invocation[call]}${calls.completion[call] ? ` – #${calls.completion[call]} in the history` : ", never completed"}`,
     outcome: `${outcomeName(calls.outcome[call])} after ${duration(calls.end[call] - calls.start[call])}`,
     began: moment(calls.start[call], 1e-4),
     client: `process ${calls.process[call]} on ${content.nodeNames[calls.node[call]] ?? "?"}`,

@@ -10,7 +10,7 @@ export function runFacts() {
   const recoveries = app.content.events.filter(event => event.recovery)
     .map(event => [moment(event.at), `${event.name} ${event.nodes.join(", ")}`, event.recovery]);
   return [
-    section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; history.jsonl has them all.`)),
+    section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; the run's history file has them all.`)),
     ...readable.length > 0 ? [section("Readable on a stolen disk", textTable(readable))] : [],
     ...requests.length > 0 ? [section("Failed and slow requests", textTable(requests))] : [],
     recoveries.length > 0 && section("Recovery times", textTable([["Began", "Fault", "After healing"], ...recoveries])),
