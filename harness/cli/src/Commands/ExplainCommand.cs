@@ -57,8 +57,7 @@ internal static class ExplainCommand
     {
         var run = StoredRun.LoadWithoutKeys(directory, faults);
         var verdict = StoredVerdict.Read(run.Folder, directory);
-        var blamed = StoredOutcome.ReadBlamed(run.Folder);
-        verdict = verdict with { Causes = [.. CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, blamed)] };
+        verdict = verdict with { Causes = StoredOutcome.RankCauses(run.Folder, verdict) };
         return verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd();
     }
 

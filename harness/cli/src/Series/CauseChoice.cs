@@ -28,12 +28,14 @@ internal static class CauseChoice
     public static SoughtCause? FromRun(RunFolder run, bool isOwnPlan, string? name)
     {
         var accepts = run.ReadSubject()?.AcceptsKnown == true;
-        var blamed = StoredOutcome.ReadBlamed(run);
+        var (blamed, issues) = (StoredOutcome.ReadBlamed(run), StoredOutcome.ReadBlamedIssues(run));
         var all = RunSample.Read(run, new OutcomePolicy { AcceptsKnown = accepts }).Symptoms
             .Where(one => !one.IsCount || IsBlamed(one))
             .OrderBy(one => one.IsConsequence);
-        var symptoms =
-            CauseIdentity.Rank(all, one => one.Identity with { Signature = SoughtCause.Of(one).Name }, blamed).ToList();
+        var symptoms = CauseIdentity
+            .Rank(all, one => one.Identity with { Signature = SoughtCause.Of(one).Name }, blamed)
+            .OrderBy(one => !issues.Contains(one.Known))
+            .ToList();
         if (symptoms.Find(one => name is null ? !one.IsAccepted || IsBlamed(one) : one.IsCalled(name)) is not { } seen)
         {
             return name is null || symptoms.Count == 0 ? null : throw new BadInputException(

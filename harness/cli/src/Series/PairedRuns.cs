@@ -133,7 +133,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         ImmutableArray<ComparedCause> causes =
         [
             .. isDetail[false].Concat(details)
-                .Select(one => one.Answer with { Run = _candidate[one.FirstRun].Folder })
+                .Select(one => one.Answer with { Run = _candidate[one.FirstRun].Folder, Known = one.Seen.Known })
                 .Concat(FindFixes())
                 .OrderBy(cause => cause.Status),
         ];

@@ -73,7 +73,7 @@ internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
         var verdict = VerdictFile.Read(stream, folder.Verdict);
         if (verdict.Verdict != Verdict.Invalid || verdict.Causes.IsEmpty)
             throw new BadInputException($"{directory} is {VerdictName.Of(verdict.Verdict)} and has no cause to reproduce: name an invalid run.");
-        return [.. CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, StoredOutcome.ReadBlamed(folder))];
+        return [.. StoredOutcome.RankCauses(folder, verdict)];
     }
 
     private static Cause Find(List<Cause> causes, string? name)

@@ -64,6 +64,17 @@ internal sealed class PairedRunsTests
             Clean with { Symptoms = issue.Length == 0 ? [] : [Stale with { IsAccepted = true, Known = issue }] };
     }
 
+    [Test]
+    public void Known_issues_with_one_signature_are_named()
+    {
+        var shared = Stale with { IsAccepted = true, Known = "U-1 link" };
+
+        var result = Compare(_ => Showing(shared, shared with { Known = "U-2 link" }), _ => Showing(shared));
+
+        Assert.That($"{result.Causes[0]}", Does.StartWith("new").And.EndWith("stale-read (U-2)"));
+        Assert.That($"{result.Causes[1]}", Does.StartWith("also in the base").And.EndWith("stale-read (U-1)"));
+    }
+
     [TestCase(3, ExpectedResult = CauseStatus.New)]
     [TestCase(99, ExpectedResult = CauseStatus.Undecided)]
     public CauseStatus Runs_that_miss_the_trigger_do_not_make_a_known_issue_rare(int missed)

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
@@ -8,6 +9,9 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
 {
     /// <summary>The folder of the first run that showed it.</summary>
     public string? Run { get; init; }
+
+    /// <summary>The known issue that accepts it, as verdicts name it. Several can have one signature.</summary>
+    public string? Known { get; init; }
 
     public Verdict Verdict => Status switch
     {
@@ -32,5 +36,6 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
     /// <summary>The status and the counts, as in <c>new, 4 of 4 against 0 of 4</c>.</summary>
     public string FormatStatus() => $"{Words}, {Candidate} against {Base}";
 
-    public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Signature)}";
+    public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Signature)}"
+        + (Known is null ? "" : $" ({PrintableText.Of(IssueReference.Parse(Known).Id)})");
 }

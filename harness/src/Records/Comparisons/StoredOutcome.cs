@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -31,9 +32,20 @@ public static class StoredOutcome
     /// <summary>The names of the causes in which the run's build is worse than its base.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>
     public static IReadOnlyCollection<string> ReadBlamed(RunFolder run) =>
-    [
-        .. (ComparisonFile.Read(run)?.Causes ?? [])
-            .Where(cause => cause.Verdict == Verdict.Invalid)
-            .Select(cause => cause.Signature),
-    ];
+        [.. ReadWorse(run).Select(cause => cause.Signature)];
+
+    /// <summary>The known issues among them, as verdicts name them.</summary>
+    internal static HashSet<string?> ReadBlamedIssues(RunFolder run) =>
+        [.. ReadWorse(run).Select(cause => cause.Known).Where(known => known is not null)];
+
+    /// <summary>The run's causes in the order of <see cref="CauseIdentity.Rank"/>.</summary>
+    internal static ImmutableArray<Cause> RankCauses(RunFolder run, RunVerdict verdict)
+    {
+        var issues = ReadBlamedIssues(run);
+        var ranked = CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, ReadBlamed(run));
+        return [.. ranked.OrderBy(cause => !issues.Contains(cause.Known))];
+    }
+
+    private static IEnumerable<ComparedCause> ReadWorse(RunFolder run) =>
+        (ComparisonFile.Read(run)?.Causes ?? []).Where(cause => cause.Verdict == Verdict.Invalid);
 }

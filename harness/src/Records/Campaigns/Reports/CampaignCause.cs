@@ -47,8 +47,13 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     /// <summary>Its first evidence, and what preceded it.</summary>
     public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.Proof ?? Cause.First.Message)}";
 
-    private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome) =>
-        outcome.Comparison?.Causes.FirstOrDefault(compared => compared.Signature == cause.Signature);
+    /// <summary>Comparisons of older releases name no known issue.</summary>
+    private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome)
+    {
+        var alike = outcome.Comparison?.Causes.RemoveAll(compared => compared.Signature != cause.Signature) ?? [];
+        var known = CauseIdentity.IsCovered(cause) ? cause.Known : null;
+        return alike.FirstOrDefault(one => one.Known == known) ?? alike.FirstOrDefault(one => one.Known is null);
+    }
 
     private static string Identify(Cause cause) =>
         cause.Known ?? cause.Signature ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
