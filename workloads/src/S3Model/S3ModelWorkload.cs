@@ -157,15 +157,30 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
         return put;
     }
 
-    /// <summary>Reads each object after it was written.</summary>
+    private ServiceRequest CopyElsewhere(string group, string source)
+    {
+        var name = tools.Random.Pick(Names.RemoveAll(other => $"{group}/{other}" == source));
+        return On("CopyObject", $"{group}/{name}", "CopySource", source);
+    }
+
+    /// <summary>
+    /// Reads each object after it was written. The first copy is of an object that exists, so that no run tests only
+    /// copies that are refused.
+    /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {
         var group = Groups.Private(slot);
-        var writes = Enumerable.Range(1, PrivateWrites)
-            .Select(number => tools.Random.NextBoolean()
+        List<ServiceRequest> writes = [Put(slot, group, 0)];
+        var hasCopies = tools.Random.Next(4) > 0;
+        if (hasCopies)
+            writes.Add(CopyElsewhere(group, $"{writes[0].Body["Key"]}"));
+        while (writes.Count <= PrivateWrites)
+        {
+            writes.Add(hasCopies && tools.Random.Next(3) == 0
                 ? On("CopyObject", Key(group), "CopySource", Key(group))
-                : Write(slot, group, number))
-            .Prepend(Put(slot, group, 0));
+                : Write(slot, group, writes.Count));
+        }
+
         var steps = writes.SelectMany(write => new[] { write, On("GetObject", $"{write.Body["Key"]}") });
         var pages = List(group);
         pages.Body.Remove("MaxKeys");
