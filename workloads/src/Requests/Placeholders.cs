@@ -20,7 +20,7 @@ internal static partial class Placeholders
     private static partial Regex Any { get; }
 
     [GeneratedRegex(
-        @"^(ns|(fill|noise):[0-9]{1,7}|count:[0-9]{1,4}|reply:[\w-]+(:[1-9])?)$",
+        @"^(ns|serial|(fill|noise):[0-9]{1,7}|count:[0-9]{1,4}|reply:[\w-]+(:[1-9])?)$",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Late { get; }
@@ -36,19 +36,22 @@ internal static partial class Placeholders
         Any.Replace(text, match => find(match.Groups["name"].Value) ?? match.Value);
 
     /// <summary>The lookup gets a field's name, and 1 for its latest value or 2 for the one before.</summary>
-    public static Request Fill(Request request, string space, Func<string, int, string?> findField) => request with
+    public static Request Fill(Request request, string space, Func<string, int, string?> findField)
     {
-        Arguments = Replace(request.Arguments, name => name.Split(':') switch
+        var serial = 0;
+        var arguments = Replace(request.Arguments, name => name.Split(':') switch
         {
             ["ns"] => space,
+            ["serial"] => (++serial).ToString(CultureInfo.InvariantCulture),
             ["fill", var size] => Awkward.Fill(Parse(size), isCompressible: true),
             ["noise", var size] => Awkward.Fill(Parse(size), isCompressible: false),
             ["count", var count] => string.Join(' ', Enumerable.Range(1, Parse(count))),
             ["reply", var member] => findField(member, 1),
             ["reply", var member, var age] => findField(member, Parse(age)),
             _ => null,
-        }),
-    };
+        });
+        return request with { Arguments = arguments };
+    }
 
     /// <summary>Enough to check a row's syntax.</summary>
     public static Request FillSample(Request request) =>

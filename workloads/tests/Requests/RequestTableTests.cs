@@ -53,6 +53,19 @@ internal sealed class RequestTableTests
     }
 
     [Test]
+    public void Transactions_have_distinct_items_on_both_sides_of_the_limit()
+    {
+        var table = Shipped.Single(one => one.Protocol == "dynamodb");
+        var draw = new RequestDraw(table, new SeededRandom(1));
+
+        var sizes = table.Sections["transaction-limits"].First.Where(row => row.Operation == "TransactGetItems")
+            .Select(row => JsonNode.Parse(Placeholders.Fill(draw.Fill(row), "ns", (_, _) => null).Arguments)!)
+            .Select(json => json["TransactItems"]!.AsArray().DistinctBy(item => $"{item}").Count());
+
+        Assert.That(sizes, Is.EqualTo([100, 101]));
+    }
+
+    [Test]
     public void Every_byte_survives_quoting()
     {
         var word = string.Concat(Enumerable.Range(0, 256).Select(code => (char)code));
