@@ -31,8 +31,16 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
 
     public override bool NeedsEncryption => false;
 
-    /// <summary>One node takes the most writes for its time, so the gate repeats those runs, for longer.</summary>
-    public override int Variants => nodes == 1 ? 4 : 1;
+    /// <summary>
+    /// One node takes the most writes for its time, so the gate repeats those runs, for longer. The AWS protocols
+    /// share their runs, and get one more.
+    /// </summary>
+    public override int Variants => (nodes, workloads) switch
+    {
+        (1, Aws) => 5,
+        (1, _) => 4,
+        _ => 1,
+    };
 
     public override ImmutableArray<string> Ids => [];
 
