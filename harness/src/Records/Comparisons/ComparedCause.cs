@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -11,6 +12,7 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
     public string? Run { get; init; }
 
     /// <summary>The known issue that accepts it, as verdicts name it. Several can have one signature.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Known { get; init; }
 
     public Verdict Verdict => Status switch
