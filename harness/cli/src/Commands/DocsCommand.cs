@@ -26,6 +26,8 @@ internal static class DocsCommand
             File.WriteAllText(Path.Combine(path, "scenarios.md"), CataloguePages.FormatScenarios(ScenarioCatalogue.All));
             if (Path.Combine(path, "promises.md") is var promises && File.Exists(promises))
                 File.WriteAllText(promises, PromiseManual.Update(File.ReadAllText(promises)));
+            if (Path.Combine(path, "findings.md") is var findings && File.Exists(findings))
+                File.WriteAllText(findings, FindingsPage.Update(File.ReadAllText(findings)));
             foreach (var (name, text) in SchemaFiles.All)
             {
                 Directory.CreateDirectory(Path.Combine(path, Path.GetDirectoryName(name)!));

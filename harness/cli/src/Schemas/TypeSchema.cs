@@ -29,6 +29,7 @@ internal static class TypeSchema
             Record(record.Properties.Where(property => property.Set is not null)),
         { Kind: JsonTypeInfoKind.Enumerable } names when names.ElementType == typeof(string) =>
             new() { ["type"] = List(["array", "string"]), ["items"] = Typed("string") },
+        { Kind: JsonTypeInfoKind.Enumerable, ElementType: { IsEnum: true } item } => AnyOf(Of(item), ListOf(Of(item))),
         { Kind: JsonTypeInfoKind.Enumerable } list => ListOf(Of(list.ElementType!)),
         { Kind: JsonTypeInfoKind.Dictionary } map =>
             new() { ["type"] = "object", ["additionalProperties"] = Of(map.ElementType!) },

@@ -42,8 +42,8 @@ internal sealed partial class ReferencesTests
 
     [Test]
     public void A_citation_of_something_that_does_not_exist_is_found() => Assert.That(
-        FindUnresolved("spec §2.4, §2.9, §16. D-38, D-39, H-13, U-01, U-99, docs/none.md, Raft dissertation §3.10"),
-        Is.EqualTo(["2.9", "16", "D-39", "H-13", "U-99", "docs/none.md"]));
+        FindUnresolved("spec §2.4, §2.9, §16. D-38, D-39, H-13, U-01, U-999, docs/none.md, Raft dissertation §3.10"),
+        Is.EqualTo(["2.9", "16", "D-39", "H-13", "U-999", "docs/none.md"]));
 
     [TestCaseSource(typeof(ManualPage), nameof(ManualPage.Names))]
     public void Every_link_of_a_page_resolves(string page) =>

@@ -22,21 +22,13 @@ internal sealed class KnownIssuesExampleTests
         Throws.Nothing);
 
     [Test]
-    public void Every_bug_that_a_run_can_meet_is_shipped()
+    public void Every_bug_is_shipped()
     {
         var bugs = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id[0] != 'U');
 
-        // No run decodes a snapshot, sends FLUSHLEGACY, or has a table whose name begins with another's.
-        var numbers = Enumerable.Range(1, 83).Concat(Enumerable.Range(90, 5)).Except([28, 29, 31, 48, 60]);
-        string[] atPoints = ["U-85", "U-86", "U-87", "U-88"];
-        Assert.That(bugs.Select(bug => bug.Id), Is.SupersetOf(atPoints));
-        bugs = bugs.RemoveAll(bug => atPoints.Contains(bug.Id));
-        Assert.That(bugs.Select(bug => bug.Id), Is.EquivalentTo(numbers.Select(number => $"U-{number:00}")));
-        Assert.That(
-            bugs.Where(bug => bug.Scenario is null).Select(bug => bug.Id),
-            Is.EquivalentTo(["U-43", "U-44", "U-46", "U-47", "U-49", "U-50", "U-51", "U-52", "U-53", "U-54",
-                "U-59", "U-61", "U-62", "U-63", "U-64", "U-65", "U-69", "U-82", "U-83", "U-66", "U-67",
-                .. Enumerable.Range(70, 12).Concat(Enumerable.Range(90, 5)).Select(id => $"U-{id}")]));
+        var numbers = Enumerable.Range(1, 100).Except([60, 84, 89]);
+        Assert.That(bugs.Select(bug => bug.Id), Is.SupersetOf(numbers.Select(number => $"U-{number:00}")));
+        Assert.That(bugs.Where(bug => bug.Harms.IsEmpty || bug.Needs is null || bug.Source.IsEmpty), Is.Empty);
         Assert.That(
             bugs.Where(bug => bug is { Signature.IsEmpty: true, Quarantine: null, Explanations.IsEmpty: false }),
             Is.Empty);

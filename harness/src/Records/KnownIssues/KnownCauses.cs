@@ -33,7 +33,7 @@ public static class KnownCauses
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, string node, string? scenario)
     {
         var expected = issues.RemoveAll(issue => !issue.IsExpectedOf(node));
-        var allowed = expected.Where(issue => scenario is not null && issue.Scenario == scenario)
+        var allowed = expected.Where(issue => issue.IsProvokedBy(scenario))
             .SelectMany(issue => issue.Despite.Add(issue.Id))
             .ToHashSet(StringComparer.Ordinal);
         return
@@ -67,7 +67,7 @@ public static class KnownCauses
                Summary = issue.Summary,
                Try = issue.Try,
                IsAvoided = plan.Settings.Avoid.Any(avoided => avoided.Issue == issue.Id),
-               IsProvoked = issue.Scenario is not null && issue.Scenario == plan.Scenario?.Name,
+               IsProvoked = issue.IsProvokedBy(plan.Scenario?.Name),
                Quarantines = issue.Quarantine?.AppliesTo(plan, timeline) == true ? issue.Quarantine.Checkers : [],
            },
     ];

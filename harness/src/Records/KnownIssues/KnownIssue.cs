@@ -65,12 +65,50 @@ public sealed record KnownIssue(string Id, string Link)
     /// <summary>The ids of other issues that its scenario does not avoid, because it needs what they leave out.</summary>
     public ImmutableArray<string> Despite { get; init; } = [];
 
+    /// <summary>What it does, the main harm first; empty for that of its findings.</summary>
+    [JsonInclude]
+    [JsonPropertyName("harm")]
+    internal ImmutableArray<Harm> Harms { get; init; } = [];
+
+    /// <summary>What it takes to meet it.</summary>
+    [JsonInclude]
+    internal IssueNeeds? Needs { get; init; }
+
+    /// <summary>The mistake that it shares with other entries.</summary>
+    [JsonInclude]
+    internal string? Root { get; init; }
+
+    /// <summary>What provokes it. Backticks mark code.</summary>
+    [JsonInclude]
+    internal string? Trigger { get; init; }
+
+    /// <summary>What happens then. Backticks mark code.</summary>
+    [JsonInclude]
+    internal string? Effect { get; init; }
+
+    /// <summary>The places to look at, each as <c>FILE:LINE FUNCTION</c>.</summary>
+    [JsonInclude]
+    internal ImmutableArray<string> Source { get; init; } = [];
+
+    /// <summary>How to provoke it alone.</summary>
+    [JsonInclude]
+    internal IssueReproduction? Reproduction { get; init; }
+
+    internal Harm MainHarm => Harms is [var first, ..]
+        ? first
+        : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("").Min(FindingHarms.Of);
+
+    internal ImmutableArray<Harm> AllHarms => Harms.IsEmpty ? [MainHarm] : Harms;
+
+    /// <summary>The file or scenario that <c>repro</c> runs; null if there is none.</summary>
+    internal string? ReproducedBy => Reproduction?.Run ?? Scenario;
+
     /// <summary>Whether it accepts every cause that looks like it, for lack of a better description.</summary>
     internal bool MatchesBySymptom => Explanations.IsEmpty && Quarantine is null && Lacks.IsEmpty && !AcceptsNothing;
 
-    /// <summary>Whether it only says what to avoid or which promises are broken, and describes no cause.</summary>
-    private bool AcceptsNothing =>
-        Signature.IsEmpty && Mechanism is null && Message is null && (Avoid is not null || !Breaks.IsEmpty);
+    /// <summary>Whether it only says what to avoid, what it breaks or how to provoke it, and names no cause.</summary>
+    private bool AcceptsNothing => Signature.IsEmpty && Mechanism is null && Message is null
+        && (Avoid is not null || !Breaks.IsEmpty || Reproduction is not null);
 
     public override string ToString() => $"{Id} {Link}";
 
@@ -96,6 +134,10 @@ public sealed record KnownIssue(string Id, string Link)
             .SelectMany(part => part.Messages)
             .Prepend(cause.First.Message)
             .Any(message => !pattern.IsMatch(message) && ReleasedWording.Spell(message).Any(pattern.IsMatch));
+
+    /// <summary>Whether a scenario is its own, or is named after it.</summary>
+    internal bool IsProvokedBy(string? scenario) =>
+        scenario is not null && (scenario == Scenario || scenario.Equals(Id, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Its explanations; those that name no signature have the entry's.</summary>
     internal ImmutableArray<IssueExplanation> CompleteExplanations() =>

@@ -22,6 +22,9 @@ public static class KnownIssueFile
 
     private static readonly Lazy<ImmutableArray<KnownIssue>> ShippedList = new(() => Parse(ReadShippedText(), Shipped));
 
+    /// <summary>The list called <see cref="Shipped"/>, for looking up descriptions.</summary>
+    internal static ImmutableArray<KnownIssue> ShippedIssues => ShippedList.Value;
+
     /// <exception cref="MalformedInputException">It is no such list; the message says where and why.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
     public static ImmutableArray<KnownIssue> Read(string path) => ReadAll([path == Shipped ? $"./{path}" : path])[0];

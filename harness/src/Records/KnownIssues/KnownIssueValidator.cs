@@ -74,6 +74,8 @@ public static class KnownIssueValidator
                 $"has an empty signature, consequence or node for {issue.Id}: complete or remove it");
         if (issue.Tries < 1)
             throw new MalformedInputException(source, 0, $"in {issue.Id}, \"tries\" must be 1 or more");
+        if (issue.Reproduction?.Runs < 1)
+            throw new MalformedInputException(source, 0, $"in {issue.Id}, \"runs\" must be 1 or more");
         CheckExplanations(issue, source, _ => []);
         _ = MatchesAnything(issue.After, issue, source);
         if (MatchesAnything(issue.Message, issue, source) && issue.Mechanism is null && issue.Signature.IsEmpty

@@ -37,7 +37,7 @@ internal static class KnownIssueSection
 
     public static IEnumerable<string> MayBeFixed(StoredRun run, RunVerdict verdict) =>
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
-        where issue.Scenario is { } scenario && scenario == run.Plan.Scenario?.Name
+        where issue.IsProvokedBy(run.Plan.Scenario?.Name)
         where KnownCauses.Accept(verdict) == Verdict.Valid
         from outcome in verdict.Issues
         where outcome.Id == issue.Id && !outcome.HasSigns && outcome.Triggers >= issue.Tries

@@ -1,0 +1,63 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>The order in which bugs are listed everywhere, and the words for it.</summary>
+internal static class HarmOrder
+{
+    /// <summary>The worst first. Bugs with one root follow the worst of them.</summary>
+    public static List<KnownIssue> Sort(IEnumerable<KnownIssue> issues) =>
+        [.. GroupByRoot(issues).SelectMany(same => same)];
+
+    /// <summary>By harm, then by how little it takes, then by the number of broken promises.</summary>
+    public static IEnumerable<IEnumerable<KnownIssue>> GroupByRoot(IEnumerable<KnownIssue> issues) => issues
+        .OrderBy(issue => (issue.MainHarm, issue.Needs ?? IssueNeeds.Fault, -issue.Breaks.Length))
+        .GroupBy(issue => (issue.Root, issue.Root is null ? issue.Id : null));
+
+    /// <summary>That of its known issue, or else the worst of its findings.</summary>
+    public static Harm HarmOf(Cause cause, IEnumerable<KnownIssue> issues) =>
+        FindIssue(cause, issues)?.MainHarm ?? cause.Consequences.Append(cause.Mechanism).Min(FindingHarms.Of);
+
+    /// <summary>Sorts like <see cref="Sort"/>. Causes without an entry come first, by their harm.</summary>
+    public static IEnumerable<T> SortCauses<T>(
+        IEnumerable<T> items, Func<T, Cause> causeOf, IEnumerable<KnownIssue> issues)
+    {
+        var found = items.Select(item => (Item: item, Issue: FindIssue(causeOf(item), issues))).ToList();
+        var ids = found.Select(one => one.Issue?.Id).ToHashSet(StringComparer.Ordinal);
+        var order = Sort(issues.Concat(KnownIssueFile.ShippedIssues)
+            .Where(issue => ids.Contains(issue.Id))
+            .DistinctBy(issue => issue.Id, StringComparer.Ordinal));
+        return
+            from one in found
+            let cause = causeOf(one.Item)
+            orderby order.FindIndex(issue => issue.Id == one.Issue?.Id), cause.First.IsDoubt, HarmOf(cause, issues)
+            select one.Item;
+    }
+
+    public static string Describe(Harm harm) => harm switch
+    {
+        Harm.LosesData => "loses data",
+        Harm.ExposesData => "exposes data",
+        Harm.StopsNodes => "stops nodes",
+        Harm.WrongAnswer => "wrong answer",
+        _ => "minor",
+    };
+
+    public static string DescribeHarms(KnownIssue issue) =>
+        string.Join(", ", issue.AllHarms.Select(harm => Describe(harm)));
+
+    public static string? Describe(IssueNeeds? needs) => needs switch
+    {
+        IssueNeeds.Requests => "ordinary requests",
+        IssueNeeds.Fault => "a fault",
+        IssueNeeds.Operator => "an operator's mistake",
+        IssueNeeds.Setting => "a setting",
+        _ => null,
+    };
+
+    private static KnownIssue? FindIssue(Cause cause, IEnumerable<KnownIssue> issues) =>
+        cause is { Known: { } known, NotAccepted.IsEmpty: true }
+            ? issues.Concat(KnownIssueFile.ShippedIssues).FirstOrDefault(issue =>
+                known.StartsWith(issue.Id, StringComparison.Ordinal) && IssueReference.Names(known, issue))
+            : null;
+}
