@@ -13,5 +13,9 @@ internal static class UserPatterns
 
     public static Regex Get(string pattern, RegexOptions options = RegexOptions.None) => Built.GetOrAdd(
         (pattern, options | RegexOptions.NonBacktracking),
-        key => new Regex(key.Pattern, key.Options, Regex.InfiniteMatchTimeout));
+        key => new Regex(GoPattern.Translate(key.Pattern), key.Options, Regex.InfiniteMatchTimeout));
+
+    /// <summary>Whether it matches two texts without a word in common, and so tells no messages apart.</summary>
+    public static bool MatchesAnything(string pattern) =>
+        Get(pattern).IsMatch("qz 0: xj.") && Get(pattern).IsMatch("Vw 9, Kq");
 }

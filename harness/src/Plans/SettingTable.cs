@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -82,6 +83,10 @@ internal static class SettingTable
         var rows = ConfigFile.Bind<ImmutableArray<SettingRow>>(list);
         foreach (var row in rows)
             (row ?? throw new PlanException("a row is null.")).Validate();
-        return rows;
+        if (rows.GroupBy(row => row.Name, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } twice)
+            throw new PlanException($"the setting {twice.Key} is defined twice; rename or remove one.");
+        return rows.FirstOrDefault(row => row.Allows.Keys.Any(UserPatterns.MatchesAnything)) is { } loose
+            ? throw new PlanException($"\"allows\" of the setting {loose.Name} matches every error; make it specific.")
+            : rows;
     }
 }

@@ -32,8 +32,9 @@ internal sealed class NodeSetupOptions : SettingOptions
             (settings, path) => settings with { UserSettings = SettingTable.Read(path) });
         Add<string[]>(
             "--setting",
-            "Gives every node an optional setting, such as tso or small-cache. Can be repeated.",
-            (settings, names) => names.Aggregate(settings, SettingTable.Add));
+            "Gives every node optional settings, such as tso,small-cache. Can be repeated.",
+            (settings, names) => names.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries))
+                .Aggregate(settings, SettingTable.Add));
         Add<bool>(
             "--no-encryption",
             "Starts the nodes without encryption flags and leaves out the rollout, "

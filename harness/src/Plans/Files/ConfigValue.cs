@@ -18,6 +18,12 @@ internal static partial class ConfigValue
             || path.EndsWith("time-limit", StringComparison.Ordinal);
         if (node is not null && IsReadable(node, type))
             return node.DeepClone();
+        if (type == typeof(string) && node?.GetValueKind() is JsonValueKind.True or JsonValueKind.False
+            && path.Contains("env.", StringComparison.Ordinal))
+        {
+            return JsonValue.Create($"{node}");
+        }
+
         return node is JsonValue && Respell($"{node}", type, isTime) is { } other && IsReadable(other, type)
             ? other
             : throw Mismatch(node, path, Describe(type));
