@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -25,15 +26,9 @@ internal sealed class CampaignProgress(
     public void Ended(CampaignOutcome outcome)
     {
         _ended.Add(outcome.Run.Id);
-        var reason = OutcomeText.Reason(outcome) is { Length: > 0 } text ? $": {text}" : "";
+        var reason = Describe(outcome) is { Length: > 0 } text ? $": {text}" : "";
         Write(
-            outcome.Outcome switch
-            {
-                { Verdict: Verdict.Invalid } => "INVALID",
-                { Reason: OutcomeReason.PreventedByKnownIssue } => "known",
-                { Reason: OutcomeReason.NotTested } => "avoided",
-                var other => VerdictName.Of(other.Verdict),
-            },
+            outcome.Outcome.Verdict == Verdict.Invalid ? "INVALID" : VerdictName.Of(outcome.Outcome.Verdict),
             string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
         _attempts.Add(outcome.Entry);
         if (!campaign.FillsBudget && _attempts.Count % RunsPerEstimate == 0 && _ended.Count < campaign.Runs.Length)
@@ -42,11 +37,31 @@ internal sealed class CampaignProgress(
 
     public void Steers(string reason) => Write("steer", ErrorLine.Of(reason));
 
+    /// <summary>Names the new causes, and counts the known ones. The report has the rest.</summary>
+    private static string Describe(CampaignOutcome outcome)
+    {
+        var decided = outcome.Outcome;
+        string[] parts =
+        [
+            decided switch
+            {
+                { NewCauses.IsEmpty: false } => "new: " + string.Join(
+                    ", ", decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
+                { Reason: OutcomeReason.PreventedByKnownIssue } => "other runs must make up for a known bug",
+                { Reason: OutcomeReason.NotTested } => "not tested, to avoid a known bug",
+                { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",
+                _ => OutcomeText.Reason(outcome),
+            },
+            decided.KnownCauses.IsEmpty ? "" : $"{decided.KnownCauses.Length} known",
+        ];
+        return string.Join("; ", parts.Where(part => part.Length > 0));
+    }
+
     private void Write(string status, string text)
     {
         var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
         var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
-        output.WriteLine($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}");
+        output.WriteLine(TextLayout.Clip($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}"));
         output.Flush();
     }
 }
