@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Commands;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
@@ -32,13 +33,9 @@ public static class CommandLine
         string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
     {
         using var signals = new Signals();
-        var parsed = CreateRoot(faults, signals).Parse(args switch
-        {
-            ["help", .. var words] => [.. words, "--help"],
-            ["version"] => ["--version"],
-            _ => args,
-        });
-        if (parsed.Errors.Count > 0)
+        args = Respell(args);
+        var parsed = CreateRoot(faults, signals).Parse(args);
+        if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
         {
             await error.WriteLineAsync(ParseErrorText.Of(parsed));
             return ExitCode.BadInput;
@@ -52,6 +49,9 @@ public static class CommandLine
 
         try
         {
+            parsed = ProjectOptions.Apply(parsed, args);
+            if (ProjectOptions.Announce(parsed) is { } project)
+                await output.WriteLineAsync(project);
             var configuration = new InvocationConfiguration
             {
                 Output = output,
@@ -63,7 +63,7 @@ public static class CommandLine
         }
         catch (Exception exception) when (IsBadInput(exception))
         {
-            await error.WriteLineAsync(ErrorLine.Of(exception.Message));
+            await error.WriteLineAsync(ErrorLine.Of(ProjectOptions.Locate(parsed, exception.Message)));
             return ExitCode.BadInput;
         }
         catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)
@@ -96,6 +96,7 @@ public static class CommandLine
     {
         var root = new RootCommand(Summary)
         {
+            InitCommand.Create(),
             RolloutCommand.Create(faults, signals),
             JudgeCommand.Create(faults),
             ScenarioCommand.Create(faults, signals),
@@ -126,9 +127,17 @@ public static class CommandLine
             CompactCommand.Create(),
             CompletionCommand.Create(),
         };
+        ProjectOptions.Install(root);
         DetailedHelp.Install(root);
         return root;
     }
+
+    private static string[] Respell(string[] args) => args switch
+    {
+        ["help", .. var words] => [.. words, "--help"],
+        ["version"] => ["--version"],
+        _ => args,
+    };
 
     private static bool IsBadInput(Exception exception) => exception is
         BadInputException or ClusterException or PlanException or StoreException or MalformedInputException;

@@ -59,7 +59,7 @@ public sealed class CommandLineTests : IDisposable
     [Test]
     public async Task Help_lists_the_commands_briefly_and_each_of_them_has_its_details()
     {
-        var all = (await CommandLineRun.OfAsync("--help")).Output;
+        var all = (await CommandLineRun.OfAsync("--help-all")).Output;
 
         Assert.Multiple(async () =>
         {

@@ -61,6 +61,11 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal RunSubject? RecordedOn { get; init; }
 
+    /// <summary>Whether the run's folder has its lists, so that a command on it need not name them.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool CarriesLists { get; init; }
+
     /// <summary>All values of <c>--known-issues</c>.</summary>
     internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 

@@ -125,7 +125,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                     FillsBudget = definition.OffersChoice,
                     Skipped = skipped,
                     Waivers = ReadWaivers([.. parsed.GetValue(_allowSkip) ?? [], .. definition.AllowSkip]),
-                    KnownIssues = [.. known.Issues.Where(issue => subjects.Any(subject => issue.IsExpectedOf(subject.Node)))],
+                    KnownIssues = known.Bugs.RemoveAll(issue => !subjects.Any(one => issue.IsExpectedOf(one.Node))),
                     AcceptsKnown = known.Accepts,
                     RequiredPromises = required,
                     Shard = shard,

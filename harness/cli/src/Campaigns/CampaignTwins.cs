@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -29,7 +30,7 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output)
                 asked with { Seed = order.AllRuns.Select(run => run.Plan.Seed).DefaultIfEmpty().Max() },
             _ => null,
         };
-        if (chosen is null && options.All.Any(option => parsed.GetResult(option) is { Implicit: false }))
+        if (chosen is null && options.All.Any(option => ProjectOptions.IsTyped(parsed, option)))
             throw new BadInputException("this campaign compares no answers: leave out --requests, or run twins.");
         return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output);
     }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 
@@ -33,6 +34,9 @@ internal sealed class SubjectOptions
     public async Task<ImmutableArray<CampaignSubject>> ReadAsync(ParseResult parsed, RunSubject? recorded, CancellationToken stop)
     {
         var (drivers, binary, image) = (parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image));
+        var isTyped = ProjectOptions.IsTyped(parsed, _nodeBinary) || ProjectOptions.IsTyped(parsed, _image);
+        if (!isTyped && recorded is not null && (!recorded.IsNamed || recorded.Node is not ['/', ..] || File.Exists(recorded.Node)))
+            (binary, image) = (null, null);
         if (recorded is { IsNamed: true } && binary is null && image is null && (drivers ?? recorded.Driver) == recorded.Driver)
             (binary, image) = recorded.Driver == RunSubject.DockerDriver ? ((string?)null, recorded.Node) : (recorded.Node, (string?)null);
         if (binary is not null && !File.Exists(binary))

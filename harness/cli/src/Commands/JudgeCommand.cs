@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -33,12 +34,12 @@ internal static class JudgeCommand
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
             if (NewCauses.IsCampaign(folder.Root))
             {
-                return known.All.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given
+                return known.All.FirstOrDefault(option => ProjectOptions.IsTyped(parsed, option)) is { } given
                     ? throw new BadInputException($"{given.Name} is for a run, not a campaign: {Remedy(folder)}")
                     : ShowCampaign(folder, parsed.InvocationConfiguration.Output);
             }
 
-            var issues = known.Read(parsed, folder.ReadSubject());
+            var issues = known.Read(parsed, folder);
             var ending = new RunEnding(folder, faults, issues, parsed.InvocationConfiguration.Output)
             {
                 Archive = archive.Read(parsed),

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -49,8 +50,8 @@ internal static class MergeCommand
         var command = new DetailedCommand("merge", Summary, Details) { paths, target, baseline, required, lists };
         command.SetAction(async (parsed, _) =>
         {
-            var (promises, sources) = (required.Read(parsed), parsed.GetValue(lists) ?? []);
-            var newer = KnownIssueOptions.Combine(sources);
+            var (promises, sources) = (required.Read(parsed), KnownIssueOptions.RemoveNone(parsed.GetValue(lists) ?? []));
+            var newer = KnownIssueOptions.Combine(sources).FindAll(issue => !LawfulEntry.Is(issue));
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
             result = result with
             {

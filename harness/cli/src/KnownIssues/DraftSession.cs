@@ -32,7 +32,10 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         if (NewCauses.OfRun(verdict).Causes.IsEmpty)
             return;
         _drafts.Add(run, verdict);
-        var known = listed.Where(issue => verdict.Causes.Any(cause => Names(cause, issue))).ToImmutableArray();
+        var known = listed
+            .UnionBy(KnownIssueOptions.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
+            .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => Names(cause, issue)))
+            .ToImmutableArray();
         var unlisted = verdict.Causes.FirstOrDefault(cause =>
             cause.Known is not null && !known.Any(issue => Names(cause, issue)));
         if (run.IsPruned)

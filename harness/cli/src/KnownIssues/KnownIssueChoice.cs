@@ -19,6 +19,18 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     /// <summary>The values of <c>--drop-known</c>.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
+    /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>
+    public IReadOnlyDictionary<string, string> Texts { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Whether a stored run gives this choice without any option.</summary>
+    public bool IsCarried { get; init; }
+
+    /// <summary>The project's lists that were added to a stored run's own; null if there is no project.</summary>
+    public ImmutableArray<string>? Later { get; init; }
+
+    /// <summary>The issues without the entries that only declare an error harmless.</summary>
+    public ImmutableArray<KnownIssue> Bugs => Issues.RemoveAll(LawfulEntry.Is);
+
     /// <summary>The rules of a run outside a campaign.</summary>
     public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
 

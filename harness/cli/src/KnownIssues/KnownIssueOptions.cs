@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
@@ -33,55 +35,79 @@ internal sealed class KnownIssueOptions
 
     public IEnumerable<Option> All => [_lists, _drop, _accept];
 
-    /// <param name="recorded">The options of a stored run, which apply unless a list is named.</param>
+    /// <param name="run">A stored run, whose own lists and options apply unless a list is typed.</param>
     /// <exception cref="BadInputException">A list cannot be read, or lacks an issue that is to be dropped.</exception>
-    public KnownIssueChoice Read(ParseResult parsed, RunSubject? recorded = null)
+    public KnownIssueChoice Read(ParseResult parsed, RunFolder? run = null)
     {
-        var named = parsed.GetValue(_lists) ?? [];
-        var own = named.Length == 0 ? recorded : null;
-        var sources = named.Length > 0
-            ? Array.FindAll(named, list => list != NoList || File.Exists(list))
-            : FindDefaults(own?.Lists ?? [], parsed.InvocationConfiguration.Error);
-        var dropped = (parsed.GetValue(_drop) ?? [])
+        var own = ProjectOptions.IsTyped(parsed, _lists) ? null : run?.ReadSubject();
+        var current = FindCurrent(parsed);
+        var (sources, later) = own is null
+            ? (current, null)
+            : Inherit(new RunLists(run!), own.Lists, current, parsed.InvocationConfiguration.Error);
+        var dropped = (own is null || ProjectOptions.IsTyped(parsed, _drop) ? parsed.GetValue(_drop) ?? [] : [])
             .SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             .ToImmutableArray();
-        var accepts = parsed.GetResult(_accept) is { Implicit: false }
+        var accepts = ProjectOptions.IsTyped(parsed, _accept)
             ? parsed.GetValue(_accept)
-            : own is { AcceptsKnown: true } && sources.Length > 0;
+            : (own?.AcceptsKnown ?? parsed.GetValue(_accept)) && sources.Length > 0;
         if (sources.Length == 0 && (accepts || !dropped.IsEmpty))
         {
             throw new BadInputException($"{(accepts ? _accept.Name : _drop.Name)} needs a list of known issues: "
                 + $"name one with --known-issues, or create {KnownIssueFile.Name}.");
         }
 
-        var issues = Combine(sources);
+        var texts = new Dictionary<string, string>(StringComparer.Ordinal);
+        var issues = Combine(sources, path => texts[Resolve(path)] = ConfigFile.ReadText(path));
         var ids = issues.ConvertAll(issue => issue.Id);
         if (dropped.FirstOrDefault(id => !ids.Contains(id)) is { } unknown)
             throw new BadInputException($"--drop-known {unknown} is in no list: use one of {string.Join(", ", ids)}.");
         dropped = [.. dropped.Union(own?.DroppedKnownIssues.Where(ids.Contains) ?? [], StringComparer.Ordinal)];
+        var isCarried = own is { CarriesLists: true } && !All.Any(option => ProjectOptions.IsTyped(parsed, option));
         return new KnownIssueChoice([.. issues.Where(issue => !dropped.Contains(issue.Id))], accepts)
         {
-            Sources = [.. sources.Select(source => source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source))],
+            Sources = [.. sources.Select(Resolve)],
             Dropped = dropped,
+            Texts = texts,
+            IsCarried = isCarried,
+            Later = later,
         };
     }
 
-    /// <summary>A run's own lists, as far as this machine has them, and the one in the working directory.</summary>
-    private static string[] FindDefaults(ImmutableArray<string> own, TextWriter error)
+    /// <summary>The values of <c>--known-issues</c> that name a list.</summary>
+    public static string[] RemoveNone(string[] named) => Array.FindAll(named, list => list != NoList || File.Exists(list));
+
+    public static List<KnownIssue> Combine(string[] sources) => Combine(sources, ConfigFile.ReadText);
+
+    private static string Resolve(string source) => source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source);
+
+    /// <summary>The lists that were typed, or the project's, or the one in the working directory.</summary>
+    private string[] FindCurrent(ParseResult parsed) =>
+        parsed.GetValue(_lists) is [_, ..] named ? RemoveNone(named)
+        : File.Exists(KnownIssueFile.Name) ? [KnownIssueFile.Name]
+        : [];
+
+    /// <summary>A run's own lists, followed by those of the project that have changed since.</summary>
+    private static (string[] Sources, ImmutableArray<string>? Later) Inherit(
+        RunLists stored, ImmutableArray<string> recorded, string[] current, TextWriter error)
     {
-        var found = own.RemoveAll(list => list != KnownIssueFile.Shipped && !File.Exists(list));
-        foreach (var missing in own.Except(found, StringComparer.Ordinal))
+        var own = stored.Locate(recorded);
+        foreach (var missing in own.Where(list => !RunLists.Exists(list)))
             error.WriteLine(ErrorLine.Of($"Warning: the run's list {missing} is missing: name it with --known-issues."));
-        return File.Exists(KnownIssueFile.Name) && !found.Contains(Path.GetFullPath(KnownIssueFile.Name))
-            ? [.. found, KnownIssueFile.Name]
-            : [.. found];
+        own = own.RemoveAll(list => !RunLists.Exists(list));
+        var files = current.Where(list => list != KnownIssueFile.Shipped).Select(Resolve).ToImmutableArray();
+        if (files.IsEmpty)
+            return ([.. own, .. stored.FindLater()], null);
+
+        var texts = own.Where(list => list != KnownIssueFile.Shipped).Select(ConfigFile.ReadText).ToList();
+        files = files.RemoveAll(file => File.Exists(file) && texts.Contains(ConfigFile.ReadText(file)));
+        return ([.. own, .. files], files);
     }
 
-    public static List<KnownIssue> Combine(string[] sources)
+    private static List<KnownIssue> Combine(string[] sources, Func<string, string> readText)
     {
         try
         {
-            var lists = KnownIssueFile.ReadAll(sources);
+            var lists = KnownIssueFile.ReadAll(sources, readText);
             foreach (var (list, source) in lists.Zip(sources).Where(pair => pair.Second != KnownIssueFile.Shipped))
             {
                 IssuePromises.CheckNames(list, source);

@@ -24,7 +24,7 @@ internal static class CommandReference
 
             Look up a command or an option here, or ask the program:
 
-                {Program} shrink --help
+                {Program} shrink --help-all
 
             In a clone, the make targets take most options as variables: `make rollout TIME_LIMIT=60` passes
             `--time-limit 60`. `make help` lists the targets. For exit codes, see [verdicts.md](verdicts.md#exit-codes).

@@ -1,13 +1,14 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using static Elastickv.Jepsen.Cli.Schemas.TypeSchema;
 
 namespace Elastickv.Jepsen.Cli.Manual;
 
-/// <summary>The JSON Schemas of the three kinds of configuration file, by their paths in the manual.</summary>
+/// <summary>The JSON Schemas of the configuration files, by their paths in the manual.</summary>
 internal static class SchemaFiles
 {
     public static IEnumerable<(string Path, string Text)> All =>
@@ -15,7 +16,31 @@ internal static class SchemaFiles
         ("scenarios/scenario.schema.json", ScenarioSchema.Format()),
         ("schemas/campaign.schema.json", JsonLayout.Format(Titled(Of(typeof(CampaignDefinition)), "campaign"))),
         ("schemas/known-issues.schema.json", JsonLayout.Format(Titled(DescribeKnownIssues(), "known issues"))),
+        ("schemas/jepsen.schema.json", JsonLayout.Format(Titled(DescribeProject(), "project file"))),
     ];
+
+    private static JsonObject DescribeProject()
+    {
+        var schema = Record([]);
+        schema["allowComments"] = true;
+        schema["properties"]!["$schema"] = Of(typeof(string));
+        foreach (var key in ProjectKey.All)
+            schema["properties"]![key.Name] = Of(key.Type);
+        return schema;
+    }
+
+    /// <summary>A bug, or a harmless error in either of its forms.</summary>
+    private static JsonObject DescribeEntry()
+    {
+        var (error, wrapper) = (Of(typeof(LawfulErrorExplanation)), Record([]));
+        error["properties"]!["kind"] = OneOf(["lawful-error"]);
+        error["required"]!.AsArray().Add((JsonNode)"kind");
+        wrapper["properties"]!["explains"] = ListOf(error.DeepClone().AsObject());
+        wrapper["required"] = List(["explains"]);
+        foreach (var name in (string[])["id", "link", "summary"])
+            (error["properties"]![name], wrapper["properties"]![name]) = (Of(typeof(string)), Of(typeof(string)));
+        return AnyOf(Define(typeof(KnownIssue)), error, wrapper);
+    }
 
     private static JsonObject DescribeKnownIssues()
     {
@@ -30,7 +55,7 @@ internal static class SchemaFiles
         var schema = AnyOf(document, ListOf(Reference("issue")), Reference("issue"));
         schema["definitions"] = new JsonObject
         {
-            ["issue"] = Define(typeof(KnownIssue)),
+            ["issue"] = DescribeEntry(),
             ["trigger"] = Define(typeof(IssueTrigger)),
         };
         return schema;

@@ -101,7 +101,7 @@ internal sealed class ClusterOptions
 
     /// <summary>A run of a plan, stored under a name.</summary>
     /// <exception cref="BadInputException">The plan has more or fewer nodes than Engines are named.</exception>
-    public RolloutRequest Read(ParseResult parsed, DriverChoice driver, Plan plan, string name)
+    public RolloutRequest Read(ParseResult parsed, DriverChoice driver, Plan plan, string name, RunFolder? replayed = null)
     {
         var engines = EngineList.Parse(parsed.GetRequiredValue(_engines));
         if (engines.Count > 0 && engines.Count != plan.Settings.Nodes)
@@ -112,7 +112,7 @@ internal sealed class ClusterOptions
         if (Upgrades(parsed) && !plan.Settings.Upgrades)
             throw new BadInputException(
                 "this plan upgrades no node: leave out --upgrade-from, or run the scenario build-upgrade.");
-        var (known, client) = (_known.Read(parsed), parsed.GetRequiredValue(_client));
+        var (known, client) = (_known.Read(parsed, replayed), parsed.GetRequiredValue(_client));
         return new RolloutRequest
         {
             Plan = plan,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -35,19 +36,24 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         var name = parsed.GetRequiredValue(_name);
         if (parsed.GetValue(_plan) is not { } file)
             return _cluster.Read(parsed, driver, await MakePlanAsync(parsed, driver, stop), name);
-        var request = _cluster.Read(parsed, driver, ReadPlan(parsed, file), name) with { PlanPath = file };
-        return request with { Recorded = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!).ReadSubject() };
+        var plan = ReadPlan(parsed, file);
+        var run = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
+        return _cluster.Read(parsed, driver, plan, name, run) with { PlanPath = file, Recorded = run.ReadSubject() };
     }
 
     private Plan ReadPlan(ParseResult parsed, string file)
     {
         foreach (var option in _random.All)
         {
-            if (parsed.GetResult(option) is { Implicit: false })
+            if (ProjectOptions.IsTyped(parsed, option))
                 throw new BadInputException($"{option.Name} is already set by the plan {file}: leave it out, or edit the plan.");
         }
 
-        return PlanFile.Read(file, faults);
+        // The admin tool of a plan from another machine gives way to the project's, or the one beside the node.
+        var plan = PlanFile.Read(file, faults);
+        return plan.Settings.AdminBinary is null || File.Exists(plan.Settings.AdminBinary)
+            ? plan
+            : plan with { Settings = plan.Settings with { AdminBinary = parsed.GetValue<string>("--admin-binary") } };
     }
 
     private async Task<Plan> MakePlanAsync(ParseResult parsed, DriverChoice driver, CancellationToken stop)

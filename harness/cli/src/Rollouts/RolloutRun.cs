@@ -3,6 +3,7 @@ using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -48,7 +49,7 @@ internal static class RolloutRun
         var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
         using var inUse = RunLock.Share(folder);
         var clock = new RunClock(TimeProvider.System);
-        var ending = new RunEnding(folder, faults, request.KnownIssues, output)
+        var ending = new RunEnding(folder, faults, request.KnownIssues with { IsCarried = true, Later = null }, output)
         {
             Archive = request.Archive,
             IsVerbose = request.IsVerbose,
@@ -57,6 +58,7 @@ internal static class RolloutRun
         await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.Say, signals.Stop))
         {
             PlanFile.Write(request.Plan, folder.Plan);
+            new RunLists(folder).Write(request.KnownIssues);
             // A run that is a part of something larger is not what a person looks for next.
             if (request.Folder is null)
                 store.MarkLatest(folder);
@@ -100,7 +102,7 @@ internal static class RolloutRun
         using var workload = WorkloadCatalogue.Create(request.Plan, TimeProvider.System, request.Client);
         var early = new EarlyFindings();
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.DriverNote, [], $"{request.Driver}"));
-        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject));
+        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject with { CarriesLists = true }));
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.ClientNote, [], ClientNames.Describe(request.Client)));
         if (request.Subject.Commit is { } commit)
             timeline.Append(new RunEvent(0, RunEventKind.Note, RunNote.Commit, [], commit));

@@ -41,7 +41,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     {
         var clock = new RunClock(TimeProvider.System);
         var stored = Load() with { KnownIssues = known.Issues, AcceptsKnown = known.Accepts };
-        stored = stored with { Subject = known.RecordIn(stored.Subject) };
+        stored = stored with { Subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried } };
         if (stored.IsPruned)
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
@@ -49,6 +49,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         await using var progress = output == TextWriter.Null ? null : Heartbeat.Start("judging", Console.Error);
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
         var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
+        new RunLists(folder).WriteLater(known);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
         if (IsVerbose)
             await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");

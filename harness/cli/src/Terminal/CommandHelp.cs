@@ -30,14 +30,7 @@ internal static class CommandHelp
     public static IEnumerable<string> Format(Command command)
     {
         var left = command.Options.Where(option => !option.Hidden).ToList();
-        var arguments = string.Concat(command.Arguments.Select(argument => $" {argument.Name.ToUpperInvariant()}"));
-        List<string> lines =
-        [
-            .. Wrap("", command.Description),
-            "",
-            $"Usage: {Executable.Name} {command.Name}{arguments} [options]",
-            .. command.Arguments.SelectMany(argument => Row(argument.Name.ToUpperInvariant(), argument.Description)),
-        ];
+        var lines = FormatUsage(command);
         foreach (var (title, names) in Groups)
             Add(title, [.. names.SelectMany(name => left.Where(option => option.Name == name))]);
         Add("Other options", [.. left]);
@@ -49,6 +42,32 @@ internal static class CommandHelp
                 lines.AddRange(["", $"{title}:", .. options.SelectMany(Row)]);
             left.RemoveAll(options.Contains);
         }
+    }
+
+    /// <summary>Only the named options, and the first paragraph of the details.</summary>
+    public static IEnumerable<string> FormatEveryday(Command command, string[] names)
+    {
+        var lines = FormatUsage(command);
+        var shown = names.SelectMany(name => command.Options.Where(option => option.Name == name)).ToList();
+        if (shown.Count > 0)
+            lines.AddRange(["", "Options:", .. shown.SelectMany(Row)]);
+        if (command is DetailedCommand { Details: var details })
+            lines.AddRange(["", details.Split("\n\n")[0]]);
+        if (shown.Count < command.Options.Count)
+            lines.AddRange(["", $"jepsen.json overrides the defaults. {EverydayHelp.AllOption} shows all options."]);
+        return lines;
+    }
+
+    private static List<string> FormatUsage(Command command)
+    {
+        var arguments = string.Concat(command.Arguments.Select(argument => $" {argument.Name.ToUpperInvariant()}"));
+        return
+        [
+            .. Wrap("", command.Description),
+            "",
+            $"Usage: {Executable.Name} {command.Name}{arguments} [options]",
+            .. command.Arguments.SelectMany(argument => Row(argument.Name.ToUpperInvariant(), argument.Description)),
+        ];
     }
 
     private static List<string> Row(Option option)

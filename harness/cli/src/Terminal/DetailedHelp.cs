@@ -11,7 +11,10 @@ internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : Synchro
     public static void Install(RootCommand root)
     {
         foreach (var help in root.Options.OfType<HelpOption>())
+        {
+            help.Aliases.Add(EverydayHelp.AllOption);
             help.Action = new DetailedHelp((SynchronousCommandLineAction)help.Action!);
+        }
     }
 
     /// <summary>Help is given whatever else is missing.</summary>
@@ -19,14 +22,23 @@ internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : Synchro
 
     public override int Invoke(ParseResult parseResult)
     {
+        var showsAll = parseResult.Tokens.Any(token => token.Value == EverydayHelp.AllOption);
         if (parseResult.CommandResult.Command is RootCommand root)
         {
-            parseResult.InvocationConfiguration.Output.WriteLine(string.Join('\n', RootHelp.Format(root)));
+            parseResult.InvocationConfiguration.Output.WriteLine(string.Join('\n', RootHelp.Format(root, showsAll)));
             return 0;
         }
 
         var (command, code) = (parseResult.CommandResult.Command, 0);
-        if (command.Options.Count >= CommandHelp.ManyOptions && command.Parents.All(parent => parent is RootCommand))
+        var isTop = command.Parents.All(parent => parent is RootCommand);
+        if (isTop && !showsAll && EverydayHelp.Options.TryGetValue(command.Name, out var names))
+        {
+            parseResult.InvocationConfiguration.Output.WriteLine(
+                string.Join('\n', CommandHelp.FormatEveryday(command, names)));
+            return 0;
+        }
+
+        if (isTop && command.Options.Count >= CommandHelp.ManyOptions)
             parseResult.InvocationConfiguration.Output.WriteLine($"{string.Join('\n', CommandHelp.Format(command))}\n");
         else
             code = usual.Invoke(parseResult);

@@ -13,8 +13,20 @@ internal static class ParseErrorText
         var command = parsed.CommandResult.Command;
         if (command.Subcommands.Count > 0 && command.Action is null)
             return $"{Commands(command, parsed.UnmatchedTokens)} See '{HelpOf(parsed)}'.";
-        return $"{FindMisspeltOption(parsed) ?? Reason(parsed.Errors[0])} See '{HelpOf(parsed)}'.";
+        var reason = FindMisspeltOption(parsed) ?? FindStrayOption(parsed) ?? Reason(parsed.Errors[0]);
+        return $"{reason} See '{HelpOf(parsed)}'.";
     }
+
+    /// <summary>Describes an unknown option that the parser has taken for a path; null if there is none.</summary>
+    public static string? FindStrayOption(ParseResult parsed) =>
+        parsed.Errors.Count > 0 || parsed.Action != parsed.CommandResult.Command.Action
+        || parsed.Tokens.Any(token => token.Type == TokenType.DoubleDash)
+        || parsed.CommandResult.Command.Name == "instrument"
+            ? null
+            : parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens)
+                .Where(token => token.Value is ['-', '-', ..] && !Path.Exists(token.Value))
+                .Select(token => ErrorLine.Of($"{token.Value} is not an option of {parsed.CommandResult.Command.Name}."))
+                .FirstOrDefault();
 
     /// <summary>The parser may have taken it for an argument, and then complains of the next word.</summary>
     private static string? FindMisspeltOption(ParseResult parsed)

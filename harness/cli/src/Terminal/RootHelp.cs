@@ -7,10 +7,10 @@ internal static class RootHelp
 {
     public static readonly string[] Examples =
     [
+        "init",
         "rollout",
-        "rollout --node-binary ./elastickv --known-issues elastickv --accept-known",
-        "campaign pull-request --image elastickv:new --against elastickv:main",
-        "scenario stale-leader --node-binary ./elastickv",
+        "campaign pull-request --against ./elastickv-base",
+        "campaign gate",
         "explain > bug.md",
     ];
 
@@ -18,6 +18,7 @@ internal static class RootHelp
     [
         ("Test a build",
         [
+            ("init", "Write jepsen.json, so that other commands need no options"),
             ("rollout", "Run the encryption rollout under load and random faults"),
             ("scenario", "Run one fixed sequence of faults, built in or from a file"),
             ("campaign", "Run many tests for one verdict: pull-request, nightly or gate"),
@@ -62,14 +63,16 @@ internal static class RootHelp
         ]),
     ];
 
-    public static IEnumerable<string> Format(Command root) =>
+    public static IEnumerable<string> Format(Command root, bool showsAll) =>
     [
         root.Description ?? "",
         "",
         $"Usage: {Executable.Name} COMMAND [options] | COMMAND --help | --version",
-        .. Groups.SelectMany(group =>
-            group.Commands.Select(command => $"  {command.Name,-13}{command.Line}").Prepend($"\n{group.Title}:")),
+        .. Groups.SelectMany(group => group.Commands
+            .Where(command => showsAll || EverydayHelp.Options.ContainsKey(command.Name))
+            .Select((command, place) => $"{(place == 0 ? $"\n{group.Title}:\n" : "")}  {command.Name,-13}{command.Line}")),
         "",
+        .. showsAll ? [] : (string[])[$"{EverydayHelp.AllOption} lists all {root.Subcommands.Count} commands."],
         "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the suite failed.",
         "",
         "Examples:",

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Manual;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -12,6 +13,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 public sealed class ConfigFilesTests : IDisposable
 {
+    private const string Settings = "scenario rollout-quiet --dry-run --driver process --settings-file";
     private const string Known = "judge run --known-issues";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
@@ -34,6 +36,10 @@ public sealed class ConfigFilesTests : IDisposable
     [TestCase(Known, """{"id": "a", "link": "", "explains": [{"kind": "x"}]}""", "\"explains[0].kind\" must be one of")]
     [TestCase(
         "scenario", """{"version": 1, "steps": [{"wait": {"on": "x"}}]}""", "\"wait.on\" must be one of election")]
+    [TestCase(Settings, """[{"name": "a", "args": "-x"}, {"name": "a", "args": "-y"}]""", "a is defined twice")]
+    [TestCase(Settings, """[{"name": "a", "args": "-x", "allows": {".": "answer"}}]""", "matches every error")]
+    [TestCase("merge --out x --drop-known", "", "--drop-known is not an option of merge")]
+    [TestCase("merge --out x --known-issues none", "", "mine.json")]
     public async Task A_mistake_is_named(string command, string text, string reason) =>
         (await CommandLineRun.OfAsync([.. command.Split(' '), Write(text)])).IsBadInput(reason);
 
@@ -48,6 +54,16 @@ public sealed class ConfigFilesTests : IDisposable
 
         Assert.That((issue.Id, issue.Nodes.Single()), Is.EqualTo(("1201", "d9a")));
         Assert.That((part.Seeds.Single(), part.TimeLimit), Is.EqualTo((7UL, (int?)90)));
+    }
+
+    [Test]
+    public async Task Settings_take_commas_and_a_variable_takes_false()
+    {
+        var file = Write("""[{"name": "a", "env": {"X": false}}]""");
+
+        var run = await CommandLineRun.OfAsync([.. Settings.Split(' '), file, "--setting", "a,tso"]);
+
+        Assert.That(run.Output, Does.Contain("setting a on").And.Contain("setting tso on"), run.Error);
     }
 
     [TestCase("k1", true)]
@@ -69,6 +85,9 @@ public sealed class ConfigFilesTests : IDisposable
     public void The_schemas_accept_the_shipped_examples_and_refuse_a_wrong_field()
     {
         Assert.That(Matches("campaign", CampaignFile.Example));
+        Assert.That(Matches("jepsen", ProjectTemplates.FormatProject("\"image\": \"a\"")));
+        Assert.That(Matches("jepsen", """{"seed": 1}"""), Is.False);
+        Assert.That(Matches("known-issues", """[{"kind": "lawful-error", "error": "a", "means": "no-leader"}]"""));
         Assert.That(Matches("known-issues", KnownIssueFile.ReadShippedText()));
         Assert.That(Matches("known-issues", """{"$schema": "x", "issues": []}"""));
         Assert.That(Matches("campaign", """{"parts": [{"seed": 1}]}"""), Is.False);

@@ -13,6 +13,7 @@ public sealed class CataloguePagesTests : IDisposable
     [TestCase("faults.md")]
     [TestCase("scenarios.md")]
     [TestCase("schemas/campaign.schema.json")]
+    [TestCase("schemas/jepsen.schema.json")]
     [TestCase("schemas/known-issues.schema.json")]
     public async Task A_generated_page_is_up_to_date(string page)
     {

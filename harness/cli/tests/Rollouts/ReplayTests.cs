@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Shrinking;
 using Elastickv.Jepsen.Cli.Tests.Repository;
@@ -39,6 +40,25 @@ public sealed class ReplayTests : IDisposable
             Assert.That((replay.Recorded?.Commit, replay.Recorded?.Suite), Is.EqualTo(("abc", Subjects.SuiteVersion)));
             Assert.That(SubjectText.Change(recorded, subject), Is.Null);
         });
+    }
+
+    [Test]
+    public async Task A_replay_inherits_the_lists_of_its_run_when_their_files_are_gone()
+    {
+        var list = Path.Combine(_run.Root, "mine.json");
+        await File.WriteAllTextAsync(list, """
+            [{"id": "a", "link": "", "signature": "a"}, {"id": "b", "link": "", "signature": "b"}]
+            """);
+        await RecordAsync("--known-issues", list, "--drop-known", "b", "--accept-known");
+        File.Delete(list);
+        File.Delete(Binary);
+
+        var words = await Checkout.SplitAsync(ReplayCommand.Rollout(_run.Plan, _run.ReadSubject()));
+        var known = (await ReadAsync(words[2..])).KnownIssues;
+
+        Assert.That(words[4..], Is.EqualTo(["--node-binary", "./my node"]));
+        Assert.That((known.Issues.Single().Id, known.Accepts), Is.EqualTo(("a", true)));
+        Assert.That((await ReadAsync([.. words[2..], "--known-issues", "none"])).KnownIssues.Issues, Is.Empty);
     }
 
     [Test]
@@ -89,8 +109,9 @@ public sealed class ReplayTests : IDisposable
         var request = await ReadAsync(["--node-binary", Binary, .. options]);
         var subject = await Subjects.DescribeAsync(request, CancellationToken.None);
         PlanFile.Write(request.Plan, _run.Plan);
+        new RunLists(_run).Write(request.KnownIssues);
         using var timeline = TimelineWriter.Create(_run.Timeline);
-        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject));
+        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], subject with { CarriesLists = true }));
         return subject;
     }
 

@@ -11,12 +11,24 @@ public sealed class RootHelpTests
         using var signals = new Signals(CancellationToken.None);
         var root = CommandLine.CreateRoot(FaultCatalogue.All, signals);
 
-        var lines = (await CommandLineRun.OfAsync("--help")).Output.Split("Examples:")[0].Split('\n');
+        var lines = (await CommandLineRun.OfAsync("--help-all")).Output.Split("Examples:")[0].Split('\n');
 
         Assert.That(
             lines.Where(line => line.StartsWith(' ')).Select(line => line.Trim().Split(' ')[0]),
             Is.EquivalentTo(root.Subcommands.Where(command => !command.Hidden).Select(command => command.Name)));
         Assert.That(lines.Max(line => line.Length), Is.LessThanOrEqualTo(80));
         Assert.That(RootHelp.Examples.SelectMany(example => root.Parse(example.Split('>')[0]).Errors), Is.Empty);
+    }
+
+    [Test]
+    public async Task Help_has_the_everyday_part_and_names_the_option_for_the_rest()
+    {
+        var commands = (await CommandLineRun.OfAsync("--help")).Output;
+        var everyday = (await CommandLineRun.OfAsync("campaign", "--help")).Output;
+        var all = (await CommandLineRun.OfAsync("campaign", "--help-all")).Output;
+
+        Assert.That(commands.Split("Examples:")[0].Split('\n').Count(line => line.StartsWith(' ')), Is.InRange(8, 11));
+        Assert.That(everyday, Does.Contain("--budget").And.Contain("--help-all").And.Not.Contain("--archive"));
+        Assert.That(all, Does.Contain("--archive"));
     }
 }

@@ -45,10 +45,14 @@ public static class KnownIssueFile
     /// <returns>The issues of each source.</returns>
     /// <exception cref="MalformedInputException">One is no such list; the message says where and why.</exception>
     /// <exception cref="IOException">One cannot be read.</exception>
-    public static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(IReadOnlyList<string> sources)
+    public static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(IReadOnlyList<string> sources) =>
+        ReadAll(sources, ConfigFile.ReadText);
+
+    internal static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(
+        IReadOnlyList<string> sources, Func<string, string> readText)
     {
         var lists = sources
-            .Select(source => source == Shipped ? ShippedList.Value : Parse(ConfigFile.ReadText(source), source))
+            .Select(source => source == Shipped ? ShippedList.Value : Parse(readText(source), source))
             .ToImmutableArray();
         var ids = lists.SelectMany(list => list).Select(issue => issue.Id).ToHashSet(StringComparer.Ordinal);
         foreach (var (list, source) in lists.Zip(sources))
@@ -63,6 +67,7 @@ public static class KnownIssueFile
     internal static ImmutableArray<KnownIssue> Parse(string text, string source)
     {
         var root = ConfigFile.Parse(text, source);
+        LawfulEntry.CompleteAll(root is JsonObject document ? document[ListField] ?? root : root);
         try
         {
             return root is JsonObject fields && fields.ContainsKey(ListField)

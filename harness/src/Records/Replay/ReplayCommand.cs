@@ -9,10 +9,10 @@ public static class ReplayCommand
     /// <param name="plan">The path of a plan file.</param>
     /// <param name="subject">What the run tested; null if it did not record that.</param>
     public static string Rollout(string plan, RunSubject? subject) =>
-        ShellWords.Join([OwnCommand.Name, "rollout", "--plan", plan, .. subject is null ? [] : Options(subject)]);
+        ShellWords.Join([OwnCommand.Name, "rollout", "--plan", plan, .. subject is null ? [] : Options(Trim(subject))]);
 
     public static string Judge(string folder, RunSubject? subject) =>
-        ShellWords.Join([OwnCommand.Name, "judge", folder, .. subject is null ? [] : KnownIssueOptions(subject)]);
+        ShellWords.Join([OwnCommand.Name, "judge", folder, .. subject is null ? [] : KnownIssueOptions(Trim(subject))]);
 
     /// <summary>The options that select the subject. What a plan stores, such as node arguments, is not among them.</summary>
     public static IEnumerable<string> Options(RunSubject subject) =>
@@ -22,6 +22,17 @@ public static class ReplayCommand
         .. subject.Client is { } client ? (string[])["--client", client] : [],
         .. KnownIssueOptions(subject),
     ];
+
+    /// <summary>Leaves out the lists that the run carries, and the folders of binaries on another machine.</summary>
+    private static RunSubject Trim(RunSubject subject)
+    {
+        return subject.CarriesLists
+            ? subject with { KnownIssues = null, Node = Locate(subject.Node)!, Previous = Locate(subject.Previous) }
+            : subject;
+
+        static string? Locate(string? build) =>
+            build is ['/', ..] && !File.Exists(build) ? $"./{Path.GetFileName(build)}" : build;
+    }
 
     private static string[] NodeOptions(RunSubject subject) => subject switch
     {

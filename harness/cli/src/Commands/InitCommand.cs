@@ -1,0 +1,103 @@
+using System.CommandLine;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>init</c>: sets up a checkout, and overwrites nothing.</summary>
+internal sealed partial class InitCommand
+{
+    private const string Summary = $"Write {ProjectFile.Name} and the empty lists that it names, so that other "
+        + "commands need no options. Existing files are left as they are.";
+
+    private const string UsualBinary = "elastickv";
+
+    private readonly Argument<string> _folder = new("folder")
+    {
+        Description = "The root of elastickv's checkout.",
+        DefaultValueFactory = _ => ".",
+    };
+
+    private readonly Option<string?> _binary = new("--node-binary")
+    {
+        Description = $"The binary to test. [default: {UsualBinary} in that folder]",
+    };
+
+    private readonly Option<string?> _image = new("--image") { Description = "The image to test instead." };
+
+    private readonly Option<string?> _workflow = new("--workflow")
+    {
+        Description = "Also writes a GitHub workflow, which takes the suite from this repository and revision.",
+        HelpName = "OWNER/REPOSITORY@REF",
+    };
+
+    public static Command Create()
+    {
+        var init = new InitCommand();
+        var command = new Command("init", Summary) { init._folder, init._binary, init._image, init._workflow };
+        command.SetAction(init.Run);
+        return command;
+    }
+
+    private int Run(ParseResult parsed)
+    {
+        var (folder, output) = (parsed.GetRequiredValue(_folder), parsed.InvocationConfiguration.Output);
+        var (binary, image) = (parsed.GetValue(_binary), parsed.GetValue(_image));
+        if (!Directory.Exists(folder))
+            throw new BadInputException($"{folder} is not a folder: name the root of elastickv's checkout.");
+        if (binary is "" || image is "" || (binary is not null && image is not null))
+            throw new BadInputException("name one build: give either --node-binary or --image a value.");
+
+        binary = binary is null ? UsualBinary : MakePortable(binary, folder);
+        var node = $"\"{(image is null ? "node-binary" : "image")}\": {JsonSerializer.Serialize(image ?? binary)}";
+        var isNew = !Path.Exists(Path.Combine(folder, ProjectFile.Name));
+        List<(string Path, string Text)> files =
+            [.. isNew ? ProjectTemplates.Companions : [], (ProjectFile.Name, ProjectTemplates.FormatProject(node))];
+        if (parsed.GetValue(_workflow) is { } suite)
+            files.Add((ProjectTemplates.WorkflowPath, FormatWorkflow(suite)));
+        foreach (var (name, text) in files)
+            output.WriteLine(TryCreate(Path.Combine(folder, name), text) ? $"wrote {name}" : $"kept  {name}: it exists");
+
+        var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
+            ? $"go build -o {ShellWords.Quote(binary)} . && "
+            : "";
+        output.WriteLine($"Commit these files. Next: {build}{Executable.Name} rollout");
+        return ExitCode.Valid;
+    }
+
+    private static string MakePortable(string binary, string folder) =>
+        Path.GetRelativePath(folder, binary) is var relative && relative is ['.', '.', ..] && Path.IsPathRooted(binary)
+            ? binary
+            : relative;
+
+    private static string FormatWorkflow(string suite) => Suite().Match(suite) is { Success: true } match
+        ? ProjectTemplates.FormatWorkflow(match.Groups["repository"].Value, match.Groups["revision"].Value)
+        : throw new BadInputException(
+            $"--workflow {suite} does not name the suite on GitHub: write OWNER/REPOSITORY@REF, with a tag or commit.");
+
+    private static bool TryCreate(string path, string text)
+    {
+        if (Path.Exists(path))
+            return false;
+        try
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            using var file = new StreamWriter(new FileStream(path, FileMode.CreateNew));
+            file.Write(text);
+            return true;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new BadInputException($"cannot write {path}: {failure.Message} Correct that, and repeat.", failure);
+        }
+    }
+
+    [GeneratedRegex(
+        @"^(?<repository>\w[\w.-]*/[\w.-]+)@(?<revision>[\w./+-]+)\z",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Suite();
+}

@@ -1,0 +1,83 @@
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Projects;
+
+/// <summary>The files that <c>init</c> writes.</summary>
+internal static class ProjectTemplates
+{
+    public const string WorkflowPath = ".github/workflows/elastickv-jepsen.yml";
+    private const string ApprovedChanges = "jepsen-approved-changes.txt";
+
+    /// <summary>The files that a new project file names.</summary>
+    public static IEnumerable<(string Path, string Text)> Companions =>
+    [
+        (KnownIssueFile.Name, "[\n]\n"),
+        (ApprovedChanges, "# Intended changes of answers, one on each line. A comparison prints the lines to add.\n"),
+    ];
+
+    /// <param name="node">The key and the value that name the build, as JSON.</param>
+    public static string FormatProject(string node) => $$"""
+        // The options of elastickv-jepsen for this repository. Paths are relative to this file.
+        {
+          // The build to test. The gate also tests the admin tool; the default is the one beside the binary.
+          {{node}},
+          // "admin-binary": "elastickv-admin",
+
+          // The bugs that ship with the suite, and your own list. Only other bugs fail a run.
+          "known-issues": ["{{KnownIssueFile.Shipped}}", "{{KnownIssueFile.Name}}"],
+          "accept-known": true,
+          // Known bugs that you have fixed, and that must not come back.
+          "drop-known": [],
+
+          // A pull request fails if it changes an answer, unless the change is approved.
+          "same-answers": true,
+          "approved-changes": "{{ApprovedChanges}}",
+          // Your own tables of requests to compare.
+          "requests": [],
+
+          // Optional settings for every node, such as "tso".
+          "setting": [],
+
+          // What the release gate may leave untested, and the promises that it must find kept.
+          "allow-skip": [],
+          "require-promises": [],
+
+          // The folder of all runs. Git ignores it.
+          "store": "jepsen-store"
+        }
+
+        """;
+
+    public static string FormatWorkflow(string repository, string revision) => $$$"""
+        # Tests pull requests, searches for bugs every night, and runs the release gate when started by hand.
+        # The options are in jepsen.json.
+        name: elastickv-jepsen
+        on:
+          pull_request:
+          schedule:
+            - cron: "0 2 * * *"
+          workflow_dispatch:
+        permissions:
+          contents: read
+        jobs:
+          pull-request:
+            if: github.event_name == 'pull_request'
+            uses: {{{repository}}}/.github/workflows/campaign.yml@{{{revision}}}
+            with:
+              source: ${{ github.repository }}
+              commit: ${{ github.sha }}
+          nightly:
+            if: github.event_name == 'schedule'
+            uses: {{{repository}}}/.github/workflows/nightly.yml@{{{revision}}}
+            with:
+              source: ${{ github.repository }}
+              commit: ${{ github.sha }}
+          gate:
+            if: github.event_name == 'workflow_dispatch'
+            uses: {{{repository}}}/.github/workflows/gate.yml@{{{revision}}}
+            with:
+              source: ${{ github.repository }}
+              commit: ${{ github.sha }}
+
+        """;
+}

@@ -1,0 +1,109 @@
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Projects;
+
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class ProjectFileTests : IDisposable
+{
+    private const string Whole = """
+        {"node-binary": "bin/node", "admin-binary": "admin", "known-issues": ["elastickv", "my list.json"],
+         "drop-known": "U-01", "node-arg": "--a=b c", "same-answers": true, "require-promises": "all", "store": "runs"}
+        """;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("jepsen project ").FullName;
+
+    private string Project => Path.Combine(_folder, ProjectFile.Name);
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [TestCase("rollout", "--node-binary", "@/bin/node")]
+    [TestCase("rollout", "--known-issues", "elastickv|@/my list.json")]
+    [TestCase("rollout", "--node-arg", "--a=b c")]
+    [TestCase("rollout", "--store", "@/runs")]
+    [TestCase("rollout --node-binary other", "--node-binary", "other")]
+    [TestCase("rollout --image other", "--node-binary", "")]
+    [TestCase("rollout --image other", "--admin-binary", "")]
+    [TestCase("rollout --known-issues none", "--drop-known", "")]
+    [TestCase("rollout --plan plan.json", "--node-arg", "")]
+    [TestCase("campaign gate", "--require-promises", "all")]
+    [TestCase("campaign pull-request", "--require-promises", "")]
+    [TestCase("campaign pull-request --against base", "--same-answers", "true")]
+    [TestCase("campaign nightly --against base", "--same-answers", "")]
+    [TestCase("judge --verbose", "directory", "@/runs/latest")]
+    [TestCase("judge other", "directory", "other")]
+    public void A_key_applies_where_it_can_unless_an_option_overrides_it(string typed, string name, string expected)
+    {
+        File.WriteAllText(Project, Whole);
+        string[] args = [.. typed.Split(' '), "--project", Project];
+
+        var tokens = ProjectOptions.Apply(CreateRoot().Parse(args), args).GetResult(name)?.Tokens ?? [];
+
+        Assert.That(string.Join('|', tokens), Is.EqualTo(expected.Replace("@", _folder, StringComparison.Ordinal)));
+    }
+
+    [TestCase("{\r\n// é\r\n\"node_binery\": 1}", ":3: unknown key \"node_binery\": did you mean node-binary?")]
+    [TestCase("{\"binary\": 1}", "did you mean node-binary?")]
+    [TestCase("{\"seed\": 1}", "use one of node-binary")]
+    [TestCase("{\n\"accept-known\": \"maybe\"}", ":2: \"accept-known\" must be true or false")]
+    [TestCase("{\"store\": \"\"}", "empty")]
+    [TestCase("{\"image\": \"a\",\n\"node-binary\": \"b\"}", ":2: keep only one")]
+    [TestCase("[]", "write an object")]
+    [TestCase("{\n\n\"known-issues\": \"missing.json\"}", "jepsen.json:3)")]
+    public async Task A_mistake_is_named_with_its_line(string text, string reason)
+    {
+        await File.WriteAllTextAsync(Project, text);
+
+        (await DryRunAsync()).IsBadInput(reason);
+    }
+
+    [Test]
+    public void The_search_goes_upwards_but_not_into_a_shared_folder()
+    {
+        var below = Directory.CreateDirectory(Path.Combine(_folder, "a/b")).FullName;
+        File.WriteAllText(Project, "{}");
+        var found = ProjectFile.Find(below);
+
+        File.SetUnixFileMode(_folder, File.GetUnixFileMode(_folder) | UnixFileMode.StickyBit);
+
+        Assert.That(found, Is.EqualTo(Project));
+        Assert.That(ProjectFile.Find(below), Is.Null);
+    }
+
+    [Test]
+    public async Task Init_writes_a_usable_project_and_overwrites_nothing()
+    {
+        var list = Path.Combine(_folder, "known-issues.json");
+        await File.WriteAllTextAsync(list, "[/* mine */]");
+
+        await CommandLineRun.OfAsync("init", _folder);
+        await CommandLineRun.OfAsync("init", _folder, "--image", "other", "--workflow", "o/r@v1");
+        var run = await DryRunAsync();
+
+        Assert.That(run.Code, Is.Zero, run.Error);
+        Assert.That(run.Output.Split('\n')[0], Does.StartWith("project ").And.EndWith(ProjectFile.Name));
+        Assert.That(await File.ReadAllTextAsync(list), Is.EqualTo("[/* mine */]"));
+        Assert.That(
+            await File.ReadAllTextAsync(Path.Combine(_folder, ProjectTemplates.WorkflowPath)),
+            Does.Contain("o/r/.github/workflows/gate.yml@v1"));
+    }
+
+    [Test]
+    public async Task Init_writes_nothing_for_bad_input()
+    {
+        (await CommandLineRun.OfAsync("init", _folder, "--workflow", "o/r@v1\nrun: x")).IsBadInput("OWNER/REPOSITORY");
+
+        Assert.That(Directory.GetFileSystemEntries(_folder), Is.Empty);
+    }
+
+    private static RootCommand CreateRoot()
+    {
+        using var signals = new Signals(CancellationToken.None);
+        return CommandLine.CreateRoot(FaultCatalogue.All, signals);
+    }
+
+    private Task<CommandLineRun> DryRunAsync() =>
+        CommandLineRun.OfAsync("scenario", "rollout-quiet", "--dry-run", "--driver", "process", "--project", Project);
+}
