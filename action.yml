@@ -4,10 +4,12 @@ inputs:
   campaign:
     description: pull-request, nightly, gate, or the path of a campaign file
     default: pull-request
+  project:
+    description: The project file, or none. The default is jepsen.json, if there is one. Inputs override it.
   image:
     description: The node under test, as an image. It is pulled if the runner does not have it.
   binary:
-    description: The node under test, as the path of a program. With neither image nor binary, the reference node is tested.
+    description: The node under test, as the path of a program. The default is the project file's, or the reference node.
   instrument:
     description: The node under test, as a Go checkout that is built with points. The input against may then be one too.
   go-build-args:
@@ -17,8 +19,10 @@ inputs:
   commit:
     description: The commit that the node was built from, for reports and trends
   known-issues:
-    description: Files of known issues, one on each line; elastickv is the list that ships with the suite
-    default: elastickv
+    description: >-
+      Files of known issues, one on each line; elastickv is the list that ships with the suite. With auto, the project
+      file names the lists and says whether they are accepted; without that file, auto means elastickv.
+    default: auto
   accept-known:
     description: Whether runs pass if they show only known issues (true or false)
     default: "true"
@@ -139,6 +143,7 @@ runs:
       shell: bash
       env:
         INPUT_CAMPAIGN: ${{ inputs.campaign }}
+        INPUT_PROJECT: ${{ inputs.project }}
         INPUT_IMAGE: ${{ inputs.image }}
         INPUT_BINARY: ${{ steps.instrument.outputs.binary || inputs.binary }}
         INPUT_DIFF: ${{ inputs.diff }}

@@ -20,6 +20,18 @@ on:
         description: The node under test, as the path of a program in the artifact
         type: string
         default: ""
+      project:
+        description: The project file in the calling repository, or none. The default is jepsen.json, if there is one.
+        type: string
+        default: ""
+      instrument:
+        description: The node under test, as a folder of the calling repository that is built with points, such as .
+        type: string
+        default: ""
+      diff:
+        description: For pull-request on a node with points, a diff file or the base revision
+        type: string
+        default: ""
       artifact:
         description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
         type: string
@@ -33,9 +45,11 @@ on:
         type: string
         default: ""
       known-issues:
-        description: Files of known issues in the calling repository, one on each line; elastickv is the shipped list
+        description: >-
+          Files of known issues in the calling repository, one on each line; elastickv is the shipped list. With auto,
+          the project file names the lists and says whether they are accepted; without that file, auto means elastickv.
         type: string
-        default: elastickv
+        default: auto
       accept-known:
         description: Whether runs pass if they show only known issues
         type: boolean
@@ -148,7 +162,7 @@ jobs:
           SHARDS: ${{ inputs.shards }}
         run: echo "list=[$(seq -s, "$SHARDS")]" >>"$GITHUB_OUTPUT"
       - id: source
-        if: inputs.source && !inputs.image && !inputs.binary
+        if: inputs.source && !inputs.image && !inputs.binary && !inputs.instrument
         uses: actions/checkout@v4
         with:
           repository: ${{ inputs.source }}
@@ -199,6 +213,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
+          fetch-depth: ${{ inputs.diff && '0' || '2' }}
           persist-credentials: false
       - name: Check out the suite at this workflow's own commit
         uses: actions/checkout@v4
@@ -220,6 +235,26 @@ jobs:
       - if: needs.prepare.outputs.commit
         name: Load the node's image
         run: docker load -i "$RUNNER_TEMP/image.tar"
+      - if: inputs.instrument
+        uses: actions/setup-go@v5
+        with:
+          go-version-file: ${{ inputs.instrument }}/go.mod
+      - id: base
+        if: inputs.instrument && !inputs.against && endsWith(github.ref, '/merge')
+        name: Check out the pull request's base, to build it with points too
+        env:
+          BASE: ${{ runner.temp }}/jepsen-base
+          FOLDER: ${{ inputs.instrument }}
+        run: git worktree add --detach "$BASE" HEAD^ && echo "folder=$BASE/$FOLDER" >>"$GITHUB_OUTPUT"
+      # A nightly first kills the node at the disk calls that earlier nights did not reach.
+      - id: previous
+        if: inputs.campaign == 'nightly'
+        name: Restore the previous result
+        uses: actions/cache/restore@v4
+        with:
+          path: jepsen-previous
+          key: ${{ inputs.name }}-result-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ${{ inputs.name }}-result-
       - name: Run the shard
         uses: ./.elastickv-jepsen
         with:
@@ -228,10 +263,14 @@ jobs:
           campaign: ${{ inputs.campaign }}
           image: ${{ needs.prepare.outputs.commit && format('elastickv:{0}', needs.prepare.outputs.commit) || inputs.image }}
           binary: ${{ inputs.binary }}
+          project: ${{ inputs.project }}
+          instrument: ${{ inputs.instrument }}
+          diff: ${{ inputs.diff }}
           commit: ${{ needs.prepare.outputs.commit || inputs.commit }}
           known-issues: ${{ inputs.known-issues }}
           accept-known: ${{ inputs.accept-known }}
-          against: ${{ inputs.against || needs.prepare.outputs.base }}
+          against: ${{ inputs.against || needs.prepare.outputs.base || steps.base.outputs.folder }}
+          baseline: ${{ inputs.baseline || steps.previous.outputs.cache-matched-key && 'jepsen-previous' || '' }}
           drop-known: ${{ inputs.drop-known }}
           upgrade-from: ${{ inputs.upgrade-from }}
           node-args: ${{ inputs.node-args }}

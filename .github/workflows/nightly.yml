@@ -16,6 +16,14 @@ on:
         description: The node under test, as the path of a program in the artifact
         type: string
         default: ""
+      project:
+        description: The project file in the calling repository, or none. The default is jepsen.json, if there is one.
+        type: string
+        default: ""
+      instrument:
+        description: The node under test, as a folder of the calling repository that is built with points, such as .
+        type: string
+        default: ""
       artifact:
         description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
         type: string
@@ -29,9 +37,11 @@ on:
         type: string
         default: ""
       known-issues:
-        description: Files of known issues in the calling repository, one on each line; elastickv is the shipped list
+        description: >-
+          Files of known issues in the calling repository, one on each line; elastickv is the shipped list. With auto,
+          the project file names the lists and says whether they are accepted; without that file, auto means elastickv.
         type: string
-        default: elastickv
+        default: auto
       accept-known:
         description: Whether runs pass if they show only known issues
         type: boolean
@@ -178,6 +188,8 @@ jobs:
       name: ${{ inputs.name || 'nightly' }}
       image: ${{ inputs.image }}
       binary: ${{ inputs.binary }}
+      project: ${{ inputs.project }}
+      instrument: ${{ inputs.instrument }}
       artifact: ${{ inputs.artifact }}
       source: ${{ inputs.source }}
       commit: ${{ inputs.commit }}
@@ -214,6 +226,8 @@ jobs:
       name: ${{ inputs.name || 'nightly' }}-soak
       image: ${{ inputs.image }}
       binary: ${{ inputs.binary }}
+      project: ${{ inputs.project }}
+      instrument: ${{ inputs.instrument }}
       artifact: ${{ inputs.artifact }}
       source: ${{ inputs.source }}
       commit: ${{ inputs.commit }}

@@ -61,6 +61,24 @@ internal sealed class ActionScriptsTests
         await ArgumentsAsync("INPUT_CAMPAIGN=gate", "INPUT_IMAGE=", "INPUT_ACCEPT_KNOWN=false", "INPUT_KNOWN_ISSUES=elastickv"),
         Is.EqualTo(["campaign", "gate", "--store=jepsen-store", "--known-issues=elastickv"]));
 
+    [TestCase(false, "gate", "auto", "true", "--known-issues=elastickv --accept-known")]
+    [TestCase(true, "gate", "auto", "false", "")]
+    [TestCase(true, "nightly", "auto", "true", "")]
+    [TestCase(true, "nightly", "auto", "false", "--accept-known=false")]
+    [TestCase(true, "gate", "mine.json", "false", "--known-issues=mine.json --accept-known=false")]
+    [TestCase(true, "gate", "", "true", "--known-issues=none --accept-known=false")]
+    public async Task The_project_file_decides_on_known_issues_unless_an_input_does(
+        bool hasFile, string campaign, string lists, string accepts, string expected)
+    {
+        if (hasFile)
+            await ShellAsync("echo {} >jepsen.json");
+
+        var arguments = await ArgumentsAsync(
+            $"INPUT_CAMPAIGN={campaign}", $"INPUT_KNOWN_ISSUES={lists}", $"INPUT_ACCEPT_KNOWN={accepts}");
+
+        Assert.That(string.Join(' ', arguments[3..]), Is.EqualTo(expected));
+    }
+
     [Test]
     public async Task Each_line_of_an_input_is_one_option() => Assert.That(
         (await ArgumentsAsync(
