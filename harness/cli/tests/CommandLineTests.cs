@@ -29,8 +29,8 @@ public sealed class CommandLineTests : IDisposable
         });
     }
 
-    [TestCase("frobnicate", "frobnicate is not a command of elastickv-jepsen: use rollout, judge")]
-    [TestCase("", "elastickv-jepsen needs a command: use rollout, judge")]
+    [TestCase("frobnicate", "frobnicate is not a command of elastickv-jepsen: use init, rollout, judge")]
+    [TestCase("", "elastickv-jepsen needs a command: use init, rollout, judge")]
     [TestCase("bench", "bench needs a command: use node, checkers, scan, judge, second-check, audit. See 'elastickv-jepsen bench --help'")]
     [TestCase("bench frob", "frob is not a command of bench: use node, checkers, scan, judge, second-check, audit.")]
     [TestCase("bench scan --megabytes many", "--megabytes many is not a whole number. See 'elastickv-jepsen bench scan --help'")]
