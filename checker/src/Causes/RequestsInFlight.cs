@@ -32,6 +32,5 @@ internal static class RequestsInFlight
     private static long Distance(Clue crash, Operation operation) =>
         crash.Time is { } time ? Math.Abs(time - operation.Time) : long.MaxValue;
 
-    private static bool IsUnanswered(Operation operation) =>
-        operation.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == true;
+    private static bool IsUnanswered(Operation operation) => operation.Failure.IsUnanswered();
 }

@@ -41,8 +41,10 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
         var parts = CauseFinder.Find(evidence.Run, results, nameOf, context.Excuses);
 
         // That a history has no order, or that a cluster does not serve, says least about the bug.
-        var main = parts.MinBy(part => part.Mechanism == MechanismCatalogue.NotLinearizable
-            || evidence.MechanismOf(part.First).Scope == MechanismScope.Service)!;
+        var main = parts.MinBy(part => (
+            part.Mechanism == MechanismCatalogue.NotLinearizable
+                || evidence.MechanismOf(part.First).Scope == MechanismScope.Service,
+            part.Mechanism == MechanismCatalogue.KeepsFailing))!;
         var kinds = parts.SelectMany(part => part.Consequences.Add(part.Mechanism));
 
         // The findings alone may not tell an outage of all writes from the failures of one command.

@@ -67,18 +67,18 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         var others = new List<Attempt>();
         foreach (var attempt in attempts)
         {
-            if (attempt.HasCommitted && attempt.Invocation.Time > outageBegan)
+            if (attempt.HasStored && attempt.Invocation.Time > outageBegan)
                 outageBegan = null;
             if (!windows.Exists(window => IsAffected(window, attempt, leadership)))
                 continue;
-            if (attempt.HasCommitted && StopsWrites)
+            if (attempt.HasStored && StopsWrites)
                 committed = Math.Max(committed, attempt.Invocation.Time);
             if (!attempt.HasFailed || (OverlapsWrite && !HasLostRace(attempt, context.Evidence.Attempts)))
                 continue;
             if (Disturbed && !context.Evidence.Requests.Disturbances.Exists(cause => cause.Reaches(attempt)))
                 continue;
-            var hasError = Parameters.Matches(Error, attempt.Completion.Error);
-            if (!hasError && DecryptionFailures.IsOne(attempt.Completion.Error))
+            var hasError = Parameters.MatchesFailure(Error, attempt.Completion);
+            if (!hasError && !CanFollow(attempt.Completion))
                 continue;
             hasError = hasError
                 || signs.Exists(sign => sign.Begin > committed && IsAffected(sign, attempt, leadership));
@@ -94,14 +94,14 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         NearMatches.ReportFailures(context, Error, others);
     }
 
-    /// <summary>The first letter of a key names its workload.</summary>
     private static bool HasLostRace(Attempt loser, List<Attempt> attempts) => attempts.Exists(winner =>
         winner.Completion.Time >= loser.Invocation.Time && winner.Invocation.Time <= loser.Completion.Time
-        && (winner.IsOk || winner.Completion.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == true)
-        && winner.Request.Writes && winner.Key?.FirstOrDefault() == loser.Key?.FirstOrDefault());
+        && (winner.IsOk || winner.Completion.Failure.IsUnanswered())
+        && winner.Request.Writes && winner.Request.Workload == loser.Request.Workload);
 
-    private static bool Names(OperationValue value, string key) =>
-        value.Text == key || value.Items?.Any(item => Names(item, key)) == true;
+    /// <summary>Whether an outage can be its reason.</summary>
+    private static bool CanFollow(Operation failed) =>
+        !failed.Failure.IsWrongReply() && !DecryptionFailures.IsOne(failed.Error);
 
     private bool Excuse(HistoryEditor history, Attempt attempt)
     {
@@ -120,7 +120,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
 
     private bool IsAffected(TriggerWindow window, Attempt attempt, Leadership leadership) =>
         window.Covers(attempt.Completion.Time)
-        && (window.Key is not { } key || attempt.Key == key || Names(attempt.Invocation.Value, key))
+        && (window.Key is not { } key || attempt.Names(key))
         && (StopsWrites && !window.Nodes.IsEmpty
             ? window.Nodes.Any(node => Leads(leadership, node, attempt.Completion.Time))
             : window.Concerns(attempt.Node));

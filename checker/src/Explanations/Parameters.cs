@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -43,4 +44,8 @@ internal static class Parameters
         Require(!signatures.IsEmpty, "an explanation lacks its \"signature\": draft one with the command known-issue");
         CheckTexts(signatures, "signature");
     }
+
+    /// <summary>A timeout of the client also matches by its released words, however a history words it.</summary>
+    public static bool MatchesFailure(string pattern, Operation failed) => Matches(pattern, failed.Error)
+        || (failed.Failure == Failure.TimedOut && Matches(pattern, ReleasedFailures.Timeout));
 }

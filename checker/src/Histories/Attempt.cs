@@ -15,7 +15,7 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     public bool IsOk => Completion.Type == OperationType.Ok;
 
     /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>
-    public bool HasFailed => !IsOk && Completion.Error is not (null or OwnWords.NotEnoughMoney);
+    public bool HasFailed => !IsOk && Completion.Failure is not (null or Failure.Declined);
 
     /// <summary>
     /// Whether it proves that the cluster commits writes. Removing what is not there succeeds without one.
@@ -27,6 +27,11 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
             true,
         _ => false,
     };
+
+    /// <summary>The same, including the generated requests whose reply shows that they stored something.</summary>
+    public bool HasStored => HasCommitted
+        || (IsOk && Completion.Value is { Count: 1 } steps && steps[0] is { Count: > 1 } step
+            && ShowsWrite(step[0].Text, step[step.Count - 1]));
 
     /// <summary>The key of the operation, or of its first step.</summary>
     public string? Key =>
@@ -50,4 +55,20 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
 
     /// <summary>Whether it sent one of these commands. An empty list stands for all.</summary>
     public bool Sends(ImmutableArray<string> commands) => commands.IsEmpty || Request.Commands.Any(commands.Contains);
+
+    /// <summary>Whether it reads or writes a key.</summary>
+    public bool Names(string key) => Key == key || Request.ImpliedKeys.Contains(key) || Holds(Invocation.Value, key);
+
+    private static bool Holds(OperationValue value, string key) =>
+        value.Text == key || value.Items?.Any(item => Holds(item, key)) == true;
+
+    private static bool ShowsWrite(string? command, OperationValue reply) => command switch
+    {
+        "INCR" or "LPUSH" or "RPUSH" => reply.Integer is not null,
+        "SET" or "SETEX" => reply.Text == "OK",
+        "PutItem" or "UpdateItem" or "PutObject" =>
+            reply.Text?.StartsWith("{\"Error\"", StringComparison.Ordinal) == false,
+        "ReceiveMessage" => reply.Text?.Contains("\"Body\"", StringComparison.Ordinal) == true,
+        _ => false,
+    };
 }

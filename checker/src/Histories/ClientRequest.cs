@@ -11,6 +11,12 @@ public sealed record ClientRequest(ImmutableArray<string> Commands, bool Writes,
     /// <summary>Whether it carries a megabyte or more, which may hold up other writes.</summary>
     public bool IsLarge { get; init; }
 
+    /// <summary>The name of its workload, if that is known. Different workloads share no key.</summary>
+    internal string? Workload { get; init; }
+
+    /// <summary>The keys that it names although its operation does not, such as the accounts of a bank.</summary>
+    internal ImmutableArray<string> ImpliedKeys { get; init; } = [];
+
     /// <summary>What the history alone says about an invocation.</summary>
     public static ClientRequest Of(Operation invocation) =>
         new([invocation.Function], !ReadingCalls.OnlyReads(invocation.Function, invocation.Value), NeedsLeader: false);

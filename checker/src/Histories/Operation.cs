@@ -36,4 +36,10 @@ public sealed record Operation
 
     /// <summary>The node whose address the client used.</summary>
     public string? Node { get; init; }
+
+    /// <summary>Null if it has no error.</summary>
+    internal Failure? Failure => Error is null ? null : RecordedFailure ?? ReleasedFailures.Read(Error);
+
+    /// <summary>The field <c>failure</c>, which older histories lack.</summary>
+    internal Failure? RecordedFailure { get; init; }
 }

@@ -13,6 +13,7 @@ internal struct OperationFields
     public string? Key;
     public OperationValue Value;
     public string? Error;
+    public Failure? Failure;
     public string? Node;
 
     /// <summary>The fields that a general reader met.</summary>
@@ -58,6 +59,7 @@ internal struct OperationFields
             Key = Key,
             Value = Value,
             Error = Error,
+            RecordedFailure = Failure,
             Node = Node,
         };
     }

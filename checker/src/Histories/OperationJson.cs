@@ -32,6 +32,8 @@ internal static class OperationJson
         WriteValue(json, operation.Value);
         if (operation.Error is not null)
             json.WriteString("error"u8, operation.Error);
+        if (operation.RecordedFailure is { } failure)
+            json.WriteString("failure"u8, Failures.Format(failure));
         if (operation.Node is not null)
             json.WriteString("node"u8, operation.Node);
         json.WriteEndObject();

@@ -27,9 +27,24 @@ internal sealed class OperationParser : ILineParser<Operation>
         fields = default;
         var reader = new Utf8JsonReader(line, JsonText.AnyDepth);
         while (JsonText.NextProperty(ref reader))
-            ReadField(ref reader, ref fields);
+        {
+            if (!TryReadFailure(ref reader, ref fields))
+                ReadField(ref reader, ref fields);
+        }
+
         _fields?.Account(fields);
         return fields.ToOperation(Missing);
+    }
+
+    /// <summary>Any other value leaves the field to the user, who may have renamed it.</summary>
+    private static bool TryReadFailure(ref Utf8JsonReader reader, ref OperationFields fields)
+    {
+        if (!reader.ValueTextEquals("failure"u8))
+            return false;
+        var value = reader;
+        fields.Failure =
+            value.Read() && value.TokenType == JsonTokenType.String ? Failures.Parse(value.GetString()) : null;
+        return fields.Failure is not null && reader.Read();
     }
 
     private void ReadField(ref Utf8JsonReader reader, ref OperationFields fields)

@@ -43,7 +43,15 @@ internal sealed class OperationScanner(Utf8Names names)
             return TryName(text, ref at, ref fields.Node);
         if (name.SequenceEqual("error"u8))
             return TryName(text, ref at, ref fields.Error);
+        if (name.SequenceEqual("failure"u8))
+            return TryFailure(text, ref at, out fields.Failure);
         return name.SequenceEqual("value"u8) && _values.TryScan(text, ref at, out fields.Value);
+    }
+
+    private bool TryFailure(ReadOnlySpan<byte> text, ref int at, out Failure? failure)
+    {
+        failure = Token.TryText(text, ref at, out var found) ? Failures.Parse(names.Get(found)) : null;
+        return failure is not null;
     }
 
     private bool TryKey(ReadOnlySpan<byte> text, ref int at, ref string? key)

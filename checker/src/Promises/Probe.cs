@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 public sealed record Probe(string Promise, string Name, string? Reason = null)
 {
     /// <summary>
-    /// Whether another guard may rightly refuse first. Its refusal is neither evidence nor a violation.
+    /// Whether another guard is known to refuse first, so that a run need not reach this one.
     /// </summary>
     public bool MayBePreempted { get; internal init; }
 

@@ -10,7 +10,8 @@ namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>
 /// Checks the answer to every probe. It counts the right ones under the probe's name, which is the evidence in the
-/// table of promises. A feature that the build lacks does not affect the verdict.
+/// table of promises. A feature that the build lacks does not affect the verdict. A refusal for another reason is no
+/// evidence for a guard, and no violation.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProbeChecker : IChecker
@@ -20,7 +21,7 @@ public sealed class ProbeChecker : IChecker
     /// <summary>The mechanism of a wrong outcome. The promise's id completes the signature.</summary>
     public const string Broken = "promise-broken";
 
-    /// <summary>The mechanism of a refusal for another reason than the guard's own.</summary>
+    /// <summary>The doubt about a guard that never refused with its own reason.</summary>
     public const string WrongReason = "wrong-refusal";
 
     public string Name => Title;
@@ -37,7 +38,8 @@ public sealed class ProbeChecker : IChecker
         var (findings, untested) = (new List<Finding>(), new List<Untested>());
         var kept = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
         var starts = ChecksTamperedStarts ? ListTamperedStarts(run) : [];
-        foreach (var (entry, answer) in ListAnswers(run).Concat(starts).SelectMany(AddExitCode))
+        var answers = ListAnswers(run).Concat(starts).SelectMany(AddExitCode).ToList();
+        foreach (var (entry, answer) in answers)
         {
             if (Probes.Find(answer.Probe) is not { } probe || IsPreempted(probe, answer)
                 || (probe.IsIncidental && answer.Result == ProbeResult.Inconclusive))
@@ -69,6 +71,12 @@ public sealed class ProbeChecker : IChecker
             }
         }
 
+        foreach (var doubt in FindHiddenGuards(answers.Where(one => !kept.ContainsKey(one.Answer.Probe))))
+        {
+            findings.Add(doubt);
+            untested.Add(new Untested(UntestedReason.NotReached, doubt.Subject!, doubt.Message));
+        }
+
         var verdict =
             findings.Select(one => one.IsDoubt ? Verdict.Unknown : Verdict.Invalid).Append(Verdict.Valid).Max();
         return new CheckResult(
@@ -77,7 +85,23 @@ public sealed class ProbeChecker : IChecker
     }
 
     private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>
-        probe.MayBePreempted && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer);
+        probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer);
+
+    /// <summary>A later guard can hide one that is missing, so a promise that needs the probe stays untested.</summary>
+    private static IEnumerable<Finding> FindHiddenGuards(IEnumerable<(RunEvent Entry, ProbeAnswered Answer)> answers) =>
+        from one in answers.DistinctBy(one => (one.Answer.Probe, one.Answer.Result))
+        let probe = Probes.Find(one.Answer.Probe)
+        where probe is { MayBePreempted: false, IsExtra: false, IsIncidental: false } && IsPreempted(probe, one.Answer)
+        let node = one.Entry.Nodes.FirstOrDefault()
+        let reason = $"its reason does not match \"{probe.Reason}\": {one.Answer.Answer}"
+        select new Finding(WrongReason, $"{node} refused {probe.Name}, but {reason}")
+        {
+            Node = node,
+            Time = one.Entry.Time,
+            Variant = probe.Variant,
+            Subject = probe.Promise,
+            IsDoubt = true,
+        };
 
     private static Finding? FindViolation(Probe probe, ProbeAnswered answer, string? node) =>
         (probe.Reason, answer.Result) switch
@@ -86,9 +110,6 @@ public sealed class ProbeChecker : IChecker
             (null, _) when answer.Expected is { } expected && expected != answer.Answer =>
                 new(Broken, $"On {node}, {probe.Name} gave \"{answer.Answer}\" instead of \"{expected}\"."),
             (not null, ProbeResult.Accepted) => new(Broken, $"{node} did not refuse {probe.Name}: {answer.Answer}"),
-            (not null, _) when !probe.IsOwnReason(answer.Answer) => new(
-                WrongReason,
-                $"{node} refused {probe.Name}, but its reason does not match \"{probe.Reason}\": {answer.Answer}"),
             _ => null,
         };
 
@@ -122,7 +143,8 @@ public sealed class ProbeChecker : IChecker
             ExitCode = stop.ExitCode,
         });
 
-    private static IEnumerable<(RunEvent, ProbeAnswered)> AddExitCode((RunEvent Entry, ProbeAnswered Answer) one)
+    private static IEnumerable<(RunEvent Entry, ProbeAnswered Answer)> AddExitCode(
+        (RunEvent Entry, ProbeAnswered Answer) one)
     {
         yield return one;
         if (one.Answer.ExitCode is { } code)

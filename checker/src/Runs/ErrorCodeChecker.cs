@@ -21,17 +21,12 @@ public sealed class ErrorCodeChecker : IChecker
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var errors = run.History.Where(operation => operation.Error is { } text && !IsOwn(text)).ToList();
+        var errors = run.History.Where(operation => operation.Failure == Failure.NodeError).ToList();
         var bare = errors.Where(operation => !HasCode(operation.Error!)).ToList();
         var looked = ImmutableSortedDictionary<string, long>.Empty.Add("errors", errors.Count).Add("without-code", bare.Count);
         var findings = bare.DistinctBy(operation => operation.Node).Select(Explain).ToImmutableArray();
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
-
-    private static bool IsOwn(string text) =>
-        text.StartsWith(OwnWords.NotSent, StringComparison.Ordinal)
-        || text.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal)
-        || text.StartsWith(OwnWords.ForeignReply, StringComparison.Ordinal);
 
     private static bool HasCode(string error)
     {

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether a request got an error that a correct node never gives, however rarely, or whether a node goes on
+/// Asks whether a request got an error that a correct node never gives on a healthy cluster, or whether a node goes on
 /// reporting that it is not ready.
 /// </summary>
 /// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
@@ -42,7 +42,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
     /// <summary>Whether an error is about the node's own state, and has no checker of its own.</summary>
     private static bool IsInternal(AccountEntry entry) =>
         entry.Meaning is null or ErrorMeaning.NotReady or ErrorMeaning.Unavailable
-        && !entry.Error.StartsWith(OwnWords.ForeignReply, StringComparison.Ordinal) && !PanicText.IsIn(entry.Error);
+        && entry.Attempt.Completion.Failure != Failure.ForeignReply && !PanicText.IsIn(entry.Error);
 
     /// <summary>
     /// If no write succeeded while writes kept failing, returns the failures with the first error of that outage, which

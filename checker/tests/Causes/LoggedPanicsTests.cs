@@ -94,6 +94,13 @@ public sealed class LoggedPanicsTests
     public void Other_lines_and_stacks_are_no_panic(string head) =>
         Assert.That(new RunSketch().Log("n2", FatalReportsTests.Stack(head)).Signatures(), Is.Empty);
 
+    [TestCase("error=\"user script: panic: no stock\"", ExpectedResult = 0)]
+    [TestCase("script=\"panic: no stock\"", ExpectedResult = 0)]
+    [TestCase("error=\"panic: boom\"", ExpectedResult = 1)]
+    [TestCase("error=\"apply: recovered from panic: boom\"", ExpectedResult = 1)]
+    public int A_quoted_text_without_a_stack_is_no_panic(string attribute) =>
+        new RunSketch().Log("n2", $"{Stamp}WARN script failed {attribute}").Causes().Length;
+
     [TestCase(1, "no such key", null)]
     [TestCase(0, "no such key", "node-down: no such key")]
     [TestCase(2, "panic: closed", "node-down: panic: closed")]

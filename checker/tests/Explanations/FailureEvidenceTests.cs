@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -72,7 +73,9 @@ public sealed class FailureEvidenceTests
             sketch.Call((tenth / 10.0) + delay, "n2", "write", key, value: "2");
         }
 
-        var verdict = sketch.Explain(new FailuresExplanation("Aborted") { OverlapsWrite = true });
+        var verdict = Explaining.Explain(
+            sketch.Run with { RequestOf = call => ClientRequest.Of(call) with { Workload = call.Key![..1] } },
+            new ExplainedIssue("K-1", "K-1 link", [new FailuresExplanation("Aborted") { OverlapsWrite = true }]));
 
         Assert.That(verdict.Labels(), Is.EqualTo(labels));
     }

@@ -81,7 +81,7 @@ public sealed class PersistentErrorCheckerTests
     public void An_outage_is_named_after_its_first_error_even_if_that_came_during_a_fault()
     {
         var run = Load(new RunSketch().Fault(1, 9, "transfer-leader", "n1"), 1, 3, "write", null);
-        Load(Load(run, 3, 9, "write", Cutover), 9, 20, "write", "hlc: ceiling exhausted");
+        Load(Load(run, 3, 9, "write", Cutover), 9, 30, "write", "hlc: ceiling exhausted");
 
         var cause = run.Found("live", new Finding("not-live", "") { Node = "n1" }).Causes().Single();
 

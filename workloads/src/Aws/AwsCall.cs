@@ -7,6 +7,9 @@ namespace Elastickv.Jepsen.Workloads.Aws;
 /// <summary>One request by the SDK of AWS, and what the exceptions mean that it answers trouble with.</summary>
 internal static class AwsCall
 {
+    /// <summary>The message of an error whose response has no body.</summary>
+    public const string NoMessage = "the response has no message";
+
     /// <summary>Asks, and waits no longer than <paramref name="limit"/>.</summary>
     /// <param name="limit">How long.</param>
     /// <param name="ask">Sends the request.</param>
@@ -48,5 +51,19 @@ internal static class AwsCall
         _ when IsNotSent(error) => $"{OwnWords.NotSent}{error.Message}",
         OperationCanceledException or TimeoutException => $"{OwnWords.NoAnswer}timeout",
         _ => $"{OwnWords.NoAnswer}{error.GetBaseException().Message}",
+    };
+
+    public static Failure Classify(Exception error) => error switch
+    {
+        AmazonServiceException
+        {
+            Message: NoMessage, StatusCode: HttpStatusCode.InternalServerError or HttpStatusCode.ServiceUnavailable,
+        } => Failure.BareStatus,
+        AmazonServiceException { ErrorCode.Length: > 0 } => Failure.NodeError,
+        AmazonServiceException { StatusCode: >= HttpStatusCode.Continue } => Failure.NodeError,
+        HttpRequestException { StatusCode: not null } => Failure.NodeError,
+        _ when IsNotSent(error) => Failure.NotSent,
+        OperationCanceledException or TimeoutException => Failure.TimedOut,
+        _ => Failure.Lost,
     };
 }

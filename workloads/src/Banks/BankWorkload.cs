@@ -80,6 +80,9 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
         _ => throw Unknown(invocation),
     };
 
+    private protected override ImmutableArray<string> ListImpliedKeys(Invocation invocation) =>
+        OnlyReads(invocation) ? [.. Enumerable.Range(0, Accounts).Select(account => tools.Keys.Name(account))] : [];
+
     private static async Task<Completion> TransferAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken)
     {
         var value = invocation.Value;
@@ -89,8 +92,10 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
         return completion switch
         {
             { Type: OperationType.Ok, Value.Integer: 1 } => completion with { Value = value },
-            { Type: OperationType.Ok, Value.Integer: 0 } => new Completion(OperationType.Fail, value, OwnWords.NotEnoughMoney),
-            { Type: OperationType.Ok } => new Completion(OperationType.Info, value, $"EVAL was answered with {completion.Value}"),
+            { Type: OperationType.Ok, Value.Integer: 0 } =>
+                Completion.Failed(Failure.Declined, value, OwnWords.NotEnoughMoney),
+            { Type: OperationType.Ok } =>
+                Completion.Unknown(Failure.WrongReply, value, $"EVAL was answered with {completion.Value}"),
             _ => completion,
         };
     }

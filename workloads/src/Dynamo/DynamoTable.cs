@@ -111,5 +111,11 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         item is not null && item.TryGetValue(List, out var list) ? [.. list.L.Select(value => value.S)] : [];
 
     private Task<ItemAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<ImmutableArray<ImmutableArray<string>>>> ask, CancellationToken cancellationToken) => AwsCall.AskAsync(
-        limit, async stop => new ItemAnswer(OperationType.Ok, null, await ask(stop)), error => new ItemAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), []), cancellationToken);
+        limit,
+        async stop => new ItemAnswer(OperationType.Ok, null, await ask(stop)),
+        error => new ItemAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), [])
+        {
+            Failure = AwsCall.Classify(error),
+        },
+        cancellationToken);
 }

@@ -18,10 +18,11 @@ internal sealed class ItemClient(IItemTable table) : IClient
             ? await table.ReadAsync([.. steps.Select(step => step[1].Text!)], cancellationToken)
             : await table.AppendAsync([.. steps.Select(step => KeyValuePair.Create(step[1].Text!, step[2].Text!))], cancellationToken);
         if (answer.Type != OperationType.Ok || !isRead)
-            return new Completion(answer.Type, invocation.Value, answer.Error);
+            return answer.Complete(invocation.Value);
         return answer.Lists.Length == steps.Length
             ? new Completion(OperationType.Ok, OperationValue.Of([.. steps.Zip(answer.Lists, Result)]))
-            : new Completion(OperationType.Info, invocation.Value, $"requested {steps.Length} items but received {answer.Lists.Length}");
+            : Completion.Unknown(
+                Failure.WrongReply, invocation.Value, $"requested {steps.Length} items but received {answer.Lists.Length}");
     }
 
     public ValueTask DisposeAsync() => table.DisposeAsync();

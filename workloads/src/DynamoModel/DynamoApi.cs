@@ -54,6 +54,9 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
             await Pages.AskAsync(request, page => _endpoint.AskAsync(page, isRead, isReply, cancellationToken));
         return answer.Reply?["UnprocessedItems"] is JsonObject { Count: > 0 }
             ? new ServiceAnswer(OperationType.Info, Reply: null, "UnprocessedItems: an entry failed or timed out")
+            {
+                Failure = Failure.TimedOut,
+            }
             : answer;
     }
 

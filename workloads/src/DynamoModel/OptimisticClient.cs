@@ -27,7 +27,7 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
                 return completion;
         }
 
-        return new Completion(OperationType.Fail, invocation.Value, "TransactionCanceledException: write conflict");
+        return Completion.Failed(Failure.Aborted, invocation.Value, "TransactionCanceledException: write conflict");
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
@@ -81,8 +81,10 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
         var read =
             await AskAsync(Get, keys.Select(key => new JsonObject { ["Get"] = Address(key) }), cancellationToken);
         if (read.Reply?["Responses"] is not JsonArray responses || responses.Count != keys.Count)
-            return new Completion(
-                OperationType.Fail, value, read.Error ?? $"{Get} returned {read.Reply?.ToJsonString()}");
+            return Completion.Failed(
+                read.Error is null ? Failure.WrongReply : read.Failure,
+                value,
+                read.Error ?? $"{Get} returned {read.Reply?.ToJsonString()}");
 
         var lists = responses.Select(ListIn).ToList();
         var seen = lists.ConvertAll(list => list.Count);
@@ -92,9 +94,9 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
         var write = await AskAsync(Write, keys.Select((key, at) => Guard(key, lists[at], seen[at])), cancellationToken);
         return (string?)write.Reply?[ServiceHistory.ErrorMember] switch
         {
-            null => new Completion(write.Type, write.Reply is null ? value : result, write.Error),
+            null => write.Complete(write.Reply is null ? value : result),
             "TransactionCanceledException" => null,
-            var error => new Completion(OperationType.Fail, value, error),
+            var error => Completion.Failed(Failure.NodeError, value, error),
         };
     }
 

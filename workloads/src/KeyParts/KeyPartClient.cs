@@ -38,24 +38,27 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
     {
         var (command, marker) = (KeyPart.Named(invocation.Value[0].Text).Command, invocation.Value[1].Text!);
         var key = $"{invocation.Key}.{command}";
-        var error = command switch
+        var sent = command switch
         {
             "SET" => await SendAsync(RespCommand.Of(command, $"{key}.{marker}", Value), cancellationToken),
             "SADD" => await SendAsync(RespCommand.Of(command, key, marker), cancellationToken),
             "ZADD" => await SendAsync(RespCommand.Of(command, key, Value, marker), cancellationToken),
             "HSET" => await SendAsync(RespCommand.Of(command, key, marker, Value), cancellationToken),
-            "PutObject" => (await _bucket.Value.PutAsync($"~{marker}", Value, cancellationToken)).Error,
+            "PutObject" => (await _bucket.Value.PutAsync($"~{marker}", Value, cancellationToken)).Complete(default),
             "PutItem" => (await SendAsync(
-                _dynamo, command, $$"""{"TableName":"{{Table}}","Item":{"k":{"S":"{{marker}}"} } }""", cancellationToken)).Error,
+                _dynamo,
+                command,
+                $$"""{"TableName":"{{Table}}","Item":{"k":{"S":"{{marker}}"} } }""",
+                cancellationToken)).Complete(default),
             _ => (await SendAsync(
                 _sqs,
                 command,
                 $$"""{"QueueUrl":"{{queueUrl}}","MessageBody":"{{Value}}","MessageGroupId":"g","MessageDeduplicationId":"{{marker}}"}""",
-                cancellationToken)).Error,
+                cancellationToken)).Complete(default),
         };
 
         // Nothing is read back, so it does not matter whether a write that failed took effect.
-        return new Completion(error is null ? OperationType.Ok : OperationType.Info, invocation.Value, error);
+        return sent with { Type = sent.Error is null ? OperationType.Ok : OperationType.Info, Value = invocation.Value };
     }
 
     public async ValueTask DisposeAsync()
@@ -73,7 +76,7 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
             refusal => refusal.ErrorCode == "ResourceInUseException",
             cancellationToken);
 
-    /// <summary>Returns the error, if any.</summary>
-    private async Task<string?> SendAsync(RespCommand command, CancellationToken cancellationToken) =>
-        RedisOutcome.Of(await _redis.ExchangeAsync(command, limit, cancellationToken), RedisAccess.Write).Error;
+    private async Task<Completion> SendAsync(RespCommand command, CancellationToken cancellationToken) =>
+        RedisOutcome.Of(await _redis.ExchangeAsync(command, limit, cancellationToken), RedisAccess.Write)
+            .Complete(default);
 }

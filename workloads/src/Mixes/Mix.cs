@@ -141,7 +141,10 @@ public sealed class Mix : IWorkload
         return Announce(candidates.FirstOrDefault(invocation => admits(KindOf(invocation))), slot);
     }
 
-    public RequestKind KindOf(Invocation invocation) => WorkloadOf(invocation).KindOf(invocation);
+    public RequestKind KindOf(Invocation invocation) => WorkloadOf(invocation).KindOf(invocation) with
+    {
+        Workload = PartOf(invocation.Key, invocation.Value)?.Kind.Name,
+    };
 
     public void Completed(Invocation invocation, Completion completion)
     {

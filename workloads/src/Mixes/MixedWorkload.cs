@@ -73,7 +73,11 @@ public abstract class MixedWorkload
         {
             CarriesCanary = CarriesCanary(invocation),
             IsLarge = IsLarge(invocation),
+            ImpliedKeys = ListImpliedKeys(invocation),
         };
+
+    /// <inheritdoc cref="RequestKind.ImpliedKeys"/>
+    private protected virtual ImmutableArray<string> ListImpliedKeys(Invocation invocation) => [];
 
     /// <inheritdoc cref="RequestKind.IsLarge"/>
     private protected virtual bool IsLarge(Invocation invocation) => false;

@@ -38,7 +38,7 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
         if (exchange is RespExchange.Answered answered && answered.Reply.Items.FirstOrDefault(item => item.IsError) is { } error)
             return new Completion(access == RedisAccess.Read ? OperationType.Fail : OperationType.Info, invocation.Value, error.Text);
         return exchange is RespExchange.Answered { Reply: { Kind: RespKind.Array, IsNil: true } }
-            ? new Completion(OperationType.Fail, invocation.Value, "EXEC was aborted (nil reply)")
+            ? Completion.Failed(Failure.Aborted, invocation.Value, "EXEC was aborted (nil reply)")
             : Complete(invocation, access, exchange, Exec, reply =>
                 reply.Kind == RespKind.Array && reply.Items.Length == commands.Count ? result(reply) : null);
     }
@@ -74,12 +74,14 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
     {
         var outcome = RedisOutcome.Of(exchange, access);
         if (outcome.Type != OperationType.Ok)
-            return new Completion(outcome.Type, invocation.Value, outcome.Error) { FailsOnlyAtLeader = outcome.FailsOnlyAtLeader };
+            return outcome.Complete(invocation.Value);
         var reply = ((RespExchange.Answered)exchange).Reply;
         var canAnswer = ReplyKinds.CanAnswer(command, reply);
         if (canAnswer && result(reply) is { } value)
             return new Completion(OperationType.Ok, value);
         var error = $"{command.Name} was answered with {reply}";
-        return new Completion(OperationType.Info, invocation.Value, canAnswer ? error : OwnWords.ForeignReply + error);
+        return canAnswer
+            ? Completion.Unknown(Failure.WrongReply, invocation.Value, error)
+            : Completion.Unknown(Failure.ForeignReply, invocation.Value, OwnWords.ForeignReply + error);
     }
 }

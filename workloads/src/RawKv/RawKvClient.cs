@@ -24,7 +24,7 @@ internal sealed class RawKvClient(IPEndPoint server, TimeSpan limit) : IClient
                 return new Completion(OperationType.Ok, await GetAsync(invocation.Key!, cancellationToken));
             return await WriteAsync(ByteString.CopyFromUtf8(invocation.Key), invocation.Value.Text, cancellationToken)
                 ? new Completion(OperationType.Ok, invocation.Value)
-                : new Completion(OperationType.Info, invocation.Value, "the response reports no success");
+                : Completion.Unknown(Failure.WrongReply, invocation.Value, "the response reports no success");
         }
         catch (GrpcException exception)
         {
@@ -34,7 +34,16 @@ internal sealed class RawKvClient(IPEndPoint server, TimeSpan limit) : IClient
                 SocketErrorCode: SocketError.ConnectionRefused,
             };
             var type = isRead || isUnsent ? OperationType.Fail : OperationType.Info;
-            return new Completion(type, invocation.Value, $"{exception.Status}: {exception.Message}");
+            return new Completion(type, invocation.Value, $"{exception.Status}: {exception.Message}")
+            {
+                Failure = exception switch
+                {
+                    _ when isUnsent => Failure.NotSent,
+                    { Status: GrpcStatus.DeadlineExceeded } => Failure.TimedOut,
+                    { Status: GrpcStatus.Unavailable, InnerException.InnerException: not null } => Failure.Lost,
+                    _ => Failure.NodeError,
+                },
+            };
         }
     }
 

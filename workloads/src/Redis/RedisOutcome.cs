@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
@@ -12,14 +13,19 @@ public sealed record RedisOutcome(OperationType Type, string? Error)
     /// <summary>Whether a failed write may have been executed after all if the node forwarded it.</summary>
     public bool FailsOnlyAtLeader { get; init; }
 
+    /// <summary>Null if it has no error.</summary>
+    internal Failure? Failure { get; init; }
+
     /// <summary>
     /// Ok means that the last command was answered without an error; whether the reply is the expected one is for the caller to say. A lost
     /// connection or a timeout after sending is info for reads, too: the process retires either way.
     /// </summary>
     public static RedisOutcome Of(RespExchange exchange, RedisAccess access) => exchange switch
     {
-        RespExchange.NotSent notSent => new RedisOutcome(OperationType.Fail, $"{OwnWords.NotSent}{notSent.Reason}"),
-        RespExchange.NoAnswer noAnswer => new RedisOutcome(OperationType.Info, $"{OwnWords.NoAnswer}{noAnswer.Reason}"),
+        RespExchange.NotSent notSent =>
+            new(OperationType.Fail, $"{OwnWords.NotSent}{notSent.Reason}") { Failure = notSent.Failure },
+        RespExchange.NoAnswer noAnswer =>
+            new(OperationType.Info, $"{OwnWords.NoAnswer}{noAnswer.Reason}") { Failure = noAnswer.Failure },
         RespExchange.Answered { Reply: { IsError: true } error } => OfError(error.Text!, access),
         RespExchange.Answered => Ok,
         _ => throw new ArgumentOutOfRangeException(nameof(exchange)),
@@ -29,11 +35,15 @@ public sealed record RedisOutcome(OperationType Type, string? Error)
     internal static bool IsBusy(RespExchange exchange) =>
         exchange is RespExchange.Answered { Reply: { IsError: true, Text: { } text } } && RedisErrorTable.Busy.Matches(text);
 
+    internal Completion Complete(OperationValue value) =>
+        new(Type, value, Error) { Failure = Failure, FailsOnlyAtLeader = FailsOnlyAtLeader };
+
     private static RedisOutcome OfError(string text, RedisAccess access)
     {
         var rule = RedisErrorTable.Find(text);
         return new RedisOutcome(access == RedisAccess.Write ? rule.Write : rule.Read, text)
         {
+            Failure = Checker.Histories.Failure.NodeError,
             FailsOnlyAtLeader = access == RedisAccess.Write && rule.CoversOneAttempt,
         };
     }

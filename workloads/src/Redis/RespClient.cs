@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
@@ -38,10 +39,10 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         using var deadline = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         if (await ConnectAsync(either.Token) is { } notConnected)
-            return new RespExchange.NotSent(notConnected);
+            return RespExchange.NotSent.Unconnected(notConnected, either.IsCancellationRequested);
         Encode(commands);
         if (TrySendFirst(out var sent) is { } notSent)
-            return new RespExchange.NotSent(Lose(notSent));
+            return notSent;
         try
         {
             await SendRestAsync(sent, either.Token);
@@ -49,7 +50,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         }
         catch (Exception e) when (IsNetwork(e))
         {
-            return new RespExchange.NoAnswer(Lose(Describe(e)));
+            return new RespExchange.NoAnswer(Lose(Describe(e))) { Failure = Classify(e) };
         }
     }
 
@@ -92,20 +93,20 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
     /// The first send says for certain whether a byte has left: an error here means that none did. A server that hung up while the connection
     /// was idle is noticed before anything is sent.
     /// </summary>
-    private string? TrySendFirst(out int sent)
+    private RespExchange.NotSent? TrySendFirst(out int sent)
     {
         sent = 0;
         try
         {
             if (_socket!.Poll(0, SelectMode.SelectRead))
-                return "connection closed by the server while idle";
+                return new(Lose("connection closed by the server while idle")) { Failure = Failure.ClosedWhileIdle };
         }
         catch (SocketException e)
         {
-            return Describe(e);
+            return new(Lose(Describe(e)));
         }
         sent = _socket.Send(_output.WrittenSpan, SocketFlags.None, out var error);
-        return error is SocketError.Success or SocketError.WouldBlock ? null : $"{error}";
+        return error is SocketError.Success or SocketError.WouldBlock ? null : new(Lose($"{error}"));
     }
 
     private async Task SendRestAsync(int sent, CancellationToken cancellationToken)
@@ -166,5 +167,12 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         SocketException socket => $"{socket.SocketErrorCode}",
         RespProtocolException => $"malformed reply: {e.Message}",
         _ => e.Message,
+    };
+
+    private static Failure Classify(Exception e) => e switch
+    {
+        OperationCanceledException => Failure.TimedOut,
+        RespProtocolException => Failure.WrongReply,
+        _ => Failure.Lost,
     };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
@@ -17,8 +18,18 @@ public abstract record RespExchange
     }
 
     /// <summary>Not one byte left this process: the server certainly did nothing.</summary>
-    public sealed record NotSent(string Reason) : RespExchange;
+    public sealed record NotSent(string Reason) : RespExchange
+    {
+        internal Failure Failure { get; init; } = Failure.NotSent;
+
+        /// <summary>What is known when connecting failed.</summary>
+        internal static NotSent Unconnected(string reason, bool isLate) =>
+            new(reason) { Failure = isLate ? Failure.NotSentInTime : Failure.NotSent };
+    }
 
     /// <summary>Something was sent and no complete answer came: nobody knows what the server did or will do.</summary>
-    public sealed record NoAnswer(string Reason) : RespExchange;
+    public sealed record NoAnswer(string Reason) : RespExchange
+    {
+        internal Failure Failure { get; init; } = Failure.Lost;
+    }
 }

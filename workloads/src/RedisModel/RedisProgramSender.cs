@@ -83,7 +83,7 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
                 ? new Completion(OperationType.Ok, Convert(error))
                 : RedisSession.Complete(invocation, Access, exchange, command, reply => Convert(reply));
             if (step.Type != OperationType.Ok)
-                return replies.Count == 0 ? step : new Completion(OperationType.Info, invocation.Value, step.Error);
+                return replies.Count == 0 ? step : Completion.Unknown(step.Failure, invocation.Value, step.Error);
             replies.Add(step.Value);
         }
 
@@ -101,7 +101,7 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
         var replies = whole.Value.Items!.Value;
         return replies.Select(RedisHistory.ErrorOf)
             .FirstOrDefault(text => text is not null && !IsCommandError(text)) is { } error
-            ? new Completion(OperationType.Info, invocation.Value, error)
+            ? Completion.Unknown(Failure.NodeError, invocation.Value, error)
             : Succeed(replies);
     }
 

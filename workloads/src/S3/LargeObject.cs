@@ -66,7 +66,7 @@ internal sealed class LargeObject(WorkloadTools tools, int number, int firstPart
         if (invocation.Function != FunctionName.Write)
             return;
         _isWriting = false;
-        _attempts += completion.Error?.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) == true ? 0 : 1;
+        _attempts += completion.Failure.IsUnsent() ? 0 : 1;
         if (completion.Type == OperationType.Ok)
             (_isWritten, _readsDue) = (true, ReadsPerWrite);
     }

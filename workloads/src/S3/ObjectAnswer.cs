@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
@@ -8,4 +9,10 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// <param name="Error">Why it is not ok.</param>
 /// <param name="Text">What was read; null if there is no such object.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text);
+public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text)
+{
+    /// <summary>Null if it has no error.</summary>
+    internal Failure? Failure { get; init; }
+
+    internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };
+}

@@ -33,7 +33,7 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
             null => await store.GetAsync(key, cancellationToken),
         };
         return isWrite || answer.Type != OperationType.Ok
-            ? new Completion(answer.Type, invocation.Value, answer.Error)
+            ? answer.Complete(invocation.Value)
             : new Completion(OperationType.Ok, answer.Text is { } body ? OperationValue.Of(body) : OperationValue.Nil);
     }
 
@@ -64,16 +64,16 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
         return ObjectBody.Parts(body) is { Length: > 1 } parts ? store.UploadAsync(key, parts, cancellationToken) : store.PutAsync(key, body, cancellationToken);
     }
 
-    /// <summary>The body in place of its tag. A store may make tags in another way: then the read has shown nothing.</summary>
+    /// <summary>The body in place of its tag.</summary>
     private ObjectAnswer Known(ObjectAnswer listed)
     {
         if (listed.Text is not { } tag)
             return listed;
         return bodies.TryGetValue(tag, out var body)
             ? listed with { Text = body }
-            : new ObjectAnswer(
-                OperationType.Fail,
-                $"LIST returned the ETag {tag}, which matches no written object",
-                null);
+            : new(OperationType.Fail, $"LIST returned the ETag {tag}, which matches no written object", null)
+            {
+                Failure = Failure.WrongReply,
+            };
     }
 }

@@ -23,7 +23,7 @@ internal static class S3Outcome
             _ when AwsCall.IsNotSent(error) => OperationType.Fail,
             _ => OperationType.Info,
         };
-        return new ObjectAnswer(type, AwsCall.Describe(error), null);
+        return new ObjectAnswer(type, AwsCall.Describe(error), null) { Failure = AwsCall.Classify(error) };
     }
 
     public static bool IsConflict(Exception error) => error is AmazonServiceException { ErrorCode: Conflict };

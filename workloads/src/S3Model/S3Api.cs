@@ -48,7 +48,7 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
                     || (refusal.ErrorCode is "NoSuchBucket" or "BucketNotEmpty"
                         && CollisionSubject.IsLifecycle((string?)request.Body["Bucket"])))
                 ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
-                : new ServiceAnswer(S3Outcome.Of(error, isRead).Type, Reply: null, AwsCall.Describe(error)),
+                : ServiceAnswer.Failed(S3Outcome.Of(error, isRead).Type, error),
             cancellationToken);
 
     private static XElement? ParseXml(byte[] body)
@@ -84,7 +84,7 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     /// <summary>The response to HEAD has no body that could name its error.</summary>
     private static AmazonServiceException ParseError(HttpMethod method, HttpStatusCode status, XElement? error) =>
-        new(Text(error, "Message") ?? "the response has no message")
+        new(Text(error, "Message") ?? AwsCall.NoMessage)
         {
             StatusCode = status,
             ErrorCode = method == HttpMethod.Head && status == HttpStatusCode.NotFound

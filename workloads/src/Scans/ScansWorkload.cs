@@ -90,7 +90,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
                 return page with { Value = OperationValue.Of([.. found.Select(key => OperationValue.Of(key))]) };
         }
 
-        return new Completion(OperationType.Info, invocation.Value, $"SCAN did not finish in {MostSteps} calls");
+        return Completion.Unknown(Failure.GivenUp, invocation.Value, $"SCAN did not finish in {MostSteps} calls");
     }
 
     /// <summary>The next cursor, and the keys.</summary>

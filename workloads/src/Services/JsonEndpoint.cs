@@ -33,7 +33,7 @@ internal sealed class JsonEndpoint(IPEndPoint server, string target, TimeSpan li
             && JsonOutcome.Of(error, isRead: false) == OperationType.Fail
             && isReply(refusal)
                 ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
-                : new ServiceAnswer(JsonOutcome.Of(error, isRead), Reply: null, AwsCall.Describe(error)),
+                : ServiceAnswer.Failed(JsonOutcome.Of(error, isRead), error),
         cancellationToken);
 
     private static JsonObject? Parse(string text)

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
@@ -10,4 +12,12 @@ namespace Elastickv.Jepsen.Workloads.Services;
 internal sealed record ServiceAnswer(OperationType Type, JsonObject? Reply, string? Error)
 {
     public static ServiceAnswer Ok(JsonObject reply) => new(OperationType.Ok, reply, Error: null);
+
+    public static ServiceAnswer Failed(OperationType type, Exception error) =>
+        new(type, Reply: null, AwsCall.Describe(error)) { Failure = AwsCall.Classify(error) };
+
+    /// <summary>Null if it has no error.</summary>
+    internal Failure? Failure { get; init; }
+
+    internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };
 }

@@ -17,8 +17,8 @@ internal sealed class ServiceClient(IServiceApi api) : IClient
         {
             var answer = await api.AskAsync(ServiceRequest.Parse(step), isRead, cancellationToken);
             if (answer.Reply is null)
-                return new Completion(
-                    done.Count == 0 ? answer.Type : OperationType.Info, invocation.Value, answer.Error);
+                return (done.Count == 0 ? answer : answer with { Type = OperationType.Info })
+                    .Complete(invocation.Value);
             done.Add(OperationValue.Of(step[0], step[1], ServiceHistory.Format(answer.Reply)));
         }
 

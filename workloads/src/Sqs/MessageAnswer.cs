@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
@@ -14,4 +15,9 @@ public sealed record MessageAnswer(OperationType Type, string? Error, string? Te
     public string? Receipt { get; init; }
 
     public bool IsOk => Type == OperationType.Ok;
+
+    /// <summary>Null if it has no error.</summary>
+    internal Failure? Failure { get; init; }
+
+    internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };
 }

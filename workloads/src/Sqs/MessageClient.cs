@@ -35,5 +35,5 @@ internal sealed class MessageClient(IMessageQueues queues, SharedQueues shared) 
 
     public ValueTask DisposeAsync() => queues.DisposeAsync();
 
-    private static Completion Done(Invocation invocation, MessageAnswer answer) => new(answer.Type, invocation.Value, answer.Error);
+    private static Completion Done(Invocation invocation, MessageAnswer answer) => answer.Complete(invocation.Value);
 }

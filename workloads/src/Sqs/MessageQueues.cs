@@ -97,5 +97,11 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     }
 
     private Task<MessageAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) => AwsCall.AskAsync(
-        limit, async stop => new MessageAnswer(OperationType.Ok, null, await ask(stop)), error => new MessageAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), null), cancellationToken);
+        limit,
+        async stop => new MessageAnswer(OperationType.Ok, null, await ask(stop)),
+        error => new MessageAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), null)
+        {
+            Failure = AwsCall.Classify(error),
+        },
+        cancellationToken);
 }

@@ -29,7 +29,7 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     public async Task<Completion> RunAsync(IMessageQueues queues, string queue, CancellationToken cancellationToken)
     {
         if (!await _turn.WaitAsync(LongestWait, cancellationToken))
-            return new Completion(OperationType.Fail, OperationValue.Nil, "another process is draining the queue");
+            return Completion.Failed(Failure.GivenUp, OperationValue.Nil, "another process is draining the queue");
         try
         {
             for (var pause = 0; pause < MostPauses; pause++)
@@ -45,7 +45,7 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
                 await Task.Delay(Pause, cancellationToken);
             }
 
-            return new Completion(OperationType.Info, OperationValue.Nil, "the drain did not reach an empty queue");
+            return Completion.Unknown(Failure.GivenUp, OperationValue.Nil, "the drain did not reach an empty queue");
         }
         finally
         {

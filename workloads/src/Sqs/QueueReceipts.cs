@@ -72,7 +72,10 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
             var noneWasLost = _lostAt is null || (_lostAt < receipt.Start && wasHidden);
             return receipt.IsLatest && noneWasLost && ReferenceEquals(_receipts[message], receipt)
                 ? answer
-                : new MessageAnswer(OperationType.Info, "DELETE was acknowledged, but its receipt may have been replaced", null);
+                : new(OperationType.Info, "DELETE was acknowledged, but its receipt may have been replaced", null)
+                {
+                    Failure = Failure.GivenUp,
+                };
         }
     }
 
@@ -83,7 +86,7 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
             var end = time.GetTimestamp();
             if (answer is { IsOk: true, Text: { } message, Receipt: { } handle })
                 _receipts[message] = new Receipt(handle, start, end, !_receipts.TryGetValue(message, out var other) || other.End <= start);
-            else if (!answer.IsOk && answer.Error?.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) != true)
+            else if (!answer.IsOk && !answer.Failure.IsUnsent())
                 _lostAt = end;
         }
     }

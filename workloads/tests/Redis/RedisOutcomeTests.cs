@@ -10,21 +10,22 @@ public sealed class RedisOutcomeTests
     public void Nothing_sent_is_a_definite_failure(RedisAccess access) =>
         Assert.That(
             RedisOutcome.Of(new RespExchange.NotSent("ConnectionRefused"), access),
-            Is.EqualTo(new RedisOutcome(OperationType.Fail, "not sent: ConnectionRefused")));
+            Is.EqualTo(new RedisOutcome(OperationType.Fail, "not sent: ConnectionRefused") { Failure = Failure.NotSent }));
 
     [TestCase(RedisAccess.Read)]
     [TestCase(RedisAccess.Write)]
     public void Sent_and_not_answered_is_indeterminate(RedisAccess access) =>
         Assert.That(
-            RedisOutcome.Of(new RespExchange.NoAnswer("timeout"), access),
-            Is.EqualTo(new RedisOutcome(OperationType.Info, "no answer: timeout")));
+            RedisOutcome.Of(new RespExchange.NoAnswer("timeout") { Failure = Failure.TimedOut }, access),
+            Is.EqualTo(new RedisOutcome(OperationType.Info, "no answer: timeout") { Failure = Failure.TimedOut }));
 
     [Test]
     public void An_error_reply_means_different_things_to_a_read_and_a_write()
     {
         var exchange = new RespExchange.Answered([RespReply.Error("NOTLEADER leader not found"u8)]);
         Assert.That(RedisOutcome.Of(exchange, RedisAccess.Read).Type, Is.EqualTo(OperationType.Fail));
-        Assert.That(RedisOutcome.Of(exchange, RedisAccess.Write), Is.EqualTo(new RedisOutcome(OperationType.Info, "NOTLEADER leader not found")));
+        Assert.That(RedisOutcome.Of(exchange, RedisAccess.Write), Is.EqualTo(
+            new RedisOutcome(OperationType.Info, "NOTLEADER leader not found") { Failure = Failure.NodeError }));
     }
 
     [Test]

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Redis;
 using Microsoft.Extensions.Time.Testing;
 
@@ -125,7 +126,7 @@ public sealed class RespClientTests
         using var connection = await _server.AcceptAsync();
         await ScriptedServer.ExpectAsync(connection, PingWire);
         time.Advance(Long);
-        Assert.That(await exchange, Is.EqualTo(new RespExchange.NoAnswer("timeout")));
+        Assert.That(await exchange, Is.EqualTo(new RespExchange.NoAnswer("timeout") { Failure = Failure.TimedOut }));
         Assert.That(await client.ExchangeAsync(Ping, Long, default), Is.InstanceOf<RespExchange.NotSent>());
     }
 

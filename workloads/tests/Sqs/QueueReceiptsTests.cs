@@ -19,7 +19,7 @@ public sealed class QueueReceiptsTests
     {
         await ReceiveAsync(Task.FromResult(Message("first")));
         await ReceiveAsync(Task.FromResult(Message("second")));
-        await ReceiveAsync(Task.FromResult(Lost with { Error = $"{OwnWords.NotSent}refused" }));
+        await ReceiveAsync(Task.FromResult(Lost with { Failure = Failure.NotSent }));
         _time.Skip(TimeSpan.FromMinutes(1));
 
         Assert.That(await DeleteAsync(), Is.EqualTo(OperationType.Ok));

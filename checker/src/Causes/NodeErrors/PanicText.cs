@@ -18,6 +18,17 @@ internal static partial class PanicText
     public static string? FindRuntimeError(string text) =>
         RuntimeError().Match(text) is { Success: true } error ? Cut(text, error) : null;
 
+    /// <summary>
+    /// The same for a logged attribute, which may quote a client. Without a stack it must be an error that begins with
+    /// the panic, or that tells of a recovery.
+    /// </summary>
+    public static string? FindInValue(string name, string value, bool hasStack) => Find(value) is { } panic
+        && (hasStack || (name.Contains("err", StringComparison.OrdinalIgnoreCase)
+            && (value.StartsWith(panic, StringComparison.Ordinal)
+                || value.Contains("recover", StringComparison.OrdinalIgnoreCase))))
+        ? panic
+        : null;
+
     private static string Cut(string text, Match start) =>
         text[start.Index..].Split(["\n", " stack traceback", " goroutine "], 2, StringSplitOptions.None)[0];
 

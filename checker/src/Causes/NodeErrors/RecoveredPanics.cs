@@ -58,7 +58,7 @@ internal static partial class RecoveredPanics
                 .SelectMany(text => text),
         ];
         var call = stack.FindIndex(PanicFrame().IsMatch);
-        var value = FindValue(record, lines[0]);
+        var value = FindValue(record, lines[0], stack.Exists(FatalReports.IsStackLine));
         if (value is null && call < 0)
             return null;
 
@@ -77,7 +77,7 @@ internal static partial class RecoveredPanics
         };
     }
 
-    private static string? FindValue(LogRecord record, string line)
+    private static string? FindValue(LogRecord record, string line, bool hasStack)
     {
         if (HandlerPanic().Match(line) is { Success: true } handler)
             return handler.Groups["value"].Value;
@@ -90,7 +90,7 @@ internal static partial class RecoveredPanics
                 .Select(one => one.Value),
             .. attributes.Select(one => PanicText.FindRuntimeError(one.Value)),
             PanicText.Find(record.Message),
-            .. attributes.Select(one => PanicText.Find(one.Value)),
+            .. attributes.Select(one => PanicText.FindInValue(one.Name, one.Value, hasStack)),
         ];
         return Array.Find(candidates, value => value is not null);
     }

@@ -27,9 +27,9 @@ public sealed class ForeignReplyChecker : IChecker
             .ToDictionary(canary => canary.Text, canary => canary.Key, StringComparer.Ordinal);
         var exchanges = Pair(run.History);
         var ofWrongKind = exchanges.Select(exchange => exchange.Completion)
-            .Where(reply => reply.Error?.StartsWith(OwnWords.ForeignReply, StringComparison.Ordinal) == true)
+            .Where(reply => reply.Failure == Failure.ForeignReply)
             .Take(MaxSuspects)
-            .Select(reply => Describe(reply, reply.Error![OwnWords.ForeignReply.Length..], [reply.Index]));
+            .Select(reply => Describe(reply, reply.Error!.Split(": ", 2)[^1], [reply.Index]));
         var ofOtherKey = exchanges.SelectMany(exchange => FindForeignKeys(exchange, owners).Take(1)
                 .Select(key => (Exchange: exchange, Key: key)))
             .Take(MaxSuspects)

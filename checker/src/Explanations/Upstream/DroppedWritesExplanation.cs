@@ -24,6 +24,8 @@ public sealed record DroppedWritesExplanation : IssueExplanation
     {
         var dropped = new DroppedWrites(corrections);
         context.Excuse(finding => MayExcuse(finding) && dropped.Versions.Contains((finding.Key, finding.Version)));
-        return dropped.Correct(Because);
+        var drops = dropped.Correct(Because);
+        StruckKeys.ExcuseErrors(context, one => dropped.Struck.Exists(hit => hit.Span.Overlaps(one) && one.Names(hit.Key)));
+        return drops;
     });
 }

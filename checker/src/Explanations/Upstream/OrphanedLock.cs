@@ -41,12 +41,5 @@ internal sealed record OrphanedLock(string Key, long Begin, long End)
             .Select(line => new OrphanedLock(line.Key!, line.Begin - Lifetime, line.End + Lifetime));
 
     public bool Blocks(Attempt attempt) =>
-        attempt.Invocation.Time <= End && attempt.Completion.Time >= Begin
-        && (attempt.Key == Key || IsIn(attempt.Invocation.Value) || IsInBank(attempt.Invocation));
-
-    private bool IsIn(OperationValue value) => value.Text == Key || value.Items?.Any(IsIn) == true;
-
-    /// <summary>A read of the bank <c>b</c> reads its accounts <c>b0</c>, <c>b1</c> and so on.</summary>
-    private bool IsInBank(Operation read) =>
-        read.Function == FunctionName.Read && read.Key == Key.AsSpan().TrimEnd("0123456789").ToString();
+        attempt.Invocation.Time <= End && attempt.Completion.Time >= Begin && attempt.Names(Key);
 }

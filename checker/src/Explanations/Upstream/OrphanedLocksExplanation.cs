@@ -57,5 +57,5 @@ internal sealed record OrphanedLocksExplanation(IssueTrigger When) : IssueExplan
             : (!isProven && Says(failed, Locked)) || (Says(failed, Waiting) && locks.Exists(one => one.Blocks(failed)));
     }
 
-    private static bool Says(Attempt attempt, string pattern) => Parameters.Matches(pattern, attempt.Completion.Error);
+    private static bool Says(Attempt attempt, string pattern) => Parameters.MatchesFailure(pattern, attempt.Completion);
 }

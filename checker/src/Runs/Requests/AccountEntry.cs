@@ -15,9 +15,19 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
     /// <summary>Whether it is part of a <see cref="Blockages">blockage</see>.</summary>
     public bool IsBlocked { get; init; }
 
+    /// <summary>Whether a known issue is its only reason.</summary>
+    public bool NeedsIssue { get; init; }
+
+    /// <summary>Whether its error may be a lawful one in words that no list has.</summary>
+    public bool IsUnlisted => Meaning is null && IsAboutCluster(Attempt.Completion);
+
     public long Time => Attempt.Completion.Time;
 
     public string Error => Attempt.Completion.Error ?? "";
 
     public string Signature => field ??= ErrorSignature.Of(LawfulErrors.Unwrap(Error));
+
+    /// <summary>Whether the node said that it could not serve, and not that its data or its code is wrong.</summary>
+    public static bool IsAboutCluster(Operation failed) => failed is { Failure: Failure.NodeError, Error: { } error }
+        && !Rejections.IsOne(error) && !DecryptionFailures.IsOne(error) && !PanicText.IsIn(error);
 }

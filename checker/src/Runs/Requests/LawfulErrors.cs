@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// The errors that clients may get from a correct cluster. Any other is a violation. Go adds context in front of an
+/// The errors that clients may get from a correct cluster. Any other needs a fault. Go adds context in front of an
 /// error, so a row describes the last clause, unless it begins with <c>^</c>. The first row that matches decides.
 /// </summary>
 internal static class LawfulErrors
@@ -12,22 +13,12 @@ internal static class LawfulErrors
     private static readonly (ErrorMeaning Meaning, Regex Pattern)[] Rows =
     [
         Row(
-            ErrorMeaning.Answer,
-            "^ERR un(supported|known) command .*",
-            "^DELETE was acknowledged, but its receipt may have been replaced",
-            "^(ReceiptHandleIsInvalid|InvalidReceiptHandle|MessageNotInflight|NoSuchKey|EntityTooSmall): .*",
-            @"^InvalidParameterValue: The receipt handle has expired\.",
-            "^LIST returned the ETag .*",
-            "^another process is draining the queue",
-            "^the drain did not reach an empty queue",
-            @"^SCAN did not finish in \d+ calls"),
-        Row(
             ErrorMeaning.Conflict,
             "write conflict",
             @"txn locked( \(.*\))?",
             "txn already aborted",
+            "table routing changed during read; please retry",
             @"[\w ]*retry (attempts exhausted|limit exceeded)",
-            @"^EXEC was aborted \(nil reply\)",
             "^(OperationAborted|TransactionConflictException|TransactionInProgressException)(: .*)?"),
         Row(
             ErrorMeaning.Busy,
@@ -38,16 +29,13 @@ internal static class LawfulErrors
             "connection pool timeout"),
         Row(
             ErrorMeaning.Timeout,
-            "^(no answer|not sent)(: connect)?: timeout( before sending)?",
-            "^(DeadlineExceeded|TaskCanceledException|UnprocessedItems): .*",
+            "^DeadlineExceeded: .*",
             "rpc error: code = (DeadlineExceeded|Canceled) desc = .*",
             "context (deadline exceeded|canceled)",
             "(i/o|retry) timeout"),
         Row(
             ErrorMeaning.Disconnected,
-            "^(no answer|not sent|Unavailable|Cancelled): .*",
-            // Releases up to 1.4.0 recorded this for any lost request of key-parts.
-            "^no reply",
+            "^(Unavailable|Cancelled): .*",
             "^(ERR )?(unexpected )?EOF",
             "(leader proxy error:|rpc error: code = Unavailable|(dial|read|write) tcp) .*",
             @"(NOTLEADER )?connection to leader .*|^\w+: group \d+: .*",
@@ -61,6 +49,7 @@ internal static class LawfulErrors
             "leader( address| endpoint)? not found|no raft leader currently available",
             "leader redis address unknown for .*",
             "leader proxy circuit open",
+            "composed-1: (observed catalog version evicted|route ownership shifted).*",
             "leadership lost|(etcd raft )?leadership transfer (is )?in progress",
             "EXEC read fence (spans multiple shard leaders|route changed after ambiguous dispatch)",
             @"this replica of group \d+ is behind"),
@@ -74,13 +63,24 @@ internal static class LawfulErrors
         Row(
             ErrorMeaning.Unavailable,
             "^Internal(Error|Failure): internal error",
-            "^ServiceUnavailable: service unavailable",
-            "^(InternalServerError|ServiceUnavailable): the response has no message",
+            "^ServiceUnavailable: (service|chunkblob durability is temporarily) unavailable",
             "^(BadGateway|GatewayTimeout|NoSuchUpload): .*"),
         Row(ErrorMeaning.MemberMissing, "PartitionCount > 1 requires every cluster peer .*"),
     ];
 
     /// <summary>Returns null for an error that neither this table nor the user's list has.</summary>
+    public static ErrorMeaning? Classify(Operation failed, RunRecord run) => failed.Failure switch
+    {
+        Failure.NodeError => Classify(failed.Error!, run),
+        Failure.BareStatus => ErrorMeaning.Unavailable,
+        Failure.NotSent or Failure.ClosedWhileIdle or Failure.Lost => ErrorMeaning.Disconnected,
+        Failure.NotSentInTime or Failure.TimedOut => ErrorMeaning.Timeout,
+        Failure.GivenUp or Failure.Declined => ErrorMeaning.Answer,
+        Failure.Aborted => ErrorMeaning.Conflict,
+        _ => null,
+    };
+
+    /// <summary>The same for a node's text.</summary>
     public static ErrorMeaning? Classify(string error, RunRecord run)
     {
         if (DecryptionFailures.IsOne(error))

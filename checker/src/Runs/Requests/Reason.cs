@@ -4,6 +4,10 @@ namespace Elastickv.Jepsen.Checker.Runs.Requests;
 internal enum Reason
 {
     Unexplained,
+
+    /// <summary>A fault or an election reached the request, but no list has its error.</summary>
+    UnlistedError,
+
     KnownIssue,
     StarvedMachine,
     Fault,

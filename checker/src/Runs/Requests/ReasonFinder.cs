@@ -9,7 +9,8 @@ using Why = (Elastickv.Jepsen.Checker.Runs.Requests.Reason Reason, string Detail
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>Gives a failed or slow request the first reason that its error allows and its situation offers.</summary>
-internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturbance> disturbances)
+internal sealed class ReasonFinder(
+    RunRecord run, Traffic traffic, List<Disturbance> disturbances, Rejections rejections)
 {
     private const long Second = 1_000_000_000;
 
@@ -22,7 +23,7 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
     /// <summary>Clients repeat a request that was shed, so only others of this length can keep it out.</summary>
     private const long Heavy = Second / 10;
 
-    private readonly Dictionary<string, ErrorMeaning?> _meanings = new(StringComparer.Ordinal);
+    private readonly Dictionary<(Failure?, string?), ErrorMeaning?> _meanings = [];
     private readonly ImmutableArray<Period> _steps = Period.Steps(run.Timeline);
     private readonly ImmutableArray<Period> _faults = Period.Faults(run.Timeline);
     private readonly List<DamagedDisk> _damaged = DamagedDisk.FindAll(run);
@@ -31,11 +32,14 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
 
     public AccountEntry Explain(Attempt attempt)
     {
-        var meaning = MeaningOf(attempt);
-        var why = KnownIssue(attempt) ?? Allow(attempt, meaning) ?? Damage(attempt)
-            ?? (Reason.Unexplained, meaning is null ? "not a lawful error" : "nothing provoked it");
+        var meaning = MeaningOf(attempt) ?? (rejections.MayBeTrue(attempt) ? ErrorMeaning.Answer : null);
+        var isWrong = attempt.Completion.Failure.IsWrongReply();
+        var own = (isWrong ? null : Allow(attempt, meaning)) ?? Damage(attempt);
+        var lack = isWrong ? "a wrong reply" : meaning is null ? "not a lawful error" : "nothing provoked it";
+        var why = KnownIssue(attempt) ?? own ?? (Reason.Unexplained, lack);
         return new AccountEntry(attempt, meaning, why.Reason, why.Detail)
         {
+            NeedsIssue = own is null && why.Reason == Reason.KnownIssue,
             WaitedForCpu = why.Reason == Reason.Unexplained && meaning is not null && HasWaited(attempt)
                 && Starvation.IsCpuScarce(run, attempt.Invocation.Time, attempt.Completion.Time),
         };
@@ -52,17 +56,17 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         ErrorMeaning.NotReady => Step(one) ?? Disturbed(one),
         ErrorMeaning.Unavailable => Disturbed(one) ?? Step(one) ?? Starved(one),
         ErrorMeaning.MemberMissing => Disturbed(one, anyNode: true),
-        _ => FailingDisk(one) ?? Stop(one),
+        _ => FailingDisk(one) ?? Stop(one) ?? Unlisted(one),
     };
 
     private ErrorMeaning? MeaningOf(Attempt attempt)
     {
         if (!attempt.HasFailed)
             return ErrorMeaning.Timeout;
-        var error = attempt.Completion.Error!;
+        var error = (attempt.Completion.Failure, attempt.Completion.Error);
         return _meanings.TryGetValue(error, out var known)
             ? known
-            : _meanings[error] = LawfulErrors.Classify(error, run);
+            : _meanings[error] = LawfulErrors.Classify(attempt.Completion, run);
     }
 
     private Why? KnownIssue(Attempt one) =>
@@ -74,6 +78,12 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         var found = near.Find(cause => cause.End >= one.Invocation.Time) ?? near.FirstOrDefault();
         return found is null ? null : (found.Reason, found.Detail);
     }
+
+    /// <summary>A fault takes rare paths, with errors that no run has shown. Load and rival requests do not.</summary>
+    private Why? Unlisted(Attempt one) =>
+        AccountEntry.IsAboutCluster(one.Completion) && Disturbed(one) is (not Reason.StarvedMachine, var detail)
+            ? (Reason.UnlistedError, detail)
+            : null;
 
     private Why? Step(Attempt one) => _steps
         .LastOrDefault(step => step.Begin <= one.Completion.Time && !(step.End < one.Invocation.Time - Second))
@@ -102,7 +112,7 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
         _damaged.Exists(disk => disk.MayHaveServed(one)) ? (Reason.Fault, "damaged disk") : null;
 
     /// <summary>A broken connection is noticed only when it is next used.</summary>
-    private Why? OldConnection(Attempt one) => one.Completion.Error!.EndsWith("while idle", StringComparison.Ordinal)
+    private Why? OldConnection(Attempt one) => one.Completion.Failure == Failure.ClosedWhileIdle
         && disturbances.Exists(cause => cause.Begin < one.Invocation.Time && (cause.Node ?? one.Node) == one.Node)
         ? (Reason.Fault, "connection from before a fault")
         : null;
@@ -112,9 +122,9 @@ internal sealed class ReasonFinder(RunRecord run, Traffic traffic, List<Disturba
             ? (Reason.Lawful, "only the leader serves it")
             : null;
 
-    /// <summary>The first letter of a key names its workload, and a transaction may touch any of its keys.</summary>
+    /// <summary>A transaction may wait for, or lose against, any write of its workload.</summary>
     private Why? Rival(Attempt one) => FindOpen(one).Any(other => other.Request.Writes
-        && (other.Key?.FirstOrDefault() ?? one.Key?.FirstOrDefault()) == (one.Key ?? other.Key)?.FirstOrDefault()
+        && other.Request.Workload == one.Request.Workload
         && (one.Invocation.Key is null || other.Invocation.Key is null || other.Key == one.Key)
         && MeaningOf(other) != ErrorMeaning.Conflict)
         ? (Reason.Lawful, "conflict with another write")

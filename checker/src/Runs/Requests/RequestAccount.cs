@@ -20,7 +20,7 @@ internal sealed class RequestAccount
         Attempts = Attempt.Pair(run.History, requestOf);
         Traffic = new Traffic(Attempts);
         Disturbances = Requests.Disturbances.Find(run, Attempts);
-        var reasons = new ReasonFinder(run, Traffic, Disturbances);
+        var reasons = new ReasonFinder(run, Traffic, Disturbances, new Rejections(run, Attempts));
         var troubled = Attempts.FindAll(one => one.HasFailed || one.Latency >= SlowTime);
         Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), this, run);
         Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
@@ -31,7 +31,7 @@ internal sealed class RequestAccount
         Ongoing =
         [
             .. Unexplained.GroupBy(entry => entry.Signature, (_, same) => same.ToList(), StringComparer.Ordinal)
-                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this)),
+                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this) || IsRest(same)),
         ];
     }
 
@@ -84,4 +84,15 @@ internal sealed class RequestAccount
                row.Count() - errors.Count,
                errors.GroupBy(error => error, StringComparer.Ordinal).MaxBy(same => same.Count())?.Key),
     ];
+
+    /// <summary>
+    /// Whether these internal errors go on together with those that known issues excuse. An issue that explains a part
+    /// of them must not bring the rest under the tolerance; only one moment may lie just outside its bounds.
+    /// </summary>
+    private bool IsRest(List<AccountEntry> same) =>
+        same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountMoments(same) > 1
+        && Tolerance.GoOn(
+            [.. Entries.Where(one => one.NeedsIssue && one.Signature == same[0].Signature).Concat(same)
+                .OrderBy(one => one.Time)],
+            this);
 }

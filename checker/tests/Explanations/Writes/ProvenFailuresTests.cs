@@ -59,7 +59,10 @@ public sealed class ProvenFailuresTests
 
     private static LoggedRun Locked()
     {
-        var run = new LoggedRun { RequestOf = call => Sends(call, "EVAL") }.Entry(1, 1, "!redis|str|b1=5");
+        var run = new LoggedRun
+        {
+            RequestOf = call => Sends(call, "EVAL") with { ImpliedKeys = call.Key == "b" ? ["b1"] : [] },
+        }.Entry(1, 1, "!redis|str|b1=5");
         run.Log[0].Phase = RequestPhase.Prepare;
         run.Timeline.Add(
             new RunEvent(1, RaftObserved.Kind, GroupLeaderSeen.Name, ["n1"], null) { Data = new GroupLeaderSeen(2) });

@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Collections.Immutable;
+using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
@@ -26,15 +28,16 @@ public sealed class RequestAccountTests
     private static readonly string[] Lawful = [TimedOut, NoLeader, Conflict, Cutover, "EOF", "BUSY server overloaded"];
 
     [Test]
-    public void No_run_is_valid_in_which_any_request_gets_an_invented_error([Range(1, 4)] int seed)
+    public void No_run_is_valid_in_which_an_undisturbed_request_gets_an_invented_error([Range(1, 4)] int seed)
     {
         var random = new Random(seed);
         var sound = CreateRun(seed) with { Load = LoadOf(cpu: seed % 2, cores: 0.2) };
         Assert.That(Judge(sound).Verdict, Is.EqualTo(Verdict.Valid));
+        var quiet = sound.History.Where(one => one.Index % 2 == 1 && one.Time / 1e9 is (> 3 and < 9) or > 45).ToList();
         for (var trial = 0; trial < 50; trial++)
         {
             var error = $"{random.GetItems(Codes, 1)[0]}decode {string.Join(' ', random.GetItems(Words, 3))}";
-            var (one, rate) = (sound.History[random.Next(sound.History.Count) | 1], Math.Pow(random.NextDouble(), 4));
+            var (one, rate) = (quiet[random.Next(quiet.Count)], Math.Pow(random.NextDouble(), 4));
 
             var run = Fail(sound, error, other => other.Index == one.Index
                 || ((other.Node, other.Function) == (one.Node, one.Function) && random.NextDouble() < rate));
@@ -60,12 +63,21 @@ public sealed class RequestAccountTests
     [TestCase(8, "n2", Cutover, ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "EOF", ExpectedResult = "fault")]
     [TestCase(15, "n2", "EOF", ExpectedResult = "unexplained")]
-    [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "unlisted-error")]
+    [TestCase(15, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(5, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR decrypt row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ResourceNotFoundException: table not found", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "LIST returned the ETag 1, which matches no written object", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "TimeoutException: The operation was canceled.", ExpectedResult = "fault")]
+    [TestCase(15, "n3", "ServiceUnavailable: chunkblob durability is temporarily unavailable", ExpectedResult = "fault")]
+    [TestCase(15, "n3", "composed-1: observed catalog version evicted from history ring", ExpectedResult = "fault")]
+    [TestCase(45, "n2", "delta scan truncated: compaction required", ExpectedResult = "unexplained")]
     [TestCase(31, "n2", "<string>:1: leader not found stack traceback: [G]: ?", ExpectedResult = "election")]
     [TestCase(31, "n2", "InternalServerError: the response has no message", ExpectedResult = "election")]
     [TestCase(45, "n2", NoLeader, ExpectedResult = "unexplained")]
     [TestCase(45, "n2", "ERR unsupported command 'X'", ExpectedResult = "lawful")]
-    [TestCase(45, "n2", "InvalidParameterValue: The receipt handle has expired.", ExpectedResult = "lawful")]
+    [TestCase(45, "n2", "InvalidParameterValue: The receipt handle has expired.", ExpectedResult = "unexplained")]
     public string A_failure_gets_the_reason_that_reaches_it(int time, string node, string error)
     {
         var sketch = CreateTimeline().Calls(1, time, "n2", "read");
@@ -155,7 +167,7 @@ public sealed class RequestAccountTests
     public void An_entry_can_require_that_a_fault_reached_the_request(int time, string label)
     {
         var sketch = CreateTimeline();
-        sketch.Call(time, "n3", "read", "k", "invalid request");
+        sketch.Call(time, "n3", "read", "k", "ValidationException: invalid request");
 
         Assert.That(
             sketch.Explain(new FailuresExplanation("invalid") { Disturbed = true }).Labels(), Is.EqualTo(label));
@@ -173,6 +185,66 @@ public sealed class RequestAccountTests
         Assert.That(Judge(sketch.Run).Verdict, Is.EqualTo(Verdict.Unknown));
         Assert.That(verdict.Results[^1].Verdict, Is.EqualTo(Verdict.Valid));
         Assert.That(verdict.Requests.Single(), Is.EqualTo(new RequestCount("known-issue", "K-1", 7, 0, Conflict)));
+    }
+
+    [TestCase(31.1, ExpectedResult = Verdict.Valid)]
+    [TestCase(35, ExpectedResult = Verdict.Unknown)]
+    public Verdict Many_unlisted_errors_during_a_fault_are_inconclusive(double until) =>
+        Judge(Fail(CreateRun(), "ERR no primary", one => one.Time > RunSketch.At(30.1) && one.Time < RunSketch.At(until)))
+            .Verdict;
+
+    [TestCase("ERR unknown command 'SET'")]
+    [TestCase("EntityTooSmall: part 1 is too small")]
+    public void A_rejection_that_the_history_refutes_is_a_violation(string error) =>
+        Assert.That(Judge(Fail(CreateRun(), error, one => one.Index == 601)).Verdict, Is.EqualTo(Verdict.Invalid));
+
+    [TestCase(1.1, ExpectedResult = Verdict.Invalid)]
+    [TestCase(60, ExpectedResult = Verdict.Valid)]
+    public Verdict A_receipt_expires_only_with_its_visibility_timeout(double time)
+    {
+        var sketch = new RunSketch();
+        sketch.Call(1, "n1", "receive", "q", value: "7");
+        sketch.Call(time, "n1", "delete", "q", "InvalidParameterValue: The receipt handle has expired.", "7");
+
+        return Judge(sketch.Run).Verdict;
+    }
+
+    [TestCase("timed-out", "anything", ExpectedResult = Verdict.Valid)]
+    [TestCase("given-up", "anything", ExpectedResult = Verdict.Valid)]
+    [TestCase("wrong-reply", TimedOut, ExpectedResult = Verdict.Invalid)]
+    [TestCase("node-error", "another process is draining the queue", ExpectedResult = Verdict.Invalid)]
+    public Verdict The_recorded_failure_decides_and_not_its_text(string failure, string error)
+    {
+        var run = Fail(CreateRun(), error, one => one.Index == 601);
+        var typed = run.History.Select(
+            one => one.Index == 601 ? one with { RecordedFailure = Failures.Parse(failure) } : one);
+
+        return Judge(run with { History = new History([.. typed]) }).Verdict;
+    }
+
+    [Test]
+    public void A_failure_is_stored_with_its_operation([Values("plain", "a \"quoted\" text")] string error)
+    {
+        var failed = CreateRun().History[1] with { Error = error, RecordedFailure = Failure.NotSentInTime };
+        var line = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(line))
+            OperationJson.Write(json, failed);
+
+        Assert.That(new OperationParser().Parse(line.WrittenSpan), Is.EqualTo(failed));
+    }
+
+    [TestCase(1, ExpectedResult = "known")]
+    [TestCase(3, ExpectedResult = "new")]
+    public string An_entry_that_explains_a_part_of_the_internal_errors_does_not_accept_the_rest(int others)
+    {
+        var sketch = new RunSketch();
+        for (var at = 0; at < 12; at++)
+        {
+            sketch.Call(2 * at, "n1", at < others ? "delete" : "send", "q", "InternalFailure: internal error", "1");
+            sketch.Call((2 * at) + 1, "n1", "write", "k", value: "1");
+        }
+
+        return sketch.Explain(new FailuresExplanation("internal error") { Commands = ["send"] }).Labels();
     }
 
     private static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(

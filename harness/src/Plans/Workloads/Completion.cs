@@ -16,4 +16,15 @@ public sealed record Completion(OperationType Type, OperationValue Value, string
 
     /// <summary>How long the operation took. The harness sets it.</summary>
     public TimeSpan Latency { get; init; }
+
+    /// <summary>Why it has an error. For a client that does not say, the text decides.</summary>
+    internal Failure? Failure { get => field ?? ReleasedFailures.Read(Error); init; }
+
+    /// <summary>An operation that certainly had no effect.</summary>
+    internal static Completion Failed(Failure? failure, OperationValue value, string? error) =>
+        new(OperationType.Fail, value, error) { Failure = failure };
+
+    /// <summary>An operation that may have taken effect.</summary>
+    internal static Completion Unknown(Failure? failure, OperationValue value, string? error) =>
+        new(OperationType.Info, value, error) { Failure = failure };
 }

@@ -19,4 +19,10 @@ public sealed record RequestKind(ImmutableArray<string> Commands)
 
     /// <summary>Whether it carries a megabyte or more, which may hold up other writes.</summary>
     public bool IsLarge { get; init; }
+
+    /// <summary>The name of its workload, if that is known. Different workloads share no key.</summary>
+    internal string? Workload { get; init; }
+
+    /// <summary>The keys that it names although its operation does not, such as the accounts of a bank.</summary>
+    internal ImmutableArray<string> ImpliedKeys { get; init; } = [];
 }

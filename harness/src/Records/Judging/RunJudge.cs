@@ -158,7 +158,12 @@ public static class RunJudge
         try
         {
             var kind = workload.KindOf(new Invocation(invocation.Function, invocation.Key, invocation.Value));
-            return new ClientRequest(kind.Commands, kind.Writes, kind.NeedsLeader) { IsLarge = kind.IsLarge };
+            return new ClientRequest(kind.Commands, kind.Writes, kind.NeedsLeader)
+            {
+                IsLarge = kind.IsLarge,
+                Workload = kind.Workload,
+                ImpliedKeys = kind.ImpliedKeys,
+            };
         }
         catch (ArgumentException)
         {

@@ -29,7 +29,8 @@ internal static class RequestSection
         var width = rows.Max(row => (int?)row[0].Length) ?? 0;
         foreach (var row in rows)
             yield return $"{row[0].PadRight(width)} {row[1],7} {row[2],6}  {row[3]}".TrimEnd();
-        if (verdict.Requests.Any(row => row is { Reason: RequestCount.Unexplained, Failed: > 0 }))
+        if (verdict.Requests.Any(row => row is
+            { Reason: RequestCount.Unexplained or RequestCount.UnlistedError, Failed: > 0 }))
             yield return "If a lawful error was only reworded, list it as a \"lawful-error\" in your known issues.";
     }
 }

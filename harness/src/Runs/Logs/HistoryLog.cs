@@ -24,7 +24,7 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
         lock (_lock)
         {
             var invocation = choose(new OperationSlot(_next, process, phases.Current));
-            Write(process, node, OperationType.Invoke, invocation, invocation.Value, null);
+            Write(process, node, invocation, completion: null);
             return invocation;
         }
     }
@@ -36,7 +36,7 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
         {
             var invocation = choose(new OperationSlot(_next, process, phases.Current));
             if (invocation is not null)
-                Write(process, node, OperationType.Invoke, invocation, invocation.Value, null);
+                Write(process, node, invocation, completion: null);
             return invocation;
         }
     }
@@ -45,23 +45,24 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
     {
         lock (_lock)
         {
-            Write(process, node, completion.Type, invocation, completion.Value, completion.Error);
+            Write(process, node, invocation, completion);
             workload.Completed(invocation, completion);
         }
 
         Count(completion.Type);
     }
 
-    private void Write(int process, string node, OperationType type, Invocation invocation, OperationValue value, string? error) => write(new Operation
+    private void Write(int process, string node, Invocation invocation, Completion? completion) => write(new Operation
     {
         Index = _next++,
         Time = clock.Nanoseconds,
         Process = process,
-        Type = type,
+        Type = completion?.Type ?? OperationType.Invoke,
         Function = invocation.Function,
         Key = invocation.Key,
-        Value = value,
-        Error = error,
+        Value = completion?.Value ?? invocation.Value,
+        Error = completion?.Error,
+        RecordedFailure = completion?.Failure,
         Node = node,
     });
 

@@ -85,7 +85,7 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            completion = new Completion(OperationType.Info, invocation.Value, $"{OwnWords.NoAnswer}timeout");
+            completion = Completion.Unknown(Failure.TimedOut, invocation.Value, $"{OwnWords.NoAnswer}timeout");
         }
 
         completion = completion with { Latency = time.GetElapsedTime(start) };

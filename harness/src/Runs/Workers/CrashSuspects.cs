@@ -67,11 +67,11 @@ internal sealed class CrashSuspects(TimeProvider time)
         lock (_lock)
         {
             request.End = ++_clock;
-            request.IsRefused = completion.Error?.StartsWith(OwnWords.NoAnswer, StringComparison.Ordinal) == false;
+            request.IsRefused = completion.Failure is not (null or Failure.Lost or Failure.TimedOut);
             _openTrials -= request.IsTrial ? 1 : 0;
             if (completion.Type == OperationType.Ok)
                 Succeed(request);
-            else if (completion.Error?.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) == true)
+            else if (completion.Failure.IsUnsent())
                 _unsuccessful.Remove(request);
             else if (request.IsTrial)
                 _trialFailedAt = time.GetTimestamp();

@@ -95,8 +95,7 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
             {
                 open[operation.Process] = operation;
             }
-            else if (open.Remove(operation.Process, out var begun)
-                && operation.Error?.StartsWith(OwnWords.NotSent, StringComparison.Ordinal) != true)
+            else if (open.Remove(operation.Process, out var begun) && !operation.Failure.IsUnsent())
             {
                 var sent = new Invocation(begun.Function, begun.Key, begun.Value);
                 var writes = !ReadingCalls.OnlyReads(begun.Function, begun.Value);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using Elastickv.Jepsen.Checker.Histories;
 using StackExchange.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
@@ -39,9 +40,13 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         using var deadline = new CancellationTokenSource(limit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         if (await ConnectAsync(limit, either.Token) is { } notConnected)
-            return new RespExchange.NotSent(notConnected);
+            return RespExchange.NotSent.Unconnected(notConnected, either.IsCancellationRequested);
         if (!settings.Reconnects && _watch!.HasHungUp)
-            return new RespExchange.NotSent(Lose("connection closed by the server while idle"));
+        {
+            var reason = Lose("connection closed by the server while idle");
+            return new RespExchange.NotSent(reason) { Failure = Failure.ClosedWhileIdle };
+        }
+
         try
         {
             return new RespExchange.Answered([await exchange(_multiplexer!.GetDatabase()).WaitAsync(either.Token)]);
@@ -56,7 +61,10 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         }
         catch (Exception e) when (LibraryFailure.Is(e))
         {
-            return new RespExchange.NoAnswer(Lose(LibraryFailure.Describe(e)));
+            return new RespExchange.NoAnswer(Lose(LibraryFailure.Describe(e)))
+            {
+                Failure = e is OperationCanceledException or TimeoutException ? Failure.TimedOut : Failure.Lost,
+            };
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;
 
@@ -97,7 +98,7 @@ internal sealed class MultiplexedClientTests : IAsyncDisposable
         await ScriptedServer.ExpectAfterPingsAsync(connection, Set);
         await cancel.CancelAsync();
 
-        Assert.That(await exchange, Is.EqualTo(new RespExchange.NoAnswer("timeout")));
+        Assert.That(await exchange, Is.EqualTo(new RespExchange.NoAnswer("timeout") { Failure = Failure.TimedOut }));
         Assert.That(_client.IsLost);
         Assert.That(await _client.ExchangeAsync(RespCommand.Of("GET", "k"), Long, default), Is.EqualTo(new RespExchange.NotSent("connection lost earlier")));
     }

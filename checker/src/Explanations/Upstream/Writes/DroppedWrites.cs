@@ -14,6 +14,9 @@ internal sealed class DroppedWrites(Corrections corrections)
     /// <summary>The versions that the dropped rows would have had, with their keys as findings spell them.</summary>
     public HashSet<(string? Key, ulong? Version)> Versions { get; } = [];
 
+    /// <summary>The keys of the dropped rows, each with the time of its request.</summary>
+    public List<(string Key, HistorySpan Span)> Struck { get; } = [];
+
     private LoggedWrites Log => corrections.Log;
 
     /// <summary>Returns how often the log shows the mechanism.</summary>
@@ -31,6 +34,7 @@ internal sealed class DroppedWrites(Corrections corrections)
             drops++;
             if (!corrections.Confirm(request))
                 continue;
+            Struck.AddRange(rows.Concat(hidden).Select(row => (RowName.OwnerOf(row.Key), Log.SpanOf(request))));
             rows.ForEach(row => Correct(request, row, isAlone: false));
             hidden.ForEach(row => Correct(request, row, isAlone: true));
         }

@@ -1,0 +1,78 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>
+/// The errors that say something about the request or the data, and not about the cluster. Such an error is a reply: it
+/// is lawful where the history shows that it can be true, and no fault makes a false one right.
+/// </summary>
+internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
+{
+    private const RegexOptions Options = RegexOptions.ExplicitCapture;
+    private const int Timeout = 60_000;
+
+    /// <summary>elastickv reads at most 1,024 changes of a key that it has not compacted.</summary>
+    private const int UncompactedWrites = 1024;
+
+    private ILookup<string?, Attempt> Writes => field ??=
+        attempts.Where(one => one.Request.Writes).ToLookup(one => one.Request.Workload, StringComparer.Ordinal);
+
+    private HashSet<(string Function, string Command)> Served => field ??=
+        [.. attempts.Where(one => one.IsOk).SelectMany(ListCommands)];
+
+    /// <summary>Whether an error is one, true or not.</summary>
+    public static bool IsOne(string error) => AboutRequest().IsMatch(error);
+
+    public bool MayBeTrue(Attempt one) => Known().Match(LawfulErrors.Unwrap(one.Completion.Error!)).Groups switch
+    {
+        var kind when kind["command"].Success => !ListCommands(one).All(Served.Contains) || HasTwoBuilds(),
+        var kind when kind["receipt"].Success => MayHaveOldReceipt(one),
+        var kind when kind["part"].Success => one.Sends(["CompleteMultipartUpload"]),
+        var kind when kind["deltas"].Success => FollowsManyWrites(one),
+        // The first release, which recorded no plan, did not take this for the answer to a read.
+        var kind => kind["object"].Success && PlanBegan.Find(run) is null,
+    };
+
+    private static IEnumerable<(string Function, string Command)> ListCommands(Attempt one) =>
+        one.Request.Commands.Select(command => (one.Invocation.Function, command));
+
+    [GeneratedRegex(
+        "^(?<command>ERR un(supported|known) command )|^(?<object>NoSuchKey: )|^(?<part>EntityTooSmall: )"
+            + "|^(?<receipt>(ReceiptHandleIsInvalid|InvalidReceiptHandle|MessageNotInflight): "
+            + "|InvalidParameterValue: The receipt handle has expired)|(?<deltas>delta scan truncated)",
+        Options,
+        Timeout)]
+    private static partial Regex Known();
+
+    /// <summary>Every code of AWS and gRPC but those for a server's trouble, and the like of Redis.</summary>
+    [GeneratedRegex(
+        "^(?!Internal|ServiceUnavailable|SlowDown|Throttling|Unknown:|Aborted|FailedPrecondition|ResourceExhausted)"
+            + @"[A-Z][\w.]*[a-z](: |$)"
+            + "|^(WRONGTYPE|NOAUTH|ERR (un(supported|known) command|syntax|wrong number|value is not|no such key))",
+        Options,
+        Timeout)]
+    private static partial Regex AboutRequest();
+
+    private bool HasTwoBuilds() => run.Timeline.Any(entry =>
+        entry is { Kind: RunEventKind.FaultBegin, Name: "upgrade" or "upgrade-node" or "rollback-node" });
+
+    private bool FollowsManyWrites(Attempt one) => Writes[one.Request.Workload]
+        .Where(write => write.Invocation.Time < one.Completion.Time && write.Key is { } key && one.Names(key))
+        .Skip(UncompactedWrites - 1).Any();
+
+    /// <summary>A receipt is certainly good while its message is hidden and no other request has used it.</summary>
+    private bool MayHaveOldReceipt(Attempt one)
+    {
+        if (one.Invocation.Function != FunctionName.Delete)
+            return one.Request.Commands.Any(command => command.StartsWith("DeleteMessage", StringComparison.Ordinal)
+                || command.StartsWith("ChangeMessageVisibility", StringComparison.Ordinal));
+        var others = attempts.FindAll(other => other.Key == one.Key && other.Invocation.Time < one.Completion.Time
+            && !ReferenceEquals(other, one) && other.Completion.Value == one.Invocation.Value);
+        var hidden = (long)MessageVisibility.Promised.TotalNanoseconds - TouchedClocks.Tolerance;
+        return others is not [var receive]
+            || one.Completion.Time >= Math.Min(receive.Invocation.Time + hidden, TouchedClocks.Since(run.Timeline));
+    }
+}
