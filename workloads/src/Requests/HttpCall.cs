@@ -59,12 +59,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         var json = ReplyJson.Parse(request.Arguments) as JsonObject ?? throw new FormatException(
             $"the arguments of {request.Operation} are not a JSON object: correct them, or send them in an HTTP row");
         if (!request.IsRawHttp && protocol != RequestTable.S3)
-        {
-            var target = $"{(protocol == RequestTable.Sqs ? "AmazonSQS" : "DynamoDB_20120810")}.{request.Operation}";
-            var type = ("Content-Type", "application/x-amz-json-1.0");
-            return new("POST", "/", [("X-Amz-Target", target), type], request.Arguments);
-        }
-
+            return CreateJson(protocol, request);
         var call = request.IsRawHttp
             ? new(
                 $"{json[nameof(Method)] ?? "GET"}",
@@ -77,6 +72,14 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
             && call.Headers.TrueForAll(header => header.Value.All(letter => letter is >= ' ' and <= '~'))
                 ? call
                 : throw new FormatException("the row is not valid HTTP: begin Path with /, and use printable ASCII");
+    }
+
+    /// <summary>A request to DynamoDB or SQS, whose arguments are the body.</summary>
+    public static HttpCall CreateJson(string protocol, Request request)
+    {
+        var target = $"{(protocol == RequestTable.Sqs ? "AmazonSQS" : "DynamoDB_20120810")}.{request.Operation}";
+        var type = ("Content-Type", "application/x-amz-json-1.0");
+        return new("POST", "/", [("X-Amz-Target", target), type], request.Arguments);
     }
 
     public HttpRequestMessage CreateMessage(IPEndPoint server)

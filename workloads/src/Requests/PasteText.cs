@@ -14,6 +14,8 @@ internal static class PasteText
     /// <summary>Linux takes at most 128 KiB in one argument of a program.</summary>
     private const int MaxArgument = 30_000;
 
+    private static readonly string[] BinaryFields = ["B", "BS", "BinaryValue"];
+
     public static IEnumerable<string> Format(RequestSequence sequence)
     {
         const string Space = Placeholders.ShownNamespace;
@@ -49,14 +51,12 @@ internal static class PasteText
             return $"sleep {FormatSeconds(request)}";
         if (request.IsRawHttp)
             return FormatCurl(HttpCall.Create(protocol, request));
+        if (protocol != RequestTable.S3 && !SuitsAwsCli(request.Arguments))
+            return FormatCurl(HttpCall.CreateJson(protocol, request));
         var operation = JsonNamingPolicy.KebabCaseLower.ConvertName(request.Operation);
         var command = $"aws --endpoint-url {Endpoint} {(protocol == RequestTable.S3 ? "s3api" : protocol)} {operation}";
         if (protocol != RequestTable.S3 || ReplyJson.Parse(request.Arguments) is not JsonObject json)
-        {
-            return request.Arguments.Length > MaxArgument
-                ? $"{Print(request.Arguments)} | {command} --cli-input-json file:///dev/stdin"
-                : $"{command} --cli-input-json {ShellWords.Quote(request.Arguments)}";
-        }
+            return $"{command} --cli-input-json {ShellWords.Quote(request.Arguments)}";
 
         // Operations that stream an object do not all take --cli-input-json.
         var options = json.Where(one => one.Key != "Body").Select(one =>
@@ -67,6 +67,10 @@ internal static class PasteText
             return $"{Print($"{body}")} > twins-body && {command} --body twins-body";
         return request.Operation == "GetObject" ? $"{command} /dev/stdout" : command;
     }
+
+    /// <summary>The AWS CLI cannot read a request from a pipe, and its version 1 encodes base64 again.</summary>
+    private static bool SuitsAwsCli(string json) =>
+        json.Length <= MaxArgument && !BinaryFields.Any(name => json.Contains($"\"{name}\"", StringComparison.Ordinal));
 
     private static string FormatCurl(HttpCall call)
     {

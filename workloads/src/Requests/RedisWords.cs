@@ -1,14 +1,33 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>Commands as <c>redis-cli</c> spells them. A word holds one character for each byte.</summary>
-internal static class RedisWords
+internal static partial class RedisWords
 {
+    /// <summary>Single quotes count only if the second ends a word, so an apostrophe stays one.</summary>
+    [GeneratedRegex(
+        """ "(?>(\\.|[^"\\])*)" | \\. | '(?<text>(?>(\\'|[^'])*))'(?=\s|$) """,
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace,
+        matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Quoted { get; }
+
+    /// <summary>The same words, with double quotes in place of single ones.</summary>
+    public static string UseDoubleQuotes(string line) => Quoted.Replace(line, match =>
+        match.Groups["text"] is { Success: true, Value: var text }
+            ? $"\"{string.Concat(text.Replace("\\'", "'", StringComparison.Ordinal).Select(EscapeQuote))}\""
+            : match.Value);
+
+    /// <summary>Spells bytes so that they mean the same inside and outside double quotes.</summary>
+    public static string Embed(byte[] bytes) => bytes is []
+        ? "\"\""
+        : string.Concat(bytes.Select(one => (char)one is ' ' or '\'' ? $"\\x{one:x2}" : Escape((char)one)));
+
     /// <exception cref="FormatException">A quote or an escape is incomplete.</exception>
     public static List<string> Split(string line)
     {
-        var text = Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line));
+        var text = Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(UseDoubleQuotes(line)));
         var (words, isQuoted) = (new List<StringBuilder>(), false);
         StringBuilder? word = null;
         for (var at = 0; at < text.Length; at++)
@@ -19,6 +38,8 @@ internal static class RedisWords
                 continue;
             }
 
+            if (word is null && text[at] == '\'')
+                throw new FormatException("a quote is not closed: end the word with the second '");
             if (word is null)
                 words.Add(word = new StringBuilder());
             if (text[at] == '"')
@@ -56,24 +77,24 @@ internal static class RedisWords
         return [[Request.Script, $"return {{{string.Join(',', calls)}}}", $"{keys.Count}", .. keys, .. words]];
     }
 
-    private static string Escape(char letter) => letter switch
-    {
-        '"' or '\\' => $"\\{letter}",
-        < ' ' or > '~' => $"\\x{(int)letter:x2}",
-        _ => $"{letter}",
-    };
+    private static string EscapeQuote(char letter) => letter is '"' or '\\' ? $"\\{letter}" : $"{letter}";
+
+    private static string Escape(char letter) =>
+        letter is < ' ' or > '~' ? $"\\x{(int)letter:x2}" : EscapeQuote(letter);
 
     private static char ReadEscape(string text, ref int at)
     {
         switch (text.AsSpan(++at))
         {
-            case ['"' or '\\', ..]:
+            case ['"' or '\'' or '\\', ..]:
                 return text[at];
+            case [var letter, ..] when "nrtba".IndexOf(letter, StringComparison.Ordinal) is >= 0 and var known:
+                return "\n\r\t\b\a"[known];
             case ['x', var high, var low, ..] when char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low):
                 at += 2;
                 return (char)Convert.FromHexString($"{high}{low}")[0];
             default:
-                throw new FormatException("an escape is unknown: write \\\", \\\\ or a byte such as \\x0a");
+                throw new FormatException("an escape is unknown: write \\\", \\\\, \\n or a byte such as \\x0a");
         }
     }
 }

@@ -15,6 +15,8 @@ internal sealed record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
 
     public bool IsError => Raw is JsonObject members && members.ContainsKey(ReplyJson.Error);
 
+    public bool IsSuccess => !IsLost && !IsError;
+
     public string Text => IsLost ? $"no answer: {Loss}" : ReplyJson.Format(Value);
 
     public static Reply Lose(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };

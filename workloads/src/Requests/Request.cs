@@ -16,6 +16,9 @@ internal sealed record Request(string Operation, string Arguments)
     /// <summary>Neighbours with the same number share their transaction or script.</summary>
     public int Batch { get; init; }
 
+    /// <summary>Null for a shipped row.</summary>
+    public RowOrigin? Origin { get; init; }
+
     public string Name => Inside is null ? Operation : $"{Operation} in {Inside}";
 
     public bool IsSleep => Operation == Sleep;

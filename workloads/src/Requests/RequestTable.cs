@@ -41,6 +41,6 @@ internal sealed class RequestTable
     public bool Has(string keyword, string name) => Rules.Contains((keyword, name));
 
     private string[] Escape(IEnumerable<byte[]> texts) => Protocol == Redis
-        ? [.. texts.Select(bytes => RedisWords.Quote(Encoding.Latin1.GetString(bytes)))]
+        ? [.. texts.Select(RedisWords.Embed)]
         : [.. texts.Where(bytes => Utf8.IsValid(bytes)).Select(Encoding.UTF8.GetString).Select(ReplyJson.Escape)];
 }

@@ -8,12 +8,23 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Reads the shipped tables, and users' additions to them.</summary>
 internal sealed partial class TableReader
 {
-    private const int MaxRowsPerLine = 1000, MaxSleep = 10_000;
+    private const int MaxRowsPerLine = 1000, MaxRows = 100_000, MaxSleep = 10_000;
 
+    /// <summary>Each set of alternatives at least doubles the rows of its line.</summary>
+    private const int MaxAlternations = 9;
+
+    private static readonly string[] Rules = ["ignore", "shared", "sort", "sort-pairs", "round", "multi", "script"];
+    private static readonly string[] Keywords = ["protocol", "section", "let", "pin", "first", "any", "last", .. Rules];
+
+    private readonly Dictionary<RequestTable, TableVariables> _variables = [];
     private RequestTable? _table;
     private RequestSection? _section;
+    private int _entries;
 
     public List<RequestTable> Tables { get; } = [];
+
+    /// <summary>The rows that are not shipped.</summary>
+    public List<RowOrigin> Added { get; } = [];
 
     [GeneratedRegex(@"\$\{(?<all>[^{}|]*\|[^{}]*)\}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Alternatives { get; }
@@ -24,53 +35,59 @@ internal sealed partial class TableReader
         foreach (var name in RequestTable.Protocols.Select(protocol => $"requests/{protocol}.txt"))
         {
             using var text = new StreamReader(typeof(TableReader).Assembly.GetManifestResourceStream(name)!);
-            reader.Add(name, text.ReadToEnd());
+            reader.Add(name, text.ReadToEnd(), isShipped: true);
         }
 
         return reader;
     }
 
+    /// <summary>Returns how many rows, variables and rules the text has.</summary>
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
-    public void Add(string source, string text)
+    public int Add(string source, string text, bool isShipped = false)
     {
-        (_table, _section) = (null, null);
-        var lines = text.Split('\n');
-        for (var at = 0; at < lines.Length; at++)
+        (_table, _section, _entries) = (null, null, 0);
+        _variables.Clear();
+        foreach (var (number, line) in TableLines.Read(text, Keywords.Contains))
         {
-            var (number, line) = (at + 1, lines[at].Trim());
-            if (line is "" or ['#', ..])
-                continue;
-            while (at + 1 < lines.Length && lines[at + 1].StartsWith(' '))
-                line += $" {lines[++at].Trim()}";
             try
             {
-                AddLine(line);
+                AddLine(line, isShipped ? null : new RowOrigin(source, number, 0));
             }
             catch (FormatException failure)
             {
                 throw new MalformedInputException(source, number, failure.Message, failure);
             }
         }
+
+        return _entries;
     }
 
     private static (string Word, string Others) SplitWord(string text) =>
         text.Split(' ', 2, StringSplitOptions.TrimEntries) is [var word, var others] ? (word, others) : (text, "");
 
-    private static IEnumerable<string> Expand(string row) => Alternatives.Match(row) is { Success: true } match
-        ? match.Groups["all"].Value.Split('|', StringSplitOptions.TrimEntries)
-            .SelectMany(one => Expand(row[..match.Index] + one + row[(match.Index + match.Length)..]))
-        : [row];
-
-    private static void CheckVariables(RequestTable table, string text)
+    private static IEnumerable<string> Expand(string row, int depth = 0)
     {
-        if (Placeholders.List(text).FirstOrDefault(one => !table.Choices.ContainsKey(one) && !Placeholders.IsLate(one))
-            is { } unknown)
-            throw new FormatException($"${{{unknown}}} is not defined: define it above with let, or see docs/twins.md");
+        var match = Alternatives.Match(row);
+        var rows = !match.Success || depth > MaxAlternations
+            ? [row]
+            : match.Groups["all"].Value.Split('|', StringSplitOptions.TrimEntries)
+                .SelectMany(one => Expand(row[..match.Index] + one + row[(match.Index + match.Length)..], depth + 1));
+        return rows.Select((one, at) => at < MaxRowsPerLine && depth <= MaxAlternations
+            ? one
+            : throw new FormatException($"the line makes over {MaxRowsPerLine} rows: draw some parts with let"));
+    }
+
+    /// <summary>The values of variables are escaped for double quotes, so Redis words get those.</summary>
+    private static string Requote(RequestTable table, string text)
+    {
+        if (table.Protocol != RequestTable.Redis)
+            return text;
+        _ = RedisWords.Split(text);
+        return RedisWords.UseDoubleQuotes(text);
     }
 
     private static Request ParseRow(RequestTable table, string row)
     {
-        CheckVariables(table, row);
         var (operation, arguments) = SplitWord(row.TrimStart('~', ' '));
         if (operation is ""
             || !operation.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or ':' or '_'))
@@ -91,19 +108,16 @@ internal sealed partial class TableReader
         return request;
     }
 
-    private void AddLine(string line)
+    private void AddLine(string line, RowOrigin? origin)
     {
         var (keyword, rest) = SplitWord(line);
-        if (keyword == "protocol" && RequestTable.Protocols.Contains(rest))
+        if (keyword == "protocol")
         {
-            if (!Tables.Exists(one => one.Protocol == rest))
-                Tables.Add(new RequestTable(rest));
-            (_table, _section) = (Tables.Find(one => one.Protocol == rest), null);
+            BeginProtocol(rest.ToLowerInvariant());
             return;
         }
 
-        if (keyword == "protocol" || _table is not { } table)
-            throw new FormatException("no protocol is named: write protocol redis, dynamodb, sqs or s3");
+        var table = _table ?? throw new FormatException("no protocol is named: begin with a line like protocol redis");
         switch (keyword)
         {
             case "section":
@@ -111,29 +125,43 @@ internal sealed partial class TableReader
                 _section = table.Sections[rest];
                 break;
             case "let" or "pin":
-                if (rest.Split('=', 2, StringSplitOptions.TrimEntries) is not [var name, var choices])
+                if (rest.Split('=', 2, StringSplitOptions.TrimEntries) is not [var name, var text])
                     throw new FormatException($"the choices are missing: write {keyword} NAME = ONE | ANOTHER");
-                CheckVariables(table, choices);
-                if (table.Protocol == RequestTable.Redis)
-                    Array.ForEach(choices.Split(" | "), choice => RedisWords.Split(choice));
-                if (Placeholders.IsLate(name) || !table.Choices.TryAdd(name, choices.Split(" | ")))
-                    throw new FormatException($"{name} is already defined: choose another name");
-                table.Rules.Add((keyword, name));
-                break;
-            case "ignore" or "shared" or "sort" or "sort-pairs" or "round" or "multi" or "script":
-                var names = rest.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-                table.Rules.UnionWith(names.Select(one => (keyword, one)));
+                var choices = TableLines.SplitChoices(text).SelectMany(one => Expand(one));
+                table.Rules.Add((keyword, _variables[table].Define(name, choices.Select(one => Requote(table, one)))));
+                _entries++;
                 break;
             case "first" or "any" or "last":
                 var section = _section ?? throw new FormatException("the row has no section: write section NAME above");
-                var rows = Expand(rest).Take(MaxRowsPerLine + 1).ToList();
-                if (rows.Count > MaxRowsPerLine)
-                    throw new FormatException($"the line makes over {MaxRowsPerLine} rows: draw some parts with let");
                 var target = keyword switch { "first" => section.First, "any" => section.Any, _ => section.Last };
-                target.AddRange(rows.Select(row => ParseRow(table, row)));
+                var rows = ParseRows(table, rest)
+                    .Select((row, at) => origin is null ? row : row with { Origin = origin with { Alternative = at } })
+                    .ToList();
+                target.AddRange(rows);
+                Added.AddRange(rows.Select(row => row.Origin).OfType<RowOrigin>());
+                break;
+            case var rule when Rules.Contains(rule):
+                var names = rest.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+                table.Rules.UnionWith(names.Select(one => (rule, one)));
+                _entries += names.Length;
                 break;
             default:
                 throw new FormatException($"{keyword} is not a keyword: begin a row with first, any or last");
         }
     }
+
+    private void BeginProtocol(string name)
+    {
+        if (!RequestTable.Protocols.Contains(name))
+            throw new FormatException($"the protocol is unknown: use {string.Join(", ", RequestTable.Protocols)}");
+        if (!Tables.Exists(one => one.Protocol == name))
+            Tables.Add(new RequestTable(name));
+        (_table, _section) = (Tables.Single(one => one.Protocol == name), null);
+        _variables.TryAdd(_table, new TableVariables(_table));
+    }
+
+    private IEnumerable<Request> ParseRows(RequestTable table, string line) => Expand(line).Select(row =>
+        ++_entries > MaxRows
+            ? throw new FormatException($"the file makes over {MaxRows} rows: draw some parts with let")
+            : ParseRow(table, _variables[table].Resolve(Requote(table, row))));
 }

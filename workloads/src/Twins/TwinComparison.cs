@@ -25,6 +25,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Operations that are never sent, with the known issue that says so.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
 
+    public AddedRows Added { get; init; } = new([]);
+
     public Action<string> Progress { get; init; } = _ => { };
 
     /// <summary>Sends every row once, and then goes on until the time is up.</summary>
@@ -107,6 +109,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         }
 
         _ledger.Count(trial);
+        Added.Count(trial);
         foreach (var at in Enumerable.Range(0, trial.Comparable).Where(trial.Differs))
         {
             var end = 0;

@@ -1,10 +1,13 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -51,13 +54,18 @@ internal sealed class TwinsCommand
         Description = "Folder for twins.txt and twins.json. [default: jepsen-twins]",
     };
 
+    private readonly Option<bool> _dryRun = new("--dry-run")
+    {
+        Description = "Prints each row of --requests, or else of the shipped tables, as it would be sent, and exits.",
+    };
+
     private readonly TwinOptions _twins = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly KnownIssueOptions _known = new();
 
     private IEnumerable<Option> All =>
     [
-        _binary, _image, _against, _protocols, _duration, _seed, _output, .. _twins.All,
+        _binary, _image, _against, _protocols, _duration, _seed, _output, _dryRun, .. _twins.All,
         .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
         .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
     ];
@@ -71,9 +79,25 @@ internal sealed class TwinsCommand
         return command;
     }
 
+    private static IEnumerable<string> ListRows(TwinRequest request) =>
+        from table in request.Tables
+        from section in table.Sections
+        let draw = new RequestDraw(table, new SeededRandom(request.Seed))
+        from row in section.Value.First.Concat(section.Value.Any).Concat(section.Value.Last)
+        where row.Origin is not null || request.Added.Count == 0
+        from line in PasteText.Format(new RequestSequence(table, [draw.Fill(row)]))
+        select $"{row.Origin?.File ?? table.Protocol}:{(row.Origin is { } at ? $"{at.Line}" : section.Key)}: {line}";
+
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         var (request, output) = (Read(parsed), parsed.InvocationConfiguration.Output);
+        if (parsed.GetValue(_dryRun))
+        {
+            foreach (var line in ListRows(request))
+                await output.WriteLineAsync(PrintableText.Of(TwinDifference.Shorten(line)));
+            return ExitCode.Valid;
+        }
+
         if (request is { Base: null, Settings.Unencrypted: true })
             throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
         if (parsed.GetValue(_image) is { } image)

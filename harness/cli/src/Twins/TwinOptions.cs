@@ -32,10 +32,15 @@ internal sealed class TwinOptions
             throw new BadInputException($"{_same.Name} needs a base: use twins or pull-request with --against.");
         var reader = TableReader.ReadShipped();
         foreach (var path in parsed.GetValue(_requests) ?? [])
-            reader.Add(path, ReadFile(path));
+        {
+            if (reader.Add(path, ReadFile(path)) == 0)
+                throw new BadInputException($"--requests {path} has no rows: add some, as in docs/twins.md.");
+        }
+
         return new TwinRequest(node, against, setup)
         {
             Tables = reader.Tables,
+            Added = reader.Added,
             Duration = TimeSpan.FromSeconds(25),
             NeedsSameAnswers = parsed.GetValue(_same),
         };

@@ -14,6 +14,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 {
     public required IReadOnlyList<RequestTable> Tables { get; init; }
 
+    /// <summary>The rows that users' files have added to the tables.</summary>
+    public IReadOnlyList<RowOrigin> Added { get; init; } = [];
+
     public required TimeSpan Duration { get; init; }
 
     public ulong Seed { get; init; } = 1;

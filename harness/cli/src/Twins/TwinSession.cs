@@ -25,12 +25,13 @@ internal static class TwinSession
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
-                .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
+                .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
+            Added = new AddedRows(request.Added),
             Progress = line => output.WriteLine($"  {ErrorLine.Of(line)}"),
         };
         report = await comparison.RunAsync(report, request.Duration, stop);
         var lacks = byLack[true].Select(table => $"{table.Protocol}: the baseline does not have it");
-        report = report with { NotCompared = [.. lacks, .. report.NotCompared] };
+        report = report with { NotCompared = [.. lacks, .. report.NotCompared], Notes = [.. comparison.Added.Describe()] };
         foreach (var line in report.ListDetails())
             await output.WriteLineAsync(line);
         report.Write(folder);

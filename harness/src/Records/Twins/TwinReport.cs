@@ -40,6 +40,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public ImmutableArray<string> NotCompared { get; init; } = [];
 
+    /// <summary>What decides nothing, such as how many of the user's rows were sent.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
     {
         (true, _) => Verdict.Invalid,
@@ -88,6 +91,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>What was compared, and each difference. Long lines are cut unless it is whole.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
+        .Concat(Notes)
         .Concat(Differences.SelectMany(difference => Format(difference, isWhole)))
         .Select(line => PrintableText.Of(line));
 

@@ -14,7 +14,8 @@ internal static class TwinSections
             Lead = $"Two clusters got the same requests, of seed {twins.Seed}: {twins.Describe()}.",
         };
         var scope = twins.Protocols.Select(protocol => new ReportItem("compared", protocol.Describe()))
-            .Concat(twins.NotCompared.Select(what => new ReportItem("not compared", what)));
+            .Concat(twins.NotCompared.Select(what => new ReportItem("not compared", what)))
+            .Concat(twins.Notes.Select(note => new ReportItem("note", note)));
         yield return new("answers-compared", "What was compared", [.. scope]) { IsFolded = true };
     }
 
