@@ -53,6 +53,10 @@ internal static partial class NodeStops
         return stops.ToImmutable();
     }
 
+    /// <summary>Why a process ended, from its last output alone.</summary>
+    public static NodeError ReadError(int code, ImmutableArray<string> output, string lastLine) =>
+        FindCrash(output, code) ?? Describe(code, FatalLine.Find(output, code) ?? lastLine);
+
     /// <summary>Whether the node runs on files that a fault has damaged or rolled back, which lasts until it is wiped.</summary>
     public static bool HasSpoiltDisk(RunRecord run, string? node, long time) =>
         run.Timeline.LastOrDefault(happened =>

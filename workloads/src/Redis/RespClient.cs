@@ -23,6 +23,9 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
 
     public bool IsLost { get; private set; }
 
+    /// <summary>Where it connects instead of <see cref="Server"/>.</summary>
+    internal UnixDomainSocketEndPoint? UnixSocket { get; init; }
+
     public Task<RespExchange> ExchangeAsync(RespCommand command, TimeSpan limit, CancellationToken cancellationToken) =>
         ExchangeAsync([command], limit, cancellationToken);
 
@@ -67,10 +70,12 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
             return "connection lost earlier";
         if (_socket is not null)
             return cancellationToken.IsCancellationRequested ? "timeout before sending" : null;
-        var socket = new Socket(Server.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        var socket = UnixSocket is null
+            ? new Socket(Server.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true }
+            : new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         try
         {
-            await socket.ConnectAsync(Server, cancellationToken);
+            await socket.ConnectAsync((EndPoint?)UnixSocket ?? Server, cancellationToken);
             socket.Blocking = false;
             _socket = socket;
             return null;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
@@ -19,10 +20,13 @@ internal sealed class SequenceSender(
 
     private readonly ReplyFilter _filter = new(sequence.Table, space, $"{server}");
 
+    /// <summary>Where Redis commands go instead of the server.</summary>
+    public UnixDomainSocketEndPoint? UnixSocket { get; init; }
+
     /// <summary>Returns a reply for each request, up to the first that got none.</summary>
     public async Task<List<Reply>> SendAsync(CancellationToken stop)
     {
-        await using var redis = new RespClient(server, time);
+        await using var redis = new RespClient(server, time) { UnixSocket = UnixSocket };
         var replies = new List<Reply>();
         foreach (var rows in Request.Group(sequence.Requests))
         {

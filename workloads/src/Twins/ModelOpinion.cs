@@ -24,7 +24,7 @@ internal static class ModelOpinion
     public static string? FindViolation(Suspect suspect)
     {
         var (protocol, trial) = (suspect.Sequence.Table.Protocol, suspect.Trial);
-        if (trial.Baseline.Concat(trial.Candidate).Any(reply => reply.IsLost || reply.Sent.IsSleep)
+        if (trial.Baseline.Concat(trial.Candidate).Any(reply => reply.IsLost)
             || Check(protocol, trial.Baseline)?.Verdict != Verdict.Valid
             || Check(protocol, trial.Candidate) is not { Verdict: Verdict.Invalid } result)
             return null;
@@ -33,9 +33,12 @@ internal static class ModelOpinion
             + Placeholders.OtherNamespace.Replace(message, Placeholders.ShownNamespace);
     }
 
-    private static CheckResult? Check(string protocol, List<Reply> replies)
+    private static CheckResult? Check(string protocol, List<Reply> exchanges)
     {
-        var check = HistoryModelCatalogue.Find(protocol)!.Begin(new CheckRequest { All = true });
+        var replies = protocol == RequestTable.Redis ? ExpiryRewrite.RemovePauses(exchanges) : exchanges;
+        if (replies is null || HistoryModelCatalogue.Find(protocol) is not { } model)
+            return null;
+        var check = model.Begin(new CheckRequest { All = true });
         var (next, index) = (0, 0);
         foreach (var group in Request.Group(replies.Select(reply => reply.Sent)))
         {

@@ -16,6 +16,13 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public string Symptom => Trial.NameSymptom(At);
 
+    /// <summary>The symptom, and the words that an error lost and gained, so one rewording hides no other.</summary>
+    public string Kind => Symptom == Trial.Reworded
+        ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
+        : Symptom;
+
+    public bool EndsBoth => Trial.EndsBoth(At);
+
     /// <summary>Names the mechanism as far as requests show it.</summary>
     public string Cause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
@@ -31,7 +38,13 @@ internal sealed record Suspect(Trial Trial, int At)
     {
         var sent = other.Sequence.Requests[..(other.At + 1)].Select(request => request.Operation).ToList();
         return Sequence.Table == other.Sequence.Table && Actual.IsLost == other.Actual.IsLost && (Writer is null
-            ? Symptom == other.Symptom && (Previous is null || sent.Contains(Previous))
+            ? Kind == other.Kind && (Previous is null || sent.Contains(Previous))
             : sent.Contains(Writer));
     }
+
+    private static string Subtract(Reply one, Reply other) =>
+        string.Join(' ', ListWords(one).Except(ListWords(other), StringComparer.Ordinal));
+
+    private static IEnumerable<string> ListWords(Reply reply) =>
+        reply.Text.Split(' ', '"', ':', ',').Where(word => word.All(char.IsAsciiLetter));
 }

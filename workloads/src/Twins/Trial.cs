@@ -6,27 +6,35 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// <summary>What both sides answered to one sequence.</summary>
 internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, List<Reply> Candidate)
 {
+    public const string Reworded = "an error is reworded";
+
     /// <summary>How many requests the baseline answered and the candidate was sent.</summary>
     public int Comparable { get; } = Math.Min(Baseline.Count(reply => !reply.IsLost), Candidate.Count);
 
+    /// <summary>The requests that got different replies, or ended both nodes.</summary>
+    public IEnumerable<int> Findings => Enumerable.Range(0, Baseline.Count).Where(at => Differs(at) || EndsBoth(at));
+
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);
 
-    /// <summary>The first request that shows a symptom; -1 for none.</summary>
-    public int Find(string symptom) =>
-        Enumerable.Range(0, Comparable).FirstOrDefault(at => Differs(at) && NameSymptom(at) == symptom, -1);
+    public bool EndsBoth(int at) =>
+        Baseline.ElementAtOrDefault(at)?.Exit is not null && Candidate.ElementAtOrDefault(at)?.Exit is not null;
+
+    /// <summary>The first request that differs in the same way as another one did.</summary>
+    public Suspect? Find(Suspect like) =>
+        Findings.Select(at => new Suspect(this, at)).FirstOrDefault(one => one.Kind == like.Kind);
 
     /// <summary>Says how two replies differ, without their data. Reworded errors are all one symptom.</summary>
     public string NameSymptom(int at)
     {
         var (request, one, other) = (Sequence.Requests[at], Baseline[at], Candidate[at]);
         if (other.IsLost)
-            return $"{request.Inside ?? request.Operation} gets no answer";
+            return $"{request.Inside ?? request.Operation} {(EndsBoth(at) ? "ends both nodes" : "gets no answer")}";
+        if (other.IsServerError && !one.IsServerError)
+            return $"{request.Operation} gets a server error";
         if (one.IsError != other.IsError)
             return $"{request.Operation} is {(other.IsError ? "refused" : "accepted")}";
         if (one.IsError)
-            return ReadCode(one) == ReadCode(other)
-                ? "an error is reworded"
-                : $"{request.Operation} gets another error";
+            return ReadCode(one) == ReadCode(other) ? Reworded : $"{request.Operation} gets another error";
         var path = string.Join('.', Locate(one.Value, other.Value).Take(2));
         return $"{request.Operation} answers differently{(path is "" ? "" : $" in {path}")}";
     }

@@ -25,6 +25,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Operations that are never sent, with the known issue that says so.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
 
+    public DifferenceJudge Judge { get; init; } = new();
+
     public AddedRows Added { get; init; } = new([]);
 
     public Action<string> Progress { get; init; } = _ => { };
@@ -41,13 +43,13 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             await pair.RenewAsync();
         }
 
-        var differences = new List<TwinDifference>();
+        var confirmed = new List<(string Kind, TwinDifference Difference)>();
         foreach (var suspect in _suspects)
         {
             var replays = suspect.Actual.IsLost ? FinalLossReplays : FinalReplays;
             var result = await pair.ReplayAsync(suspect, replays, stop);
             if (result == ReplayResult.Repeated)
-                differences.Add(Describe(suspect));
+                confirmed.Add((suspect.Writer ?? suspect.Kind, await DescribeAsync(suspect, stop)));
             else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
                 doubts.Add($"{suspect.Cause}, repeatedly, but not on new clusters");
             else
@@ -59,19 +61,20 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         return report with
         {
             Protocols = [.. _ledger.ListProtocols()],
-            Differences = [.. differences.OrderByDescending(one => one.Wrong is not null).DistinctBy(one => one.Cause)],
-            Doubts = [.. doubts],
+            Differences =
+            [
+                .. confirmed.OrderByDescending(one => one.Difference.Wrong is not null)
+                    .DistinctBy(one => (one.Kind, one.Difference.Cause)).Select(one => one.Difference),
+            ],
+            Doubts = [.. doubts, .. _ledger.ListDoubts()],
             NotCompared = [.. _ledger.Omissions],
         };
     }
 
-    private static TwinDifference Describe(Suspect suspect)
+    private async Task<TwinDifference> DescribeAsync(Suspect suspect, CancellationToken stop)
     {
-        var (expected, actual) = TwinDifference.Excerpt(suspect.Expected.Text, suspect.Actual.Text);
-        return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], suspect.Actual.Sent.Name, expected, actual)
-        {
-            Wrong = suspect.Actual.IsLost ? "the node does not answer" : ModelOpinion.FindViolation(suspect),
-        };
+        var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
+        return await Judge.DescribeAsync(suspect, again?.Candidate.ElementAtOrDefault(suspect.At), stop);
     }
 
     private async Task<bool> ExploreAsync(SeededRandom random, TimeSpan duration, CancellationToken stop)
@@ -100,9 +103,10 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
     {
         var trial = await pair.SendAsync(sequence.Without(IsLeftOut), stop);
+        var known = Judge.FindKnownExit(new Suspect(trial, trial.Comparable));
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.
-        if (trial.Baseline is [.., { IsLost: true } silent])
+        if (known is null && trial.Baseline is [.., { IsLost: true } silent])
         {
             Progress($"{silent.Sent.Name} got {silent.Text}. Trying again on new clusters");
             trial = await pair.SendAsync(trial.Sequence, stop);
@@ -110,7 +114,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
         _ledger.Count(trial);
         Added.Count(trial);
-        foreach (var at in Enumerable.Range(0, trial.Comparable).Where(trial.Differs))
+        foreach (var at in trial.Findings)
         {
             var end = 0;
             foreach (var group in Request.Group(trial.Sequence.Requests).TakeWhile(_ => end <= at))
@@ -127,8 +131,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         if (trial.Baseline.FindIndex(reply => reply.IsLost) is >= 0 and var lost)
         {
             _unanswered.Add(trial.Sequence.Requests[lost]);
+            var reason = known is null ? $"the baseline gave {trial.Baseline[lost].Text}" : $"{known} ends both nodes";
             _ledger.Omit($"{sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}, "
-                + $"to which the baseline gave {trial.Baseline[lost].Text}");
+                + $"because {reason}");
         }
 
         // A write that is known to differ would hide the other causes in its sequence.
@@ -143,11 +148,12 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         if (reason is not null)
             _ledger.Omit($"{request.Name}: avoided for {reason}");
         return reason is not null || _unanswered.Contains(request)
-            || _suspects.Exists(one => one.Actual.IsLost && one.Actual.Sent.Name == request.Name);
+            || _suspects.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
     }
 
     private bool IsKnown(Suspect suspect) => _suspects.Exists(one => one.Explains(suspect))
-        || _suspects.Count(one => one.Sequence.Table == suspect.Sequence.Table && one.Symptom == suspect.Symptom)
+        || Judge.FindKnownExit(suspect) is not null
+        || _suspects.Count(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
             >= MaxCausesPerSymptom;
 
     private async Task<ReplayResult> ExamineAsync(Suspect suspect, CancellationToken stop)

@@ -8,7 +8,11 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 {
     private const int MaxOddReplies = 8;
 
+    /// <summary>elastickv always refuses at most one in fifteen of the shipped operations of a protocol.</summary>
+    private const double MaxRefusedShare = 0.25;
+
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
+    private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [];
     private int _oddReplies;
 
     /// <summary>Chance strikes both sides alike, so far more odd replies from the candidate are not chance.</summary>
@@ -35,6 +39,10 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
             var key = (trial.Sequence.Table, reply.Sent.Operation);
             var (equal, accepted, readBack) = _counts.GetValueOrDefault(key);
             var other = trial.Candidate[at];
+            if (reply.Sent.Origin is null)
+                _shipped.Add(key);
+            if (reply.IsServerError && other.IsServerError)
+                _serverErrors.Add(key);
             _counts[key] = (
                 equal + (trial.Differs(at) ? 0 : 1),
                 accepted + (reply.IsError && other.IsError ? 0 : 1),
@@ -52,6 +60,19 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
             counts.Sum(one => one.Value.Read),
             counts.Count,
             [.. refused.Order(StringComparer.Ordinal)]);
+
+    /// <summary>Equal errors show little if the nodes carry out too little.</summary>
+    public IEnumerable<string> ListDoubts()
+    {
+        foreach (var sent in _shipped.GroupBy(key => key.Table.Protocol, StringComparer.Ordinal))
+        {
+            var refused = sent.Where(key => _counts[key].Accepted == 0).ToList();
+            if (refused.Count > MaxRefusedShare * sent.Count())
+                yield return $"both sides always refused {refused.Count} of {sent.Count()} {sent.Key} operations";
+            else if (refused.Where(_serverErrors.Contains).Select(key => key.Name).ToList() is [_, ..] broken)
+                yield return $"{string.Join(", ", broken)} never succeeded, and got server errors on both sides";
+        }
+    }
 
     private static bool IsReadBack(Reply reply) => reply is { IsError: false, IsLost: false }
         && reply.Text.Contains(RequestTable.Marker, StringComparison.Ordinal)

@@ -39,7 +39,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             var trial = await SendAsync(suspect.Sequence, stop);
             if (trial.Baseline.ElementAtOrDefault(suspect.At)?.Matches(suspect.Expected) != true)
                 return ReplayResult.BaselineVaries;
-            var isHit = trial.Differs(suspect.At) && trial.Candidate[suspect.At].IsLost == suspect.Actual.IsLost;
+            var isHit = trial.Findings.Contains(suspect.At)
+                && trial.Candidate[suspect.At].IsLost == suspect.Actual.IsLost;
             (hits, misses) = isHit ? (hits + 1, 0) : (hits, misses + 1);
         }
 
@@ -49,7 +50,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     /// <summary>Removes requests, then transactions and scripts, while the symptom stays.</summary>
     public async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
     {
-        var (began, symptom) = (time.GetTimestamp(), suspect.Symptom);
+        var began = time.GetTimestamp();
         await TryAsync(suspect.Sequence.Requests.Where((request, at) => at == suspect.At || request.IsSleep));
         var size = suspect.Sequence.Requests.Length;
         while (size > 1)
@@ -72,9 +73,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             var smaller = suspect.Sequence with { Requests = [.. requests] };
             if (smaller.Requests.SequenceEqual(suspect.Sequence.Requests) || time.GetElapsedTime(began) > ShrinkLimit)
                 return;
-            var trial = await SendAsync(smaller, stop);
-            if (trial.Find(symptom) is >= 0 and var found)
-                suspect = new Suspect(trial, found);
+            suspect = (await SendAsync(smaller, stop)).Find(suspect) ?? suspect;
         }
     }
 

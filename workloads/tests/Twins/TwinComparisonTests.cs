@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -114,7 +115,7 @@ internal sealed class TwinComparisonTests
     [TestCase("INFO", "INFO", Verdict.Valid)]
     [TestCase("INFO", null, Verdict.Valid)]
     [TestCase("SADD", "SADD", Verdict.Unknown)]
-    public async Task Only_a_crash_of_the_candidate_alone_fails(string? baseline, string? candidate, Verdict expected)
+    public async Task Only_a_hang_of_the_candidate_alone_fails(string? baseline, string? candidate, Verdict expected)
     {
         var report = await CompareAsync(new SetStore { CrashesOn = baseline }, new SetStore { CrashesOn = candidate });
 
@@ -129,13 +130,88 @@ internal sealed class TwinComparisonTests
         Assert.That((report.Verdict, report.Equal), Is.EqualTo((Verdict.Unknown, 12)));
     }
 
-    private static Task<TwinReport> CompareAsync(SetStore baseline, SetStore candidate, params string[] avoided)
+    [TestCase("INFO", "node-down: another bug", Verdict.Invalid)]
+    [TestCase("INFO", "node-down: out of range", Verdict.Valid)]
+    [TestCase(null, "node-down: out of range", Verdict.Invalid)]
+    public async Task An_exit_passes_only_if_it_is_listed_and_shared(string? baseline, string listed, Verdict expected)
+    {
+        var exit = NodeError.Of("out of range");
+        var judge = new DifferenceJudge { Known = [new("X-1", "link") { Signature = [listed] }] };
+
+        var report = await CompareAsync(
+            new SetStore { CrashesOn = baseline, Exit = exit }, new SetStore { CrashesOn = "INFO", Exit = exit }, judge);
+
+        Assert.That(report.Verdict, Is.EqualTo(expected));
+        Assert.That(report.Differences.SelectMany(one => one.Requests), Is.All.EqualTo("INFO tw0000000"));
+        Assert.That((report with { AllowsSharedExits = true }).Verdict == Verdict.Invalid, Is.EqualTo(baseline is null));
+    }
+
+    [TestCase("new", ExpectedResult = Verdict.Valid)]
+    [TestCase("newer", ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> The_printed_line_approves_that_change_and_no_other(string later)
+    {
+        var first = await CompareAsync(new SetStore(), new SetStore { Info = _ => "new" });
+        var printed = (first with { AllowsChanges = false }).ListDetails().Last();
+        var second = await CompareAsync(new SetStore(), new SetStore { Info = _ => later });
+
+        Assert.That(first.FormatHeadline(), Does.StartWith("CHANGED"));
+        return new ApprovedChanges("file", $"# why\n{printed}").ApplyTo(second with { AllowsChanges = false }).Verdict;
+    }
+
+    [TestCase("", ExpectedResult = Verdict.Invalid)]
+    [TestCase("new", ExpectedResult = Verdict.Valid)]
+    [TestCase("neither", ExpectedResult = Verdict.Valid)]
+    public async Task<Verdict> A_change_fails_if_Redis_sides_with_the_base(string answer)
+    {
+        var redis = new SetStore { Info = _ => answer };
+        var judge = new DifferenceJudge { AskRedis = (sequence, stop) => redis.SendAsync(sequence, "k", stop) };
+
+        return (await CompareAsync(new SetStore(), new SetStore { Info = _ => "new" }, judge)).Verdict;
+    }
+
+    [TestCase("", "INFO", 500, ExpectedResult = Verdict.Invalid)]
+    [TestCase("INFO", "INFO", 500, ExpectedResult = Verdict.Unknown)]
+    [TestCase("INFO", "INFO", 501, ExpectedResult = Verdict.Valid)]
+    [TestCase("INFO PING SREM", "INFO PING SREM", 400, ExpectedResult = Verdict.Unknown)]
+    public async Task<Verdict> Server_errors_and_many_refusals_do_not_pass(string baseline, string candidate, int status)
+    {
+        return (await CompareAsync(Create(baseline), Create(candidate))).Verdict;
+
+        SetStore Create(string failing) =>
+            new() { Error = name => failing.Split(' ').Contains(name) ? "ERR" : null, Status = status };
+    }
+
+    [Test]
+    public async Task One_reworded_error_does_not_hide_another()
+    {
+        var report = await CompareAsync(
+            new SetStore { Error = name => name is "INFO" or "PING" ? "ERR no" : null },
+            new SetStore { Error = name => name is "INFO" or "PING" ? $"ERR no {name}" : null });
+
+        Assert.That(report.Differences.Select(one => one.Operation), Is.EquivalentTo(["INFO", "PING"]));
+    }
+
+    [TestCase(1, ExpectedResult = true)]
+    [TestCase(90, ExpectedResult = false)]
+    public bool The_model_checks_a_key_that_has_certainly_expired(int lifetime)
+    {
+        Request[] rows = [new("SET", $"k 5 PX {lifetime}"), new("SLEEP", "50"), new("INCR", "k")];
+        var trial = new Trial(new(new RequestTable(RequestTable.Redis), [.. rows]), Answer(1), Answer(6));
+
+        return ModelOpinion.FindViolation(new Suspect(trial, 2)) is not null;
+
+        List<Reply> Answer(long count) => [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];
+    }
+
+    private static Task<TwinReport> CompareAsync(
+        SetStore baseline, SetStore candidate, DifferenceJudge? judge = null, params string[] avoided)
     {
         var (reader, time) = (new TableReader(), new FakeTimeProvider());
-        reader.Add("table", Table);
+        reader.Add("table", Table, isShipped: true);
         var comparison = new TwinComparison(new TwinPair(baseline, candidate, time), reader.Tables, time)
         {
             Avoided = avoided.ToLookup(name => name, _ => "X-1"),
+            Judge = judge ?? new(),
         };
         var report = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
         return comparison.RunAsync(report, TimeSpan.Zero, CancellationToken.None);
@@ -149,6 +225,12 @@ internal sealed class TwinComparisonTests
 
         public string? CrashesOn { get; init; }
 
+        public NodeError? Exit { get; init; }
+
+        public Func<string, string?> Error { get; init; } = _ => null;
+
+        public int Status { get; init; }
+
         public Func<int, string> Info { get; init; } = _ => "";
 
         public Task DiscardAsync() => Task.FromResult(++_cluster);
@@ -159,10 +241,11 @@ internal sealed class TwinComparisonTests
             foreach (var request in sequence.Requests.Select(row => Placeholders.Fill(row, space, (_, _) => null)))
             {
                 if (request.Operation == CrashesOn)
-                    return Task.FromResult<List<Reply>>([.. replies, Reply.Lose(request, "the node exited")]);
+                    return Task.FromResult<List<Reply>>([.. replies, Reply.Lose(request, "lost") with { Exit = Exit }]);
                 var member = RedisWords.List(request)[^1];
                 JsonNode reply = request.Operation switch
                 {
+                    var name when Error(name) is { } error => new JsonObject { ["error"] = error, ["status"] = Status },
                     "SADD" => members.Add(member) ? 1L : 0L,
                     "SREM" when !KeepsMembers => members.Remove(member) ? 1L : 0L,
                     "SREM" or "SISMEMBER" => members.Contains(member) ? 1L : 0L,

@@ -20,7 +20,11 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output)
     public static CampaignTwins Read(ParseResult parsed, TwinOptions options, string name, CampaignOrder order)
     {
         var (subject, against) = (order.Subjects[0], name == CampaignCatalogue.PullRequest ? order.Against : null);
-        var asked = options.Read(parsed, subject.Node, against?.Node, subject.SetupFor(scenario: null));
+        var asked = options.Read(parsed, subject.Node, against?.Node, subject.SetupFor(scenario: null)) with
+        {
+            Known = order.KnownIssues.Issues,
+            AllowsSharedExits = against is not null,
+        };
         var chosen = name switch
         {
             _ when against is not null => asked,

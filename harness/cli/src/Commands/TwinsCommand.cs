@@ -20,7 +20,8 @@ internal sealed class TwinsCommand
 
     private const string Details = """
         Each difference is shrunk to a few requests, and confirmed on two new clusters. Encryption may change no answer.
-        A candidate may, unless it stops answering or a model sides with the base.
+        A candidate may, unless it stops answering, has a server error, or a model or redis-server sides with the base.
+        A request that ends both nodes fails too, unless it is a known issue.
         Exit codes: 0 no difference fails, 1 one does, 2 undecided.
         """;
 
@@ -104,7 +105,7 @@ internal sealed class TwinsCommand
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
         var report = await TwinSession.RunAsync(request, folder, output, stop);
-        await output.WriteLineAsync($"{report.Verdict.ToString().ToUpperInvariant()}: {report.Describe()}.");
+        await output.WriteLineAsync(report.FormatHeadline());
         return ExitCode.Of(report.Verdict);
     }
 
@@ -118,15 +119,17 @@ internal sealed class TwinsCommand
         if (protocols.Except(RequestTable.Protocols).FirstOrDefault() is { } unknown)
             throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs or s3.");
         var node = Subjects.Name(driver, parsed.GetValue(_binary), image, commit: null);
+        var known = _known.Read(parsed).Issues;
         var request = _twins.Read(
             parsed,
             node,
             against is null ? null : Subjects.Name(driver, against, against, commit: null),
-            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(_known.Read(parsed).Issues, node, null)));
+            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known, node, null)));
         return request with
         {
             Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol))],
             Duration = parsed.GetValue(_duration) is { } text ? Budget.Parse(text, _duration.Name) : request.Duration,
+            Known = known,
             Seed = parsed.GetValue(_seed) ?? request.Seed,
         };
     }

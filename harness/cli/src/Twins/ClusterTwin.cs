@@ -50,14 +50,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
             _ => node.S3,
         };
         var sender = new SequenceSender(sequence, space, server, node.Admin, TimeProvider.System);
-        var replies = await sender.SendAsync(stop);
-        if (replies is not [.., { IsLost: true }])
-            return replies;
-
-        // A dying node closes its connections before its exit is seen.
-        await Task.Delay(Pause, TimeProvider.System, stop);
-        var hasExited = node.State != NodeState.Running;
-        return replies.ConvertAll(one => one.IsLost && hasExited ? one with { Loss = "the node exited" } : one);
+        return await ExitWatcher.WatchAsync([node], sender.SendAsync(stop), stop);
     }
 
     public async Task DiscardAsync()

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Twins;
@@ -20,33 +21,49 @@ internal sealed class TwinOptions
 
     private readonly Option<bool> _same = new("--same-answers")
     {
-        Description = "With --against, any changed answer fails, and not only one that a model shows to be wrong.",
+        Description = "With --against, a changed answer fails unless it is approved.",
     };
 
-    public IEnumerable<Option> All => [_requests, _same];
+    private readonly Option<string?> _approved = new("--approved-changes")
+    {
+        Description = "With --against, the intended changes of answers: the lines that a failed comparison prints.",
+        HelpName = "FILE",
+    };
+
+    public IEnumerable<Option> All => [_requests, _same, _approved];
 
     /// <exception cref="BadInputException">A file cannot be read, or there is no base for the same answers.</exception>
     public TwinRequest Read(ParseResult parsed, RunSubject node, RunSubject? against, Overrides setup)
     {
         if (parsed.GetValue(_same) && against is null)
             throw new BadInputException($"{_same.Name} needs a base: use twins or pull-request with --against.");
-        var reader = TableReader.ReadShipped();
+        var (reader, inputs) = (TableReader.ReadShipped(), new List<(string Name, string Text)>());
         foreach (var path in parsed.GetValue(_requests) ?? [])
         {
-            if (reader.Add(path, ReadFile(path)) == 0)
+            inputs.Add(($"twins-requests-{inputs.Count + 1}.txt", ReadFile(_requests, path)));
+            if (reader.Add(path, inputs[^1].Text) == 0)
                 throw new BadInputException($"--requests {path} has no rows: add some, as in docs/twins.md.");
+        }
+
+        ApprovedChanges? approved = null;
+        if (against is not null && parsed.GetValue(_approved) is { } file)
+        {
+            inputs.Add(("twins-approved-changes.txt", ReadFile(_approved, file)));
+            approved = new ApprovedChanges(file, inputs[^1].Text);
         }
 
         return new TwinRequest(node, against, setup)
         {
             Tables = reader.Tables,
             Added = reader.Added,
+            Approved = approved,
+            Inputs = inputs,
             Duration = TimeSpan.FromSeconds(25),
             NeedsSameAnswers = parsed.GetValue(_same),
         };
     }
 
-    private static string ReadFile(string path)
+    private static string ReadFile(Option option, string path)
     {
         try
         {
@@ -54,11 +71,11 @@ internal sealed class TwinOptions
             var text = new char[MaxTableLength + 1];
             return file.ReadBlock(text) is <= MaxTableLength and var length
                 ? new string(text, 0, length)
-                : throw new BadInputException($"--requests {path} is larger than 1 MiB: split it.");
+                : throw new BadInputException($"{option.Name} {path} is larger than 1 MiB: shorten it.");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BadInputException($"--requests {path} cannot be read: name a text file with rows.", failure);
+            throw new BadInputException($"{option.Name} {path} cannot be read: name a text file.", failure);
         }
     }
 }

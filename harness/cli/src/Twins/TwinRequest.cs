@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -24,6 +25,15 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether any difference from the base fails.</summary>
     public bool NeedsSameAnswers { get; init; }
 
+    public bool AllowsSharedExits { get; init; }
+
+    public ApprovedChanges? Approved { get; init; }
+
+    public IReadOnlyList<KnownIssue> Known { get; init; } = [];
+
+    /// <summary>The texts of the user's files, by the names under which they are kept with the report.</summary>
+    public IReadOnlyList<(string Name, string Text)> Inputs { get; init; } = [];
+
     /// <summary>The Raft envelope needs a single group. Snapshots would only take time.</summary>
     public PlanSettings Settings =>
         Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
@@ -34,5 +44,5 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TwinReport BeginReport() => Base is null
         ? new(TwinReport.Clear, "encrypted", Seed)
-        : new("base", "candidate", Seed) { AllowsChanges = !NeedsSameAnswers };
+        : new("base", "candidate", Seed) { AllowsChanges = !NeedsSameAnswers, AllowsSharedExits = AllowsSharedExits };
 }

@@ -21,17 +21,27 @@ internal static class TwinSession
         var clusters = await Task.WhenAll(baseline.OpenAsync(stop), candidate.OpenAsync(stop));
         var byLack = request.Tables.ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
         var time = TimeProvider.System;
+        var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
         var comparison = new TwinComparison(new TwinPair(baseline, candidate, time), [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
                 .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
+            Judge = new DifferenceJudge
+            {
+                Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
+                AskRedis = redis.AskAsync,
+            },
             Added = new AddedRows(request.Added),
             Progress = line => output.WriteLine($"  {ErrorLine.Of(line)}"),
         };
         report = await comparison.RunAsync(report, request.Duration, stop);
         var lacks = byLack[true].Select(table => $"{table.Protocol}: the baseline does not have it");
-        report = report with { NotCompared = [.. lacks, .. report.NotCompared], Notes = [.. comparison.Added.Describe()] };
+        var notes = comparison.Added.Describe().Append(redis.Problem).OfType<string>();
+        report = report with { NotCompared = [.. lacks, .. report.NotCompared], Notes = [.. notes] };
+        report = request.Approved?.ApplyTo(report) ?? report;
+        foreach (var (name, text) in request.Inputs)
+            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
         foreach (var line in report.ListDetails())
             await output.WriteLineAsync(line);
         report.Write(folder);

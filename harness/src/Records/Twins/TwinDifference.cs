@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
@@ -15,6 +16,15 @@ internal sealed record TwinDifference(
 
     /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
     public string? Wrong { get; init; }
+
+    /// <summary>The signature of the exit, if the request ends the nodes of both sides.</summary>
+    public string? SharedExit { get; init; }
+
+    /// <summary>The line that approves it; null for a crash or a hang.</summary>
+    public string? Approval { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsApproved { get; init; }
 
     /// <summary>Cuts two long replies down to the place where they part.</summary>
     public static (string One, string Other) Excerpt(string one, string other)

@@ -31,6 +31,13 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>Whether a difference passes unless it is shown to be wrong.</summary>
     public bool AllowsChanges { get; init; }
 
+    /// <summary>Whether a request may end both nodes. A pull request is not blamed for its base's bugs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowsSharedExits { get; init; }
+
+    /// <summary>The file of approved changes; null if none was named.</summary>
+    public string? ApprovalFile { get; init; }
+
     public ImmutableArray<TwinProtocol> Protocols { get; init; } = [];
 
     public ImmutableArray<TwinDifference> Differences { get; init; } = [];
@@ -79,14 +86,23 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     {
         var subject = Baseline == Clear ? "encryption" : "the candidate";
         var more = Differences.Length > 1 ? $", and {Differences.Length - 1} more" : "";
-        return PrintableText.Of(Verdict switch
+        var first = Differences.OrderByDescending(Fails).ThenByDescending(IsOpen).FirstOrDefault();
+        var found = first switch
         {
-            Verdict.Invalid => $"{subject} changes answers: {Differences.First(Fails).Cause}{more}",
-            Verdict.Unknown => $"the comparison of answers is undecided: {string.Join("; ", ListDoubts())}",
-            _ when Differences.IsEmpty => $"{subject} changes none of {Equal} answers",
-            _ => $"{subject} changes answers, which no model shows to be wrong: {Differences[0].Cause}{more}",
-        });
+            null => $"{subject} changes none of {Equal} answers",
+            { SharedExit: not null } => $"both sides have a bug: {first.Cause}{more}",
+            { IsApproved: true } => $"{subject} changes answers as approved: {first.Cause}{more}",
+            _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",
+            _ => $"{subject} changes answers, which no model shows to be wrong: {first.Cause}{more}",
+        };
+        var doubts = $"the comparison of answers is undecided: {string.Join("; ", ListDoubts())}";
+        return PrintableText.Of(Verdict != Verdict.Unknown ? found : first is null ? doubts : $"{found}; {doubts}");
     }
+
+    /// <summary>The last line of the command. Changes that only pass for lack of a check lead it.</summary>
+    public string FormatHeadline() => Verdict == Verdict.Valid && Differences.Any(IsOpen)
+        ? $"CHANGED: {Describe()}. With --same-answers, each change fails until it is approved."
+        : $"{Verdict.ToString().ToUpperInvariant()}: {Describe()}.";
 
     /// <summary>What was compared, and each difference. Long lines are cut unless it is whole.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
@@ -95,7 +111,29 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         .Concat(Differences.SelectMany(difference => Format(difference, isWhole)))
         .Select(line => PrintableText.Of(line));
 
-    public bool Fails(TwinDifference difference) => !AllowsChanges || difference.Wrong is not null;
+    public bool Fails(TwinDifference difference) => difference.SharedExit is null
+        ? !difference.IsApproved && (!AllowsChanges || difference.Wrong is not null)
+        : !AllowsSharedExits;
+
+    public string Label(TwinDifference difference) => difference switch
+    {
+        _ when Fails(difference) => "failed",
+        { IsApproved: true } => "approved",
+        { SharedExit: not null } => "also in the base",
+        _ => "changed",
+    };
+
+    /// <summary>How to accept a difference that fails, and the text to copy; null if there is no way.</summary>
+    public (string Advice, string Text)? FindRemedy(TwinDifference difference) => difference switch
+    {
+        _ when !Fails(difference) => null,
+        { SharedExit: { } signature } => ("If it is a known bug, give its known issue this signature", signature),
+        { Approval: { } line } when Baseline != Clear =>
+            ($"If it is intended, add this line to {ApprovalFile ?? "a file for --approved-changes"}", line),
+        _ => null,
+    };
+
+    private static bool IsOpen(TwinDifference difference) => difference is { IsApproved: false, SharedExit: null };
 
     private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
         ? ["nothing was compared"]
@@ -104,12 +142,17 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
     {
         yield return "";
-        yield return $"{(Fails(difference) ? "FAILED" : "CHANGED")} {difference.Cause}";
+        yield return $"{Label(difference).ToUpperInvariant()} {difference.Cause}";
         foreach (var request in difference.Requests)
             yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
         yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
         yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
         if (difference.Wrong is not null)
             yield return $"  This is wrong, because {difference.Wrong}";
+        if (FindRemedy(difference) is var (advice, text))
+        {
+            yield return $"  {advice}:";
+            yield return $"    {text}";
+        }
     }
 }

@@ -17,7 +17,7 @@ internal static class AnswerPromise
     {
         if (twins is not { Baseline: TwinReport.Clear })
             return new PromiseRow(Unchanged, PromiseStatus.NotTested, "this campaign did not compare them", [], []);
-        var status = twins.Verdict switch
+        var status = (twins with { AllowsSharedExits = true }).Verdict switch
         {
             Verdict.Valid => PromiseStatus.Kept,
             Verdict.Invalid => PromiseStatus.Broken,

@@ -24,6 +24,8 @@ internal static class CampaignHeadline
         };
         (Verdict Weight, string? Text)[] parts =
         [
+            (Verdict.Valid,
+                result.Twins is { Verdict: Verdict.Valid, Differences: [_, ..] } ? result.Twins.Describe() : null),
             (ofCauses, Causes(result)),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
             (Verdict.Unknown, result.Incomplete.Length > 1
@@ -34,7 +36,7 @@ internal static class CampaignHeadline
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
             (result.Twins?.Verdict ?? Verdict.Valid,
-                result.Twins is { Verdict: Verdict.Valid, Differences: [] } ? null : result.Twins?.Describe()),
+                result.Twins is { Verdict: Verdict.Valid } ? null : result.Twins?.Describe()),
             (ofCost, result.Cost?.FormatBriefly()),
             (Verdict.Valid, gaps.Length == open.Count
                 ? null

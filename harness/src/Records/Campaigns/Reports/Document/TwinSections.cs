@@ -21,13 +21,14 @@ internal static class TwinSections
 
     private static IEnumerable<ReportItem> Describe(TwinReport twins, TwinDifference difference)
     {
-        var (label, tone) = twins.Fails(difference) ? ("failed", Tone.Bad) : ("changed", Tone.Warning);
-        yield return new(label, difference.Cause, tone)
+        yield return new(twins.Label(difference), difference.Cause, twins.Fails(difference) ? Tone.Bad : Tone.Warning)
         {
             Meaning = difference.Wrong is null ? null : $"This is wrong, because {difference.Wrong}",
             Notes = [$"{twins.Baseline}: {difference.Baseline}", $"{twins.Candidate}: {difference.Candidate}"],
         };
         foreach (var (at, request) in difference.Requests.Index())
             yield return new("request", $"{at + 1}") { Command = TwinDifference.Shorten(request) };
+        if (twins.FindRemedy(difference) is var (advice, text))
+            yield return new("to accept", advice) { Command = text };
     }
 }

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Twins;
+
+/// <summary>Asks a real <c>redis-server</c>. Each sequence gets a new one, listening only on a Unix socket.</summary>
+internal sealed class RedisOracle(string? searchPath)
+{
+    private const string Program = "redis-server", Socket = "s";
+    private const int MaxPolls = 500, MaxSocketPath = 100;
+
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>No row can make it write a file or connect to another server.</summary>
+    private static readonly ImmutableArray<string> Arguments =
+    [
+        "--port", "0", "--unixsocket", Socket, "--save", "", "--maxmemory", "512mb",
+        "--user", "default", "on", "nopass", "~*", "&*", "+@all", "-@admin", "-migrate",
+    ];
+
+    /// <summary>Why a question went unanswered; null if none did.</summary>
+    public string? Problem { get; private set; }
+
+    /// <summary>Returns no replies if there is no server.</summary>
+    public async Task<List<Reply>> AskAsync(RequestSequence sequence, CancellationToken stop)
+    {
+        var program = (searchPath ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+            .Select(place => Path.GetFullPath(Path.Combine(place, Program))).FirstOrDefault(File.Exists);
+        if (program is null)
+            return Fail("it is not on the PATH");
+        using var folder = TemporaryFolder.Create("redis");
+        var socket = Path.Combine(folder.Path, Socket);
+        if (socket.Length > MaxSocketPath)
+            return Fail("TMPDIR is too long for a Unix socket");
+        using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
+        var command = new ProcessCommand(program, Arguments, folder.Path, ImmutableDictionary<string, string>.Empty);
+        var server = await ChildProcess.StartAsync(command, registry, _ => { });
+        try
+        {
+            var unused = new IPEndPoint(IPAddress.Loopback, 0);
+            var sender = new SequenceSender(sequence, Placeholders.ShownNamespace, unused, unused, TimeProvider.System)
+            {
+                UnixSocket = new UnixDomainSocketEndPoint(socket),
+            };
+            for (var poll = 0; poll < MaxPolls && !server.Exited.IsCompleted; poll++)
+            {
+                var isBound = File.Exists(socket);
+                await Task.Delay(Poll, TimeProvider.System, stop);
+                if (isBound)
+                    return await sender.SendAsync(stop) is [{ IsLost: false }, ..] all ? all : Fail("it was silent");
+            }
+
+            return Fail($"it did not start: {server.LastLine}");
+        }
+        finally
+        {
+            await server.KillAsync();
+        }
+    }
+
+    private List<Reply> Fail(string reason)
+    {
+        Problem = $"{Program} could not check the changed Redis answers, because {reason}";
+        return [];
+    }
+}

@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Tests.Twins;
+
+[TestFixture]
+internal sealed class RedisOracleTests
+{
+    private static readonly RequestSequence Sequence =
+        new(new RequestTable(RequestTable.Redis), [new("APPEND", "${ns} abc"), new("SAVE", "")]);
+
+    [Test]
+    public async Task Each_sequence_meets_an_empty_server_that_takes_no_admin_commands()
+    {
+        if ((await Checkout.RunAsync("sh", "-c", "command -v redis-server")).Code != 0)
+            Assert.Ignore("There is no redis-server on the PATH");
+        var oracle = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
+
+        await oracle.AskAsync(Sequence, default);
+        var replies = await oracle.AskAsync(Sequence, default);
+
+        Assert.That(oracle.Problem, Is.Null);
+        Assert.That((replies[0].Text, replies[1].IsError), Is.EqualTo(("3", true)));
+    }
+
+    [Test]
+    public async Task A_missing_server_is_reported()
+    {
+        var oracle = new RedisOracle("");
+
+        Assert.That(await oracle.AskAsync(Sequence, default), Is.Empty);
+        Assert.That(oracle.Problem, Does.Contain("PATH"));
+    }
+}
