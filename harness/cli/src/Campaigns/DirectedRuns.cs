@@ -137,6 +137,9 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
             .ToLookup(sleep => sleep.Point);
         var statements = change.FindPoints(targets.Table).Select(point => new ChangedStatement(
             point.Site, point.LastLine, point.HandlesError, executed[point.Id], sleeps[point.Site].Count()));
-        return new ChangeReport([.. statements], change.FindOtherFiles(targets.Table));
+        return new ChangeReport([.. statements], change.FindOtherFiles(targets.Table))
+        {
+            Unplaced = [.. change.FindUnplaced(targets.Table)],
+        };
     }
 }

@@ -20,7 +20,6 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
         ("o", "name the binary with --output"),
         ("C", "name the folder with --source"),
         ("overlay", "leave it out, because the points are an overlay"),
-        ("cover", "leave it out; a campaign writes a coverage profile from the points"),
     ];
 
     /// <summary>The instrumenter runs here, whatever the node is built for.</summary>

@@ -1,114 +1,114 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Cli.Points;
 
-/// <summary>The new side of a unified diff.</summary>
-internal sealed partial class SourceChange
+/// <summary>A change of the node's source. Each part of it is placed at a statement, or is named.</summary>
+/// <param name="diff">The lines of a unified diff.</param>
+internal sealed class SourceChange(IReadOnlyList<string> diff)
 {
-    private readonly HashSet<(string File, int Line)> _changed = [];
+    /// <summary>What a build is made from besides files in the node's language.</summary>
+    private static readonly string[] BuildInputs = [".mod", ".work", ".s", ".c", ".h", ".proto"];
 
-    /// <summary>The text of the added lines and of their context.</summary>
-    private readonly Dictionary<(string File, int Line), string> _shown = [];
+    private readonly List<FileChange> _files = UnifiedDiff.Parse(diff);
 
-    /// <exception cref="BadInputException">The lines are not a diff.</exception>
-    public SourceChange(IReadOnlyList<string> diff)
-    {
-        string? file = null;
-        for (var at = 0; at < diff.Count; at++)
-        {
-            if (NewFile.Match(diff[at]) is { Success: true } header)
-                file = header.Groups["path"].Value;
-            else if (file is not null && Hunk.Match(diff[at]) is { Success: true } hunk)
-                at = ReadHunk(diff, at, file, hunk);
-        }
+    public IEnumerable<string> Paths => _files.Select(file => file.Path);
 
-        // A diff of renames or modes alone has no hunk.
-        if (file is null && diff.Any(line => line.Length > 0)
-            && !diff.Any(line => line.StartsWith("diff ", StringComparison.Ordinal)))
-            throw new BadInputException("--diff names a file that is not a unified diff: write it with git diff.");
-    }
+    /// <summary>The current folder within the repository, which is probably that of the module.</summary>
+    private string Folder { get; init; } = "";
 
-    [GeneratedRegex("""^\+\+\+ "?(b/)?(?<path>[^\t"]+)""", RegexOptions.ExplicitCapture, 60_000)]
-    private static partial Regex NewFile { get; }
-
-    [GeneratedRegex(
-        @"^@@ -[0-9]+(,(?<old>[0-9]{1,9}))? \+(?<first>[0-9]{1,9})(,(?<new>[0-9]{1,9}))? @@",
-        RegexOptions.ExplicitCapture,
-        60_000)]
-    private static partial Regex Hunk { get; }
-
-    /// <summary>Reads a file, or else asks git for the changes of the current folder since a revision.</summary>
+    /// <summary>Reads a file, or else asks git for the changes since a revision, with the untracked files.</summary>
     /// <exception cref="BadInputException">It is neither.</exception>
-    public static async Task<SourceChange> ReadAsync(string source, CancellationToken stop)
+    public static async Task<SourceChange> ReadAsync(string source, CancellationToken stop, string checkout = ".")
     {
         if (File.Exists(source))
             return new SourceChange(await File.ReadAllLinesAsync(source, stop));
-        var lines = new List<string>();
-        string[] arguments =
-        [
-            "-c", "core.quotePath=false", "diff", "--no-color", "--no-ext-diff", "--no-prefix", "--dst-prefix=b/",
-            "--relative", "--merge-base", "--end-of-options", source, "--",
-        ];
-        var git = new ExternalTool("git", ".", "install it, or give --diff a file");
-        return await git.RunAsync(arguments, lines.Add, stop) is { } failure
-            ? throw new BadInputException($"--diff {source} is neither a file nor a revision that git can compare with "
-                + $"({failure.Split('\n')[0]}): run the command in the node's checkout, with its history.")
-            : new SourceChange(lines);
+        var lines = await AskGitAsync(
+            "diff", "--no-color", "--no-ext-diff", "--no-textconv", "--no-relative", "--src-prefix=a/",
+            "--dst-prefix=b/", "--submodule=diff", "--diff-filter=t", "--merge-base", "--end-of-options", source, "--");
+        var place = await AskGitAsync("rev-parse", "--show-toplevel", "--show-prefix");
+        var change = new SourceChange(lines) { Folder = place.ElementAtOrDefault(1) ?? "" };
+        foreach (var path in await AskGitAsync("ls-files", "--others", "--exclude-standard", "--full-name", ":/*.go"))
+        {
+            var file = new FileInfo(Path.Combine(place[0], path));
+            var isPlain = file is { Exists: true, LinkTarget: null };
+            var text = isPlain ? await File.ReadAllLinesAsync(file.FullName, stop) : [];
+            change._files.Add(FileChange.CreateNew(path, text));
+        }
+
+        return change;
+
+        async Task<List<string>> AskGitAsync(params string[] arguments)
+        {
+            var git = new ExternalTool("git", checkout, "install it, or give --diff a file");
+            var output = new List<string>();
+            return await git.RunAsync(["-c", "core.quotePath=false", .. arguments], output.Add, stop) is { } failure
+                ? throw new BadInputException($"--diff {source} is neither a file nor a revision that git can compare "
+                    + $"with ({failure.Split('\n')[0]}): run the command in the node's checkout, with its history.")
+                : output;
+        }
     }
 
-    /// <summary>The statements on the changed lines.</summary>
+    /// <summary>The changed statements.</summary>
     /// <exception cref="BadInputException">The node was built from other source than the diff leads to.</exception>
     public ImmutableArray<Point> FindPoints(PointTable table)
     {
-        var stale = table.Points.FirstOrDefault(point =>
-            _shown.TryGetValue((point.Site.File, point.Site.Line), out var text)
-            && PointTable.HashLine(text) != point.LineHash);
+        var files = Match(table);
+        var stale = files.SelectMany(one => one.Points.Where(point => Compare(one.File, point) < 0)).FirstOrDefault();
         if (stale is not null)
         {
             throw new BadInputException($"the node's table of points is stale, because {stale.Site.File}:"
                 + $"{stale.Site.Line} differs from --diff: {PointProtocol.Remedy} again.");
         }
 
-        return table.Points.RemoveAll(point => !Enumerable.Range(point.Site.Line, point.LastLine - point.Site.Line + 1)
-            .Any(line => _changed.Contains((point.Site.File, line))));
+        var lines = files.SelectMany(one => new FileSyntax(one.Points).Place(one.File));
+        return [.. lines.SelectMany(line => line.Points).Distinct().OrderBy(point => point.Id)];
     }
 
-    /// <summary>The changed files in the node's language that have no points, without tests.</summary>
+    /// <summary>The changed source files that have no points, without tests.</summary>
     public ImmutableArray<string> FindOtherFiles(PointTable table) =>
     [
-        .. _changed.Select(line => line.File)
-            .Where(file => Path.GetExtension(file) == Path.GetExtension(table.Points[0].Site.File))
+        .. Match(table).Where(one => !one.Points.Any()).Select(one => one.File.Path)
+            .Where(file => BuildInputs.Append(Path.GetExtension(table.Points[0].Site.File))
+                .Contains(Path.GetExtension(file)))
             .Where(file => !file.EndsWith("_test.go", StringComparison.Ordinal))
-            .Except(table.Points.Select(point => point.Site.File), StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Returns the index of its last line. A deletion counts as a change of the line after it.</summary>
-    private int ReadHunk(IReadOnlyList<string> diff, int at, string file, Match hunk)
+    /// <summary>Where files with points changed outside functions; the bare name if the diff shows no lines.</summary>
+    public IEnumerable<string> FindUnplaced(PointTable table)
     {
-        var (oldLeft, newLeft) = (Number("old"), Number("new"));
-        var line = Number("first") + (newLeft == 0 ? 1 : 0);
-        while (oldLeft + newLeft > 0 && at + 1 < diff.Count)
+        foreach (var (file, points) in Match(table).Where(one => one.Points.Any()))
         {
-            var (mark, text) = diff[++at] is [var first, .. var rest] ? (first, rest) : (' ', "");
-            if (mark is '+' or '-')
-                _changed.Add((file, line));
-            if (mark is '-' or ' ')
-                oldLeft--;
-            if (mark is '+' or ' ')
-            {
-                _shown[(file, line++)] = text;
-                newLeft--;
-            }
+            if (file.Shown.Count + file.Removed.Count == 0)
+                yield return file.Path;
+            var lines = new FileSyntax(points).Place(file).Where(one => one.Points is []).Select(one => one.Line);
+            var all = new SortedSet<int>(lines);
+            if (all.Count > 0)
+                yield return $"{file.Path}:{string.Join(',', all.Where(line => !all.Contains(line - 1)))}";
         }
+    }
 
-        return at;
+    /// <summary>1 if the diff shows a point's line as the node has it, -1 if otherwise, and 0 if not at all.</summary>
+    private static int Compare(FileChange file, Point point) => !file.Shown.TryGetValue(point.Site.Line, out var text)
+        ? 0
+        : PointTable.HashLine(text) == point.LineHash ? 1 : -1;
 
-        int Number(string name) =>
-            hunk.Groups[name] is { Success: true } found ? int.Parse(found.ValueSpan, CultureInfo.InvariantCulture) : 1;
+    /// <summary>
+    /// The table's paths begin at the module, and the diff's may have a prefix. It is the first under which most lines
+    /// are as the node has them: the current folder, or else the shortest.
+    /// </summary>
+    private List<(FileChange File, IEnumerable<Point> Points)> Match(PointTable table)
+    {
+        var byFile = table.Points.ToLookup(point => point.Site.File, StringComparer.Ordinal);
+        var prefixes = Paths.SelectMany(path =>
+            path.Index().Where(one => one.Item == '/').Select(one => path[..(one.Index + 1)]));
+        return prefixes.OrderBy(prefix => prefix.Length).Prepend("").Prepend(Folder).Distinct(StringComparer.Ordinal)
+            .Select(prefix => _files.ConvertAll(file => (File: file, Points: Find(file.Path, prefix))))
+            .MaxBy(files => files.Sum(one => one.Points.Sum(point => Compare(one.File, point))) > 0)!;
+
+        IEnumerable<Point> Find(string path, string prefix) =>
+            path.StartsWith(prefix, StringComparison.Ordinal) ? byFile[path[prefix.Length..]] : [];
     }
 }

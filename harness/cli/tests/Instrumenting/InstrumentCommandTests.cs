@@ -38,6 +38,8 @@ internal sealed class InstrumentCommandTests
         await File.WriteAllTextAsync(
             Path.Combine(Source, "store/shadow.go"), "package store\nfunc shadow(_jepsen int) {}\n");
         await File.WriteAllTextAsync(Path.Combine(Source, "name.go"), "package main\n// _jepsen.Hit\nfunc name() {}\n");
+        await File.WriteAllTextAsync(
+            Path.Combine(Source, "jump.go"), "package main\nfunc init() {\ngoto L\nL:\nfor {\nbreak L\n}\n}\n");
         _filesBefore = await ListSourceAsync();
         _build = await CommandLineRun.OfAsync(
             "instrument", "--source", Source, "--output", Binary, "--", "-tags", "netgo", ".");
@@ -80,6 +82,8 @@ internal sealed class InstrumentCommandTests
             Assert.That(killedAt?.Site.Name, Is.EqualTo(SecondRename));
             Assert.That(executed[table.Find("store/store.go:Store.Set:entry").Single().Id]);
             Assert.That(executed[table.Find("store/store.go:Store.Get:entry").Single().Id], Is.False);
+            Assert.That(executed[table.Find("jump.go:init:for").Single().Id]);
+            Assert.That(table.Find("jump.go:init:entry").Single().EndLine, Is.EqualTo(8));
             Assert.That(await SendAsync(node, "GET k"), Is.EqualTo("none"));
         }
         finally
@@ -100,6 +104,7 @@ internal sealed class InstrumentCommandTests
     }
 
     [TestCase("-cover", "-cover cannot be passed")]
+    [TestCase("-coverpkg=./store", "-coverpkg cannot be passed")]
     [TestCase("./missing", "go list failed")]
     public async Task Bad_arguments_for_go_get_one_line(string argument, string reason) =>
         (await CommandLineRun.OfAsync("instrument", "--source", Source, "--output", _folder.At("x"), "--", argument))

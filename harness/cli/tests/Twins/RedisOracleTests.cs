@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 

@@ -12,4 +12,15 @@ internal sealed record Point(int Id, PointSite Site, string Function, int LastLi
     public bool IsDiskCall { get; init; }
 
     public bool HandlesError { get; init; }
+
+    /// <summary>Whether it stands for the start of a function.</summary>
+    public bool IsEntry { get; init; }
+
+    /// <summary>Whether it stands for a <c>case</c>.</summary>
+    public bool IsClause { get; init; }
+
+    public int Column { get; init; }
+
+    /// <summary>The last line of the statement with its function literals, or of an entry's function.</summary>
+    public int EndLine { get; init; } = LastLine;
 }

@@ -80,11 +80,16 @@ internal sealed class PointTable
     private static Point Parse(int id, string row)
     {
         if (row.Split('\t') is not [var file, var function, var label, var tags, var range, var hash]
-            || range.Split('.', ',') is not [var first, _, var last, _])
+            || range.Split('.', ',') is not [var first, var column, var last, _])
             throw new FormatException($"not a point: {row}");
         var site = new PointSite($"{file}:{function}:{label}", file, int.Parse(first, CultureInfo.InvariantCulture));
+        var end = Array.Find(tags.Split(','), tag => tag.StartsWith("end=", StringComparison.Ordinal))?[4..] ?? last;
         return new Point(id, site, $"{file}:{function}", int.Parse(last, CultureInfo.InvariantCulture), range, hash)
         {
+            IsEntry = label == "entry",
+            IsClause = label == "case",
+            Column = int.Parse(column, CultureInfo.InvariantCulture),
+            EndLine = int.Parse(end, CultureInfo.InvariantCulture),
             IsDiskCall = tags.Split(',').Contains("disk", StringComparer.Ordinal),
             HandlesError = tags.Split(',').Contains("onerror", StringComparer.Ordinal),
         };

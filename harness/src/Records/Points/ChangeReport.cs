@@ -9,11 +9,18 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
     /// <summary>The name under which <c>--allow-skip</c> waives it.</summary>
     public const string Subject = "change";
 
+    /// <summary>The changes in files with points that belong to no statement, as <c>FILE:LINES</c>.</summary>
+    public ImmutableArray<string> Unplaced { get; init; } = [];
+
     public bool IsMissed() => !Statements.IsEmpty && !Statements.Any(statement => statement.Executed);
 
-    public string Describe() => Statements.IsEmpty
-        ? "the change has no statement in the node"
-        : $"{Statements.Count(one => one.Executed)} of {Statements.Length} changed statements were executed";
+    public string Describe() => (Statements.IsEmpty, Unplaced.AddRange(OtherFiles)) switch
+    {
+        (true, []) => "the change has no statement in the node",
+        (true, var places) => $"no point shows whether the change was executed: {places[0]}"
+            + (places.Length > 1 ? $" and {places.Length - 1} more" : ""),
+        _ => $"{Statements.Count(one => one.Executed)} of {Statements.Length} changed statements were executed",
+    };
 
     /// <summary>Neighbours that were not executed, as one range each. Error handlers come last.</summary>
     public List<ChangedStatement> ListMissedRanges()
@@ -49,6 +56,8 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
             yield return $"not executed: {range.Point.File}:{range.Point.Line}{last}{note}";
         }
 
+        foreach (var place in Unplaced)
+            yield return $"not placed at a statement: {place}";
         foreach (var file in OtherFiles)
             yield return $"no points in the node: {file}";
     }

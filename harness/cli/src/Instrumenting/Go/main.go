@@ -24,7 +24,19 @@ const maxBuilds = 10
 
 var compilerError = regexp.MustCompile(`(?m)^(.+\.go):\d+(?::\d+)?: (.*)$`)
 
-type module struct{ Path, Dir string }
+// Go ignores the overlay in covered packages, so their points would never fire.
+var coverFlag = regexp.MustCompile(`^--?(cover|covermode|coverpkg)(=|$)`)
+
+type module struct {
+	Path, Dir, Version string
+	Main               bool
+	Replace            *module
+}
+
+// isLocal reports whether the module is a folder of the user's, through go.work or a replace directive.
+func (m *module) isLocal() bool {
+	return m != nil && (m.Main || m.Replace != nil && m.Replace.Version == "")
+}
 
 func (m module) importPath(folder string) string {
 	if m.Path == "std" {
@@ -50,6 +62,9 @@ func run(work, output, skip string, arguments []string) error {
 	skipped, err := regexp.Compile(skip)
 	if err != nil {
 		return fmt.Errorf("--skip is not a regular expression: %w", err)
+	}
+	if err := refuseCoverage(arguments); err != nil {
+		return err
 	}
 	source, names, err := listFiles(arguments)
 	if err != nil {
@@ -84,6 +99,20 @@ func run(work, output, skip string, arguments []string) error {
 	}
 	fmt.Print(string(log))
 	return errors.New("the build failed, see above: check that go build works with the same arguments")
+}
+
+func refuseCoverage(arguments []string) error {
+	defaults, err := exec.Command("go", "env", "GOFLAGS").Output()
+	if err != nil {
+		return fmt.Errorf("go env failed (%w): check that go build works", err)
+	}
+	for _, word := range append(strings.Fields(string(defaults)), arguments...) {
+		if match := coverFlag.FindStringSubmatch(word); match != nil {
+			return fmt.Errorf("-%s cannot be passed to go build, nor be in GOFLAGS: "+
+				"leave it out; a campaign writes a coverage profile from the points", match[1])
+		}
+	}
+	return nil
 }
 
 func warn(names []string, leftOut map[string]string) {
@@ -128,7 +157,12 @@ func listFiles(arguments []string) (module, []string, error) {
 		source = *own
 	}
 	var names []string
+	seen := map[string]bool{source.Path: true}
 	for _, listed := range packages {
+		if other := listed.Module; other.isLocal() && !seen[other.Path] {
+			seen[other.Path] = true
+			fmt.Printf("warning: %s has no points: it is another module than %s\n", other.Path, source.Path)
+		}
 		folder, err := filepath.Rel(source.Dir, listed.Dir)
 		if err != nil || !filepath.IsLocal(folder) || (listed.Module != nil && listed.Module.Path != source.Path) {
 			continue

@@ -43,6 +43,7 @@ type rewriter struct {
 type scope struct {
 	function string
 	onError  bool
+	body     *ast.BlockStmt
 }
 
 // rewrite returns the source with a call before each statement. A generated file gets none.
@@ -105,8 +106,13 @@ func (r *rewriter) hit(where, from, to token.Pos, in scope, label string, tags .
 		point{r.file.PositionFor(from, false), r.file.PositionFor(to, false), in.function, label, tags})
 }
 
+func (r *rewriter) endTag(end token.Pos) string {
+	return fmt.Sprintf("end=%d", r.file.PositionFor(end, false).Line)
+}
+
 func (r *rewriter) function(signature *ast.FuncType, body *ast.BlockStmt, in scope) {
-	r.hit(body.Lbrace+1, signature.Pos(), body.Lbrace+1, in, "entry")
+	r.hit(body.Lbrace+1, signature.Pos(), body.Lbrace+1, in, "entry", r.endTag(body.End()))
+	in.body = body
 	r.statements(body.List, in)
 }
 
@@ -121,6 +127,9 @@ func (r *rewriter) statement(statement ast.Stmt, where token.Pos, in scope) {
 	head := func(end token.Pos, keyword string, parts ...ast.Node) {
 		parts = slices.DeleteFunc(parts, func(part ast.Node) bool { return part == nil })
 		found := inspect(parts, keyword, end)
+		if found.end < end {
+			found.tags = append(found.tags, r.endTag(end))
+		}
 		r.hit(where, statement.Pos(), found.end, in, found.label, found.tags...)
 		for _, part := range parts {
 			r.literals(part, in)
@@ -129,17 +138,12 @@ func (r *rewriter) statement(statement ast.Stmt, where token.Pos, in scope) {
 	switch s := statement.(type) {
 	case *ast.EmptyStmt:
 	case *ast.LabeledStmt:
-		switch s.Stmt.(type) {
-		case *ast.ForStmt, *ast.RangeStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			r.statement(s.Stmt, s.Pos(), in) // break and continue need the label on the statement itself
-		default:
-			r.statement(s.Stmt, s.Stmt.Pos(), in) // so that a goto passes the point
-		}
+		r.labeled(s, in)
 	case *ast.BlockStmt:
 		r.statements(s.List, in)
 	case *ast.IfStmt:
 		head(s.Body.Lbrace+1, "if", s.Init, s.Cond)
-		r.statements(s.Body.List, scope{in.function, in.onError || testsError(s.Cond)})
+		r.statements(s.Body.List, scope{in.function, in.onError || testsError(s.Cond), in.body})
 		if next, ok := s.Else.(*ast.IfStmt); ok {
 			r.insert(next.Pos(), "{ ")
 			r.statement(next, next.Pos(), in)
@@ -169,6 +173,35 @@ func (r *rewriter) statement(statement ast.Stmt, where token.Pos, in scope) {
 	}
 }
 
+// labeled puts the point after the label, so that a goto passes it. But break and continue need their label on the
+// statement itself: then the point comes first, and each goto gets a new label before it.
+func (r *rewriter) labeled(statement *ast.LabeledStmt, in scope) {
+	var jumps []*ast.Ident
+	breaks := false
+	ast.Inspect(in.body, func(node ast.Node) bool {
+		if branch, ok := node.(*ast.BranchStmt); ok && branch.Label != nil && branch.Label.Name == statement.Label.Name {
+			if branch.Tok == token.GOTO {
+				jumps = append(jumps, branch.Label)
+			} else {
+				breaks = true
+			}
+		}
+		_, isLiteral := node.(*ast.FuncLit)
+		return !isLiteral
+	})
+	if !breaks {
+		r.statement(statement.Stmt, statement.Stmt.Pos(), in)
+		return
+	}
+	if len(jumps) > 0 {
+		r.insert(statement.Pos(), statement.Label.Name+alias+": ")
+	}
+	for _, label := range jumps {
+		r.insert(label.End(), alias)
+	}
+	r.statement(statement.Stmt, statement.Pos(), in)
+}
+
 func (r *rewriter) clauses(body *ast.BlockStmt, in scope) {
 	for _, clause := range body.List {
 		switch c := clause.(type) {
@@ -193,7 +226,7 @@ func (r *rewriter) literals(node ast.Node, in scope) {
 	ast.Inspect(node, func(n ast.Node) bool {
 		literal, ok := n.(*ast.FuncLit)
 		if ok {
-			r.function(literal.Type, literal.Body, scope{in.function + ".func", in.onError})
+			r.function(literal.Type, literal.Body, scope{function: in.function + ".func", onError: in.onError})
 		}
 		return !ok
 	})
