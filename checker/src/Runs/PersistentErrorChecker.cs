@@ -66,6 +66,9 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
 
     private IEnumerable<Finding> Describe(List<AccountEntry> failures, bool isOutage)
     {
+        var pattern = !isOutage && failures.TrueForAll(entry => entry.IsUnlisted)
+            ? ErrorPattern.Create(failures.Select(entry => entry.Error))
+            : null;
         foreach (var node in failures.GroupBy(entry => entry.Attempt.Node, StringComparer.Ordinal))
         {
             var (first, count) = (node.First(), node.Count());
@@ -80,6 +83,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             {
                 Node = node.Key,
                 Variant = first.Signature,
+                Subject = pattern,
                 Operations = [first.Attempt.Completion.Index],
             };
         }

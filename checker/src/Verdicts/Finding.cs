@@ -31,7 +31,8 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>
     /// For an inconclusive finding that only reports something untested: its <see cref="Untested.Name"/>. A waiver
-    /// of that name lifts the finding. For a violation of a model: the command and the rule that it broke.
+    /// of that name lifts the finding. For a violation of a model: the command and the rule that it broke. For an
+    /// error that may only be reworded: a regular expression for it.
     /// </summary>
     public string? Subject { get; init; }
 

@@ -33,9 +33,13 @@ internal static class KnownIssueCommand
             HelpName = "list",
         };
         var shipped = new Option<bool>("--shipped") { Description = $"Prints the list '{KnownIssueFile.Shipped}'." };
+        var asBug = new Option<bool>("--as-bug")
+        {
+            Description = "Drafts an error that the suite does not know as a bug, and not as a harmless rewording.",
+        };
         var summary = $"Draft entries for {KnownIssueFile.Name}, one for each cause that is not known yet. "
             + "The runs are checked with them, and the exit code is 2 if one stays invalid.";
-        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped };
+        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped, asBug };
         command.SetAction((parsed, cancel) => Task.Run(() => Run(parsed, cancel), cancel));
         return command;
 
@@ -51,19 +55,23 @@ internal static class KnownIssueCommand
                 return ExitCode.Valid;
             }
 
-            var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error);
+            var session = new DraftSession(faults, Drafts.ReadLists(parsed.GetValue(lists) ?? [], file), error)
+            {
+                ErrorsAreBugs = parsed.GetValue(asBug),
+            };
             AddRuns(session, paths.Length > 0 ? paths : [RunArgument.Latest], faults);
             var isAccepted = session.Verify(cancel);
             output.Write(file is null
                 ? KnownIssueAppender.Append(null, session.Entries).Text
-                : Describe(Drafts.AddTo(file, session.Entries), file));
+                : Describe(Drafts.AddTo(file, session.Entries), file, session.HasBugs));
             return isAccepted ? ExitCode.Valid : ExitCode.Unknown;
         }
     }
 
-    private static string Describe(IReadOnlyList<string> added, string file) => ErrorLine.Of(added.Count == 0
+    private static string Describe(IReadOnlyList<string> added, string file, bool hasBugs) => ErrorLine.Of(added.Count == 0
         ? $"There is nothing new to add to {file}."
-        : $"Added {string.Join(", ", added)} to {file}. Give each the id and link of its bug report.") + "\n";
+        : $"Added {string.Join(", ", added)} to {file}.{(hasBugs ? " Give each the id and link of its bug report." : "")}")
+        + "\n";
 
     /// <summary>A race does not show on every seed, so runs without a bug are passed over if another has one.</summary>
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)

@@ -25,13 +25,20 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
     private readonly DraftedList _drafts = new();
     private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
 
+    /// <summary>Whether an unlisted error is drafted as a bug, and not as a harmless one.</summary>
+    public bool ErrorsAreBugs { get; init; }
+
+    public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
+
     public List<JsonObject> Entries => _drafts.Entries;
 
     public void Add(string folder, StoredRun run, RunVerdict verdict)
     {
         if (NewCauses.OfRun(verdict).Causes.IsEmpty)
             return;
-        _drafts.Add(run, verdict);
+        _drafts.Add(run, verdict, ErrorsAreBugs);
+        foreach (var cause in verdict.Causes.Where(cause => !ErrorsAreBugs && LawfulEntry.Suggest(cause) is not null))
+            Report($"Taking the error \"{cause.First.Variant}\" as harmless. If it is a bug, use --as-bug instead.");
         var known = listed
             .UnionBy(KnownIssueOptions.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
             .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => Names(cause, issue)))
@@ -82,7 +89,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
             var drafted = verdict.Causes.Where(cause => drafts.Any(issue => Names(cause, issue)));
             foreach (var line in isValid ? [] : DraftAdvice.ExplainUndecided(run, outcome, drafted))
                 Report(line);
-            if (_runs.Count == 1)
+            if (_runs.Count == 1 && HasBugs)
                 Report(DraftAdvice.MoreRuns);
             return true;
         }

@@ -17,8 +17,11 @@ internal sealed class DraftedList
     /// <summary>For the signature of a finding, the first entry whose cause had it.</summary>
     private readonly Dictionary<string, string?> _entryOf = new(StringComparer.Ordinal);
 
+    private readonly SortedSet<string> _lawful = new(StringComparer.Ordinal);
+
     public List<JsonObject> Entries =>
     [
+        .. _lawful.Select(Complete),
         .. from one in _seen
            group one by one.Entry into same
            let entry = KnownIssueDraft.Create(
@@ -29,10 +32,17 @@ internal sealed class DraftedList
     ];
 
     /// <summary>Adds the new causes of a run.</summary>
-    public void Add(StoredRun run, RunVerdict verdict)
+    /// <param name="errorsAreBugs">Whether an unlisted error is drafted as a bug, and not as a harmless one.</param>
+    public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
     {
         foreach (var cause in NewCauses.OfRun(verdict).Causes)
         {
+            if (!errorsAreBugs && LawfulEntry.Suggest(cause) is { } lawful)
+            {
+                _lawful.Add(lawful);
+                continue;
+            }
+
             foreach (var part in cause.Parts)
                 _entryOf.TryAdd(part.Signature, cause.Signature);
             var parts = cause.Parts.RemoveAll(part => IsEffect(part, cause));
@@ -74,6 +84,13 @@ internal sealed class DraftedList
             part.From is null && cause.Parts.Any(other => other.Signature == part.Signature && other.From is not null),
         _ => false,
     };
+
+    private static JsonObject Complete(string lawful)
+    {
+        var entry = JsonNode.Parse(lawful)!.AsObject();
+        LawfulEntry.CompleteAll(entry);
+        return entry;
+    }
 
     private bool IsNamed(CausePart part) => _seen.SelectMany(one => one.Occurrence.Cause.Parts)
         .Any(other => other.Signature == part.Signature && other.Checker == part.Checker);

@@ -1,7 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -10,6 +13,21 @@ internal static class LawfulEntry
 {
     private const string Kind = "lawful-error";
     private const int IdDigits = 8;
+
+    private static readonly JsonSerializerOptions Readable =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>The entry to paste for a new cause that is only an unlisted error; null for any other cause.</summary>
+    public static string? Suggest(Cause cause) =>
+        cause is { Known: null, Consequences.IsEmpty: true, First.Kind: MechanismCatalogue.KeepsFailing }
+        && cause.First.Subject is { } pattern
+            ? $$"""{"kind": "{{Kind}}", "error": {{JsonSerializer.Serialize(pattern, Readable)}}, "means": "answer"}"""
+            : null;
+
+    /// <summary>The suggestion with its instruction. It is never wrapped, so that it can be copied.</summary>
+    public static IEnumerable<string> Advise(Cause cause) => Suggest(cause) is { } entry
+        ? [$"If the error is harmless, add this entry to {KnownIssueFile.Name}:", entry]
+        : [];
 
     public static bool Is(KnownIssue issue) =>
         issue is { Explanations.IsEmpty: false, Avoid: null, Quarantine: null, Lacks.IsEmpty: true, Breaks.IsEmpty: true }

@@ -24,7 +24,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
     public List<string> Headline() => Wrap(label, Title, 1);
 
     /// <summary>What happened, where, after what, and the proof.</summary>
-    public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3)];
+    public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3), .. Advice];
 
     public List<string> Full() =>
     [
@@ -38,7 +38,10 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
             .SelectMany(stack => Field("stack", $"{stack.Title}: {string.Join(" < ", stack.Frames)}", 2)),
         .. Field("serving", string.Join("; ", cause.InFlight), 1),
         .. Field("led to", string.Join(", ", cause.Consequences), 1),
+        .. Advice,
     ];
+
+    private IEnumerable<string> Advice => LawfulEntry.Advise(cause).Select(line => $"  {line}");
 
     private string Title => cause.Known is { } known
         ? $"[known issue {IssueReference.Parse(known, run.KnownIssues).Id}] {cause.What}"

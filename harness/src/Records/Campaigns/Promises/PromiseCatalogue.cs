@@ -27,5 +27,12 @@ internal static class PromiseCatalogue
         "No metric reveals the sizes of values (D-38): this needs a review of the metrics.",
         "A file system that cannot sync a directory is refused (D-83): the suite has no such file system.",
         "The KEK is removed from the environment (D-100): the suite does not read a node's memory.",
+        "A node warns 256 restarts before its epoch is used up: elastickv and the reference node lack this warning.",
+        "An old binary does not take encrypted rows for deletions (D-28): no run has a build from before encryption.",
+        "The capability check verifies which node answered (D-44): no run lets one node answer for another.",
+        "An entry with an unknown sub-tag or purpose halts the node (D-153): no run writes such an entry.",
+        "A large bootstrap does not stall the cluster (D-154): no run has that many members.",
+        "The admin API authenticates its callers (D-188): the suite calls it without credentials.",
+        "The command backup verify checks a backup: no run calls it.",
     ];
 }

@@ -1,0 +1,27 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>Writes the regular expression with which a user can declare an error lawful.</summary>
+internal static partial class ErrorPattern
+{
+    private const int MaxAlternatives = 5;
+
+    /// <summary>Matches these whole texts, also with other numbers, and with other words where they differ.</summary>
+    public static string Create(IEnumerable<string> errors)
+    {
+        var shapes = errors.Distinct(StringComparer.Ordinal)
+            .Select(error => LawfulErrors.Unwrap(error).Split(' ').Select(Escape).ToList())
+            .GroupBy(words => words.Count, (_, alike) => Merge([.. alike]))
+            .Take(MaxAlternatives);
+        return string.Join('|', shapes.Select(shape => $"^{shape}$"));
+    }
+
+    private static string Merge(List<List<string>> texts) => string.Join(
+        ' ', texts[0].Select((word, at) => texts.TrueForAll(other => other[at] == word) ? word : "[^ ]*"));
+
+    private static string Escape(string word) => Number().Replace(Regex.Escape(word), "[0-9]+");
+
+    [GeneratedRegex("[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Number();
+}
