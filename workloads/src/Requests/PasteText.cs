@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -49,6 +50,8 @@ internal static class PasteText
     {
         if (request.IsSleep)
             return $"sleep {FormatSeconds(request)}";
+        if (protocol == RequestTable.Admin)
+            return AdminRow.Format(request);
         if (request.IsRawHttp)
             return FormatCurl(HttpCall.Create(protocol, request));
         if (protocol != RequestTable.S3 && !SuitsAwsCli(request.Arguments))

@@ -25,6 +25,10 @@ internal static partial class Placeholders
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Late { get; }
 
+    /// <summary>A data key and a node's address, which only admin rows can have.</summary>
+    [GeneratedRegex("^(dek:[1-9][0-9]?|address:n[1-5])$", RegexOptions.ExplicitCapture, 60_000)]
+    public static partial Regex OfCluster { get; }
+
     public static string FormatNamespace(int number) => $"tw{number:0000000}";
 
     public static bool IsLate(string name) => Late.IsMatch(name);

@@ -17,6 +17,13 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     [GeneratedRegex("0x[0-9a-f]{6,}|[0-9]{13,}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Incidental { get; }
 
+    /// <summary>Log positions in an admin error, and the key that a search of a Go map met first.</summary>
+    [GeneratedRegex(
+        "(?<=(got|want|index|applied|match|commit|lag|term|collision (at|for) dek_id)( is)?[ =])[0-9]+",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Position { get; }
+
     public Reply Accept(Request sent, JsonNode? raw)
     {
         if (table.Protocol != RequestTable.Redis)
@@ -63,8 +70,11 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                 return Ignored;
             case JsonObject pair when pair["Name"] is JsonValue key && table.Has("ignore", $"{key}"):
                 return $"{key}={Ignored}";
+            case JsonObject map when table.Has("keys", name):
+                return string.Join(' ', map.Select(one => one.Key).Order(StringComparer.Ordinal));
             case JsonObject members:
-                return new JsonObject(members.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one =>
+                var kept = members.Where(one => !table.Has("omit", one.Key));
+                return new JsonObject(kept.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one =>
                     KeyValuePair.Create(
                         Rename(one.Key), Normalize(one.Key, one.Value, isError || one.Key == ReplyJson.Error))));
             case JsonArray array:
@@ -76,6 +86,8 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                 if (table.Has("sort-pairs", name))
                     items = items.Chunk(2).OrderBy(two => $"{two[0]}", StringComparer.Ordinal).SelectMany(two => two);
                 return new JsonArray([.. items]);
+            case JsonValue when isError && table.Protocol == RequestTable.Admin:
+                return Position.Replace($"{json}", Ignored);
             case JsonValue value when value.TryGetValue(out string? text):
                 return isError ? Incidental.Replace(Rename(HideIds(text)), Ignored) : Rename(text);
             case JsonValue value when table.Has("round", name) && value.TryGetValue(out long number):

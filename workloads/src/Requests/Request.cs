@@ -16,6 +16,9 @@ internal sealed record Request(string Operation, string Arguments)
     /// <summary>Neighbours with the same number share their transaction or script.</summary>
     public int Batch { get; init; }
 
+    /// <summary>Whose gRPC port gets an admin row. Both count from 1.</summary>
+    public (int Node, int Group) Port { get; init; } = (1, 1);
+
     /// <summary>Null for a shipped row.</summary>
     public RowOrigin? Origin { get; init; }
 

@@ -11,4 +11,6 @@ internal sealed class RequestSection
 
     /// <summary>The reads of the final contents.</summary>
     public List<Request> Last { get; } = [];
+
+    public IEnumerable<Request> Rows => First.Concat(Any).Concat(Last);
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>The requests of one protocol, and how its replies are compared. The format is in docs/twins.md.</summary>
 internal sealed class RequestTable
 {
-    public const string Redis = "redis", Dynamo = "dynamodb", Sqs = "sqs", S3 = "s3";
+    public const string Redis = "redis", Dynamo = "dynamodb", Sqs = "sqs", S3 = "s3", Admin = "admin";
 
     /// <summary>A value that every table writes and reads back, to show that data was compared.</summary>
     public const string Marker = "needle";
@@ -26,7 +26,7 @@ internal sealed class RequestTable
         };
     }
 
-    public static IReadOnlyList<string> Protocols { get; } = [Redis, Dynamo, Sqs, S3];
+    public static IReadOnlyList<string> Protocols { get; } = [Redis, Dynamo, Sqs, S3, Admin];
 
     public string Protocol { get; }
 

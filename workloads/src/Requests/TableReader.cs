@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -13,7 +14,9 @@ internal sealed partial class TableReader
     /// <summary>Each set of alternatives at least doubles the rows of its line.</summary>
     private const int MaxAlternations = 9;
 
-    private static readonly string[] Rules = ["ignore", "shared", "sort", "sort-pairs", "round", "multi", "script"];
+    private static readonly string[] Rules =
+        ["ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round", "multi", "script"];
+
     private static readonly string[] Keywords = ["protocol", "section", "let", "pin", "first", "any", "last", .. Rules];
 
     private readonly Dictionary<RequestTable, TableVariables> _variables = [];
@@ -101,6 +104,8 @@ internal sealed partial class TableReader
         }
 
         var sample = Placeholders.FillSample(new RequestDraw(table, new SeededRandom(0)).Fill(request));
+        if (table.Protocol == RequestTable.Admin)
+            return AdminRow.Parse(table, request, sample.Arguments);
         if (table.Protocol == RequestTable.Redis)
             _ = RedisWords.Split(sample.Arguments);
         else

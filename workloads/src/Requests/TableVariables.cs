@@ -47,7 +47,7 @@ internal sealed class TableVariables(RequestTable table)
 
     private Extent MeasureVariable(string name)
     {
-        if (Placeholders.IsLate(name))
+        if (Placeholders.IsLate(name) || (table.Protocol == RequestTable.Admin && Placeholders.OfCluster.IsMatch(name)))
             return new(0, long.TryParse(name.Split(':')[^1], CultureInfo.InvariantCulture, out var size) ? size : 0, 0);
         if (_extents.TryGetValue(name, out var known))
             return known;

@@ -26,6 +26,7 @@ internal sealed record Suspect(Trial Trial, int At)
     /// <summary>Names the mechanism as far as requests show it.</summary>
     public string Cause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
+        _ when Sequence.Table.Protocol == RequestTable.Admin => Symptom,
         (not null, _) => $"{Writer} leaves other contents",
         (_, not null) => $"{Symptom} after {Previous}",
         _ => Symptom,

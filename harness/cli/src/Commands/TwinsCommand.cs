@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Cli.Commands;
 internal sealed class TwinsCommand
 {
     private const string Summary = "Send the same Redis, DynamoDB, SQS and S3 requests to an encrypted and a clear "
-        + "cluster, or to two builds, and compare the answers.";
+        + "cluster, or to two builds, and compare the answers. Two builds also get the same admin calls.";
 
     private const string Details = """
         Each difference is shrunk to a few requests, and confirmed on two new clusters. Encryption may change no answer.
@@ -84,7 +84,7 @@ internal sealed class TwinsCommand
         from table in request.Tables
         from section in table.Sections
         let draw = new RequestDraw(table, new SeededRandom(request.Seed))
-        from row in section.Value.First.Concat(section.Value.Any).Concat(section.Value.Last)
+        from row in section.Value.Rows
         where row.Origin is not null || request.Added.Count == 0
         from line in PasteText.Format(new RequestSequence(table, [draw.Fill(row)]))
         select $"{row.Origin?.File ?? table.Protocol}:{(row.Origin is { } at ? $"{at.Line}" : section.Key)}: {line}";
@@ -101,6 +101,8 @@ internal sealed class TwinsCommand
 
         if (request is { Base: null, Settings.Unencrypted: true })
             throw new BadInputException("--no-encryption leaves nothing to compare: add --against, or leave it out.");
+        if (request is { Base: null, Tables: [{ Protocol: RequestTable.Admin }] })
+            throw new BadInputException("admin calls are only compared between two builds: add --against.");
         if (parsed.GetValue(_image) is { } image)
             await DriverFinder.FindAsync(new DriverRequest(Driver: null, parsed.GetValue(_binary), image), stop);
         var folder = OutputFolder.CreateNamed(parsed.GetValue(_output) ?? "jepsen-twins");
@@ -117,7 +119,7 @@ internal sealed class TwinsCommand
             throw new BadInputException($"--against {against} must be an image with --image, and else a file.");
         var protocols = parsed.GetValue(_protocols)?.Split(',') ?? RequestTable.Protocols;
         if (protocols.Except(RequestTable.Protocols).FirstOrDefault() is { } unknown)
-            throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs or s3.");
+            throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs, s3 or admin.");
         var node = Subjects.Name(driver, parsed.GetValue(_binary), image, commit: null);
         var known = _known.Read(parsed).Issues;
         var request = _twins.Read(

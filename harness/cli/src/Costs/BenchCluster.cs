@@ -43,7 +43,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 
     public static async Task<BenchCluster> StartAsync(
         RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken, Func<ICluster, Task>? prepare = null)
     {
         Directory.CreateDirectory(folder);
         ICluster cluster = node.Driver == RunSubject.DockerDriver
@@ -51,6 +51,8 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
         try
         {
+            if (prepare is not null)
+                await prepare(cluster);
             await cluster.StartAsync(cancellationToken);
             return cluster.Nodes.Select(one => one.LastExit).FirstOrDefault(exit => exit is not null) is { } ended
                 ? throw new ClusterException($"{node.Node} does not start: {ended.LastLine}")
@@ -89,12 +91,15 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
     public static RespCommand Get(int client) => RespCommand.Of("GET", Key(client));
 
     /// <summary>Takes the cluster through the whole rollout.</summary>
-    public async Task EncryptAsync(CancellationToken cancellationToken)
+    public Task EncryptAsync(CancellationToken cancellationToken) =>
+        RollOutAsync(RolloutAction.InOrder, cancellationToken);
+
+    public async Task RollOutAsync(IEnumerable<string> actions, CancellationToken cancellationToken)
     {
         var timeline = new Timeline(new RunClock(TimeProvider.System), _ => { });
         var driver = new RolloutDriver(
             _control, RolloutCalls.Create(cluster, _control), timeline, new PhaseLog(timeline), TimeProvider.System);
-        foreach (var action in RolloutAction.InOrder)
+        foreach (var action in actions)
         {
             var isDone = await driver.TakeAsync(action, StepLimit, () => { }, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();

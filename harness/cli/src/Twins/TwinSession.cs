@@ -1,13 +1,17 @@
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Twins;
 
-/// <summary>Starts two clusters, compares their answers, and prints and stores the report.</summary>
-internal static class TwinSession
+/// <summary>Starts the clusters of both sides, compares their answers, and prints and stores the report.</summary>
+internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, string disks, TextWriter output)
 {
+    private readonly AddedRows _added = new(request.Added);
+    private readonly Lock _printing = new();
+
     public static async Task<TwinReport> RunAsync(
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
     {
@@ -15,37 +19,76 @@ internal static class TwinSession
         await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for at least "
             + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
         using var disks = TemporaryFolder.Create("twins");
-        await using var baseline =
-            new ClusterTwin(request.Base ?? request.Node, request.BaselineSettings, Path.Combine(disks.Path, "a"));
-        await using var candidate = new ClusterTwin(request.Node, request.Settings, Path.Combine(disks.Path, "b"));
-        var clusters = await Task.WhenAll(baseline.OpenAsync(stop), candidate.OpenAsync(stop));
-        var byLack = request.Tables.ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
-        var time = TimeProvider.System;
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
+        var judge = new DifferenceJudge
+        {
+            Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
+            AskRedis = redis.AskAsync,
+        };
+        report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
+        if (redis.Problem is { } problem && request.Base is not null)
+            report = report with { Notes = report.Notes.Add(problem) };
+        report = request.Approved?.ApplyTo(report) ?? report;
+        foreach (var line in report.ListDetails())
+            await output.WriteLineAsync(line);
+        report.Write(folder);
+        foreach (var (name, text) in request.Inputs)
+            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
+        await output.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
+        return report;
+    }
+
+    /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
+    private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
+    {
+        await using var baseline =
+            new ClusterTwin(request.Base ?? request.Node, request.BaselineSettings, Path.Combine(disks, "a"));
+        await using var candidate = new ClusterTwin(request.Node, request.Settings, Path.Combine(disks, "b"));
+        var clusters = await Task.WhenAll(baseline.OpenAsync(stop), candidate.OpenAsync(stop));
+        var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
+            .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
+        var time = TimeProvider.System;
         var comparison = new TwinComparison(new TwinPair(baseline, candidate, time), [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
                 .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
-            Judge = new DifferenceJudge
-            {
-                Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
-                AskRedis = redis.AskAsync,
-            },
-            Added = new AddedRows(request.Added),
-            Progress = line => output.WriteLine($"  {ErrorLine.Of(line)}"),
+            Judge = judge,
+            Added = _added,
+            Progress = Print,
         };
-        report = await comparison.RunAsync(report, request.Duration, stop);
-        var lacks = byLack[true].Select(table => $"{table.Protocol}: the baseline does not have it");
-        var notes = comparison.Added.Describe().Append(redis.Problem).OfType<string>();
-        report = report with { NotCompared = [.. lacks, .. report.NotCompared], Notes = [.. notes] };
-        report = request.Approved?.ApplyTo(report) ?? report;
-        foreach (var (name, text) in request.Inputs)
-            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
-        foreach (var line in report.ListDetails())
-            await output.WriteLineAsync(line);
-        report.Write(folder);
-        await output.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
-        return report;
+        var parts =
+            await Task.WhenAll(comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, stop));
+        return parts[0].Merge(parts[1]).Merge(empty with
+        {
+            NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the baseline does not have it")],
+            Notes = [.. _added.Describe()],
+        });
+    }
+
+    private async Task<TwinReport> CompareAdminAsync(TwinReport empty, CancellationToken stop)
+    {
+        var table = request.Tables.FirstOrDefault(one => one.Protocol == RequestTable.Admin);
+        if (table is null || request.Base is null)
+            return empty;
+        if (request.Settings.Unencrypted)
+            return empty with { NotCompared = ["admin: its calls need the encryption flags"] };
+        var baseline = new AdminTwin(request.Base, request.BaselineSettings, Path.Combine(disks, "admin-a"));
+        var candidate = new AdminTwin(request.Node, request.Settings, Path.Combine(disks, "admin-b"));
+        var time = TimeProvider.System;
+        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time), table, time)
+        {
+            Judge = judge,
+            Added = _added,
+            Logs = (baseline.Logs, candidate.Logs),
+            Progress = Print,
+        };
+        return await comparison.RunAsync(empty, request.Duration, stop);
+    }
+
+    private void Print(string line)
+    {
+        lock (_printing)
+            output.WriteLine($"  {ErrorLine.Of(line)}");
     }
 }

@@ -52,6 +52,26 @@ public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
         }
     }
 
+    /// <summary>Sends one encoded message to a method of any kind, and returns the first that comes back.</summary>
+    /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
+    internal async Task<byte[]> CallRawAsync(
+        string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var verbatim = Marshallers.Create<byte[]>(bytes => bytes, bytes => bytes);
+        var method = new Method<byte[], byte[]>(MethodType.ServerStreaming, service, name, verbatim, verbatim);
+        var options = new CallOptions(deadline: DateTime.UtcNow + timeout, cancellationToken: cancellationToken);
+        try
+        {
+            using var call = _calls.AsyncServerStreamingCall(method, host: null, options, request);
+            return await call.ResponseStream.MoveNext(cancellationToken) ? call.ResponseStream.Current : [];
+        }
+        catch (RpcException e)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            throw Translate(e, name);
+        }
+    }
+
     private static Method<IMessage, TResponse> Describe<TResponse>(string path, MessageParser<TResponse> parser)
         where TResponse : class, IMessage<TResponse>
     {

@@ -81,6 +81,16 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         AtomicFile.Write(Path.Combine(folder, TextFileName), stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
+    /// <summary>Adds the results of other protocols.</summary>
+    public TwinReport Merge(TwinReport other) => this with
+    {
+        Protocols = Protocols.AddRange(other.Protocols),
+        Differences = Differences.AddRange(other.Differences),
+        Doubts = Doubts.AddRange(other.Doubts),
+        NotCompared = NotCompared.AddRange(other.NotCompared),
+        Notes = Notes.AddRange(other.Notes),
+    };
+
     /// <summary>The result in one line.</summary>
     public string Describe()
     {

@@ -1,0 +1,69 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Twins;
+
+/// <summary>One build in the comparison of admin services. Each sequence starts a cluster, and removes it.</summary>
+internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, string folder) : ITwin
+{
+    private const int MaxLogLines = 20_000;
+
+    private readonly ReflectiveClient _client = new();
+    private AdminCluster? _cluster;
+
+    public LogKinds Logs { get; } = new();
+
+    public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
+    {
+        var (filter, replies) = (new ReplyFilter(sequence.Table, space, "localhost"), new List<Reply>());
+        try
+        {
+            foreach (var row in sequence.Requests.TakeWhile(_ => replies is not [.., { IsLost: true }]))
+            {
+                var request = Placeholders.Fill(row, Placeholders.ShownNamespace, filter.FindField);
+                replies.AddRange(
+                    await ExitWatcher.WatchAsync(_cluster?.Watched ?? [], TrySendAsync(request, filter, stop), stop));
+            }
+
+            var logs = (_cluster?.Nodes ?? []).Select(node => node.ReadLogTailAsync(MaxLogLines, stop));
+            Logs.Add((await Task.WhenAll(logs)).SelectMany(lines => lines));
+            return replies;
+        }
+        finally
+        {
+            await DiscardAsync();
+        }
+    }
+
+    public async Task DiscardAsync()
+    {
+        if (Interlocked.Exchange(ref _cluster, null) is { } cluster)
+            await cluster.DisposeAsync();
+    }
+
+    private async Task<List<Reply>> TrySendAsync(Request request, ReplyFilter filter, CancellationToken stop)
+    {
+        try
+        {
+            if (request.Operation == AdminRow.Start)
+            {
+                await DiscardAsync();
+                _cluster = await AdminCluster.CreateAsync(subject, settings, request, folder, stop);
+            }
+
+            var answer = await _cluster!.SendAsync(request, _client, stop);
+            if (ExitWatcher.FindExit(_cluster.Watched) is { } exit)
+                return [ExitWatcher.Lose(request, exit)];
+            return [answer is null ? Reply.Lose(request, "timeout") : filter.Accept(request, answer)];
+        }
+        catch (Exception failure) when (failure is ClusterException or GrpcException)
+        {
+            return [Reply.Lose(request, failure.Message)];
+        }
+    }
+}

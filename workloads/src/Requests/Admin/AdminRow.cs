@@ -1,0 +1,79 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Workloads.Requests.Admin;
+
+/// <summary>The rows of the admin table: gRPC calls, and the steps that take a cluster from state to state.</summary>
+internal static partial class AdminRow
+{
+    public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
+    public const string Join = "JOIN", Send = "SEND";
+
+    [GeneratedRegex(@"\.(Raw)?(Get|List|Status|Configuration|Watch|Stream|Scan|Latest|Resync|Verify)",
+        RegexOptions.ExplicitCapture, 60_000)]
+    private static partial Regex Read { get; }
+
+    public static bool IsCall(Request row) => row.Operation.Contains('.', StringComparison.Ordinal);
+
+    public static bool IsRead(Request row) => Read.IsMatch(row.Operation);
+
+    public static string[] ListWords(Request step) => step.Arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    public static (string Service, string Method) SplitMethod(Request call)
+    {
+        var dot = call.Operation.LastIndexOf('.');
+        return (call.Operation[..dot], call.Operation[(dot + 1)..]);
+    }
+
+    /// <summary>Checks a row, and takes the node and the group off its operation.</summary>
+    /// <param name="sample">Its arguments without placeholders.</param>
+    /// <exception cref="FormatException">It is wrong.</exception>
+    public static Request Parse(RequestTable table, Request row, string sample)
+    {
+        row = row.Operation.Split(':') switch
+        {
+            [_] => row,
+            [var name, ['n', >= '1' and <= '5' and var node]] => row with { Operation = name, Port = (node - '0', 1) },
+            [var name, ['n', >= '1' and <= '5' and var node], [>= '1' and <= '5' and var group]] =>
+                row with { Operation = name, Port = (node - '0', group - '0') },
+            _ => throw new FormatException("the port is unknown: name a node and a group, as in RaftAdmin.Status:n2:1"),
+        };
+        var problem = (row.Operation, ListWords(row)) switch
+        {
+            _ when IsCall(row) => ReplyJson.Parse(sample) is JsonObject ? null : "a JSON object",
+            (Start, [[>= '1' and <= '5'], [>= '1' and <= '5']]) or (Lead or Kill or Join, []) => null,
+            (Start, _) => "the numbers of nodes and of groups, each from 1 to 5",
+            (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",
+            (Restart, var words) => words is [] or ["without", ..] ? null : "nothing, or without and names of flags",
+            (Rollout, var steps) => steps.All(RolloutAction.InOrder.Contains)
+                ? null
+                : $"some of {string.Join(", ", RolloutAction.InOrder)}",
+            (Send, var names) => names.All(table.Sections.ContainsKey) ? null : "the names of earlier sections",
+            _ => throw new FormatException($"{row.Operation} is not a step: write a call as Service.Method"),
+        };
+        return problem is null ? row : throw new FormatException($"{row.Operation} cannot be sent: give it {problem}");
+    }
+
+    /// <summary>A call as a shell command, and a step as a comment that says what to do.</summary>
+    public static string Format(Request row)
+    {
+        var (node, group) = row.Port;
+        if (!IsCall(row))
+        {
+            return "# " + (row.Operation, ListWords(row)) switch
+            {
+                (Start, [var nodes, var groups]) => $"start a cluster that n1 leads (nodes: {nodes}, groups: {groups})",
+                (Rollout, _) => $"take the rollout steps {row.Arguments}",
+                (Lead, _) => $"make n{node} the leader of group {group}",
+                (Join, _) => $"wipe n{node}, and start it with the flags for joining",
+                _ => $"{row.Operation.ToLowerInvariant()} n{node} {row.Arguments}".TrimEnd(),
+            };
+        }
+
+        var (service, method) = SplitMethod(row);
+        var json = ShellWords.Quote(Placeholders.Replace(row.Arguments, name => $"PASTE-{name}-HERE"));
+        return $"grpcurl -plaintext -d {json} \"${{N{node}_GROUP{group}:?}}\" {service}/{method}";
+    }
+}

@@ -1,0 +1,43 @@
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+
+namespace Elastickv.Jepsen.Workloads.Requests.Admin;
+
+/// <summary>The steps and admin calls that one cluster gets, from its start on.</summary>
+/// <param name="Name">Its section of the table.</param>
+/// <param name="IsOptional">Whether it is left out when the time is up.</param>
+internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsOptional)
+{
+    /// <summary>
+    /// Each <c>any</c> row of a section with <c>START</c> gets a cluster of its own. Other sections are sets of calls
+    /// for <c>SEND</c>; one that is never named goes to a single node.
+    /// </summary>
+    public static List<Lifecycle> List(RequestTable table, SeededRandom random)
+    {
+        var named = table.Sections.Values.SelectMany(section => section.Rows)
+            .Where(row => row.Operation == AdminRow.Send).SelectMany(AdminRow.ListWords).ToList();
+        var all = new List<Lifecycle>();
+        foreach (var (name, section) in table.Sections)
+        {
+            var starts = section.First is [{ Operation: AdminRow.Start }, ..];
+            if (starts && section.Any is [])
+                Add(name, section.Rows, isOptional: false);
+            else if (starts)
+                section.Any.ForEach(row => Add(name, [.. section.First, row, .. section.Last], row.Origin is null));
+            else if (!named.Contains(name))
+                Add(name, section.Rows.Prepend(new Request(AdminRow.Start, "1 1")), isOptional: false);
+        }
+
+        return [.. all.OrderBy(one => one.IsOptional)];
+
+        void Add(string name, IEnumerable<Request> rows, bool isOptional)
+        {
+            var requests = rows.SelectMany(row => Expand(table, row)).Select(new RequestDraw(table, random).Fill);
+            all.Add(new(name, new RequestSequence(table, [.. requests]), isOptional));
+        }
+    }
+
+    private static IEnumerable<Request> Expand(RequestTable table, Request row) => row.Operation != AdminRow.Send
+        ? [row]
+        : AdminRow.ListWords(row).SelectMany(name => table.Sections[name].Rows).Where(AdminRow.IsCall)
+            .Select(call => call with { Port = row.Port, Origin = call.Origin ?? row.Origin });
+}

@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Proto;
+using Google.Protobuf;
+using Google.Protobuf.Reflection;
+
+namespace Elastickv.Jepsen.Workloads.Requests.Admin;
+
+/// <summary>
+/// Calls the gRPC methods of one build with JSON. The build describes them by server reflection, so fields and services
+/// that the suite's own contract lacks are compared too.
+/// </summary>
+internal sealed class ReflectiveClient
+{
+    private const string Reflection = "grpc.reflection.v1alpha.ServerReflection";
+
+    /// <summary>Field numbers of <c>reflection.proto</c>.</summary>
+    private const int FileContainingSymbol = 4, FileDescriptorResponse = 4;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
+
+    private readonly ProtoJson _schema = new();
+    private readonly HashSet<string> _described = new(StringComparer.Ordinal);
+
+    /// <summary>The suite's contract serves for a build without reflection.</summary>
+    public ReflectiveClient()
+    {
+        _schema.Add(EncryptionAdminReflection.Descriptor.ToProto());
+        _schema.Add(RaftAdminReflection.Descriptor.ToProto());
+        _schema.Add(DistributionReflection.Descriptor.ToProto());
+        _schema.Add(RawKvReflection.Descriptor.ToProto());
+    }
+
+    public static JsonObject FormatError(string code, string message) =>
+        new() { [ReplyJson.Error] = new JsonObject { ["Code"] = code, ["Message"] = message } };
+
+    /// <summary>Returns the reply or the error; null if none came in time.</summary>
+    public async Task<JsonObject?> CallAsync(GrpcClient port, Request request, CancellationToken stop)
+    {
+        var (service, name) = AdminRow.SplitMethod(request);
+        try
+        {
+            await DescribeAsync(port, service, stop);
+            if (!_schema.Methods.TryGetValue(request.Operation, out var method))
+                return FormatError(nameof(GrpcStatus.Unimplemented), "the node does not describe this method");
+            var message = _schema.Encode(method.InputType, ReplyJson.Parse(request.Arguments));
+            var reply = await port.CallRawAsync(service, name, message, Timeout, stop);
+            return new JsonObject { [ReplyJson.Body] = _schema.Decode(method.OutputType, ByteString.CopyFrom(reply)) };
+        }
+        catch (GrpcException error)
+        {
+            return error.Status == GrpcStatus.DeadlineExceeded ? null : FormatError($"{error.Status}", error.Message);
+        }
+        catch (Exception error) when (error is FormatException or InvalidProtocolBufferException)
+        {
+            return FormatError(error is FormatException ? "NotSent" : "Malformed", error.Message);
+        }
+    }
+
+    private async Task DescribeAsync(GrpcClient port, string service, CancellationToken stop)
+    {
+        if (_described.Contains(service))
+            return;
+        var question = ProtoJson.Write(output =>
+        {
+            output.WriteTag(FileContainingSymbol, WireFormat.WireType.LengthDelimited);
+            output.WriteString(service);
+        });
+        try
+        {
+            var answer = await port.CallRawAsync(Reflection, "ServerReflectionInfo", question, Timeout, stop);
+            var files = ProtoJson.ReadFields(ByteString.CopyFrom(answer))
+                .Where(one => one.Number == FileDescriptorResponse)
+                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty));
+            foreach (var file in files)
+                _schema.Add(FileDescriptorProto.Parser.ParseFrom(file.Bytes ?? ByteString.Empty));
+        }
+        catch (GrpcException error) when (error.Status is not (GrpcStatus.Unavailable or GrpcStatus.DeadlineExceeded))
+        {
+            // The build has no reflection.
+        }
+
+        _described.Add(service);
+    }
+}

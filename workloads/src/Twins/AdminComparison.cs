@@ -1,0 +1,162 @@
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>
+/// Takes two builds through the lifecycles of the admin table. An admin call acts on the whole cluster, so every replay
+/// needs new clusters, and all differences of a lifecycle are replayed together.
+/// </summary>
+internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimeProvider time)
+{
+    /// <summary>With the two trials before, a reply that is a toss of a coin passes about once in 1,000.</summary>
+    private const int Replays = 4, MaxTrials = 3;
+
+    /// <summary>A replay waits for background work, so that it does not measure which build is faster.</summary>
+    private static readonly Request Pause = new(Request.Sleep, "1500");
+
+    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10);
+
+    private readonly TwinLedger _ledger = new([table]);
+    private readonly OrderedDictionary<string, TwinDifference> _found = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _oddLines = new(StringComparer.Ordinal);
+
+    public DifferenceJudge Judge { get; init; } = new();
+
+    public AddedRows Added { get; init; } = new([]);
+
+    public (LogKinds Baseline, LogKinds Candidate) Logs { get; init; } = (new(), new());
+
+    public Action<string> Progress { get; init; } = _ => { };
+
+    public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
+    {
+        var (began, lifecycles) = (time.GetTimestamp(), Lifecycle.List(table, new SeededRandom(report.Seed)));
+        var (done, reached) = (0, 0);
+        foreach (var lifecycle in lifecycles)
+        {
+            if (time.GetElapsedTime(began) >= (lifecycle.IsOptional ? duration : duration + MaxOvertime))
+                break;
+            Progress($"admin: cluster {++done} of {lifecycles.Count}, {lifecycle.Name}");
+            var trial = await CompareAsync(lifecycle, stop);
+            reached += lifecycle.IsOptional ? 0 : trial.Comparable;
+        }
+
+        if (done < lifecycles.Count)
+            _ledger.Omit($"admin: {lifecycles.Count - done} of {lifecycles.Count} clusters, for lack of time");
+        var planned = lifecycles.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
+        return report with
+        {
+            Protocols = [.. _ledger.ListProtocols()],
+            Differences = [.. _found.Values],
+            Doubts = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [],
+            NotCompared = [.. _ledger.Omissions],
+            Notes = [.. ListOddLines(minClusters: 2)],
+        };
+    }
+
+    private static bool ChangesState(Reply reply) =>
+        !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
+
+    /// <summary>After a change that only one side made, further differences say nothing new.</summary>
+    private static bool Diverges(Suspect suspect) =>
+        !AdminRow.IsRead(suspect.Actual.Sent) && suspect.Expected.IsSuccess != suspect.Actual.IsSuccess;
+
+    private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
+        && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom;
+
+    private IEnumerable<string> ListOddLines(int minClusters) =>
+        Logs.Baseline.Except(Logs.Candidate, minClusters).Select(kind => $"Only the base logs: {kind}").Concat(
+            Logs.Candidate.Except(Logs.Baseline, minClusters).Select(kind => $"Only the candidate logs: {kind}"));
+
+    private List<Suspect> ListSuspects(Trial trial)
+    {
+        var all = trial.Findings.Select(at => new Suspect(trial, at)).ToList();
+        var end = all.Find(Diverges)?.At ?? int.MaxValue;
+
+        // One side's exit may be seen a call earlier than the other's.
+        return all.FindAll(one => one.At <= end && !_found.ContainsKey(one.Kind) && Judge.FindKnownExit(one) is null
+            && (one.EndsBoth || one.Actual.Exit is not { } exit
+                || exit.Signature != trial.Baseline[^1].Exit?.Signature));
+    }
+
+    private async Task<Trial> CompareAsync(Lifecycle lifecycle, CancellationToken stop)
+    {
+        var trial = await pair.SendAsync(lifecycle.Sequence, stop);
+        var hasOddLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
+        var isOpen = hasOddLines || ListSuspects(trial) is not [] || trial.Baseline[^1] is { IsLost: true, Exit: null };
+        for (var count = 1; isOpen && count < MaxTrials; count++)
+        {
+            var (earlier, first) = (trial, ListSuspects(trial).FirstOrDefault());
+            Progress($"admin: repeating {lifecycle.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
+            trial = await pair.SendAsync(lifecycle.Sequence, stop);
+            var byRepeat = ListSuspects(trial).ToLookup(one => Repeats(one, earlier, one.At));
+            await ConfirmAsync([.. byRepeat[true].DistinctBy(one => one.Kind)], stop);
+            isOpen = byRepeat[false].Any(one => !_found.ContainsKey(one.Kind)) && (earlier.Baseline[^1].IsLost
+                || ListSuspects(earlier).Exists(Diverges));
+        }
+
+        _oddLines.UnionWith(ListOddLines(minClusters: 1));
+        Record(lifecycle, trial);
+        return trial;
+    }
+
+    private void Record(Lifecycle lifecycle, Trial trial)
+    {
+        _ledger.Count(trial);
+        Added.Count(trial);
+        foreach (var suspect in ListSuspects(trial))
+            _ledger.Dismiss(suspect, ReplayResult.NotRepeated);
+        if (trial.Findings.Select(at => new Suspect(trial, at)).FirstOrDefault(Diverges) is { } fork)
+            _ledger.Omit($"admin: {lifecycle.Name} after {fork.Actual.Sent.Name}, which only one side carried out");
+        else if (Judge.FindKnownExit(new Suspect(trial, trial.Comparable)) is { } known)
+            _ledger.Omit($"admin: {lifecycle.Name} after {trial.Baseline[^1].Sent.Name}: {known} ends both nodes");
+        else if (trial.Baseline[^1] is { IsLost: true } lost)
+            _ledger.Omit($"admin: {lifecycle.Name} after {lost.Sent.Name}, to which the base gave {lost.Text}");
+    }
+
+    /// <summary>Tries the suspects after only the requests that changed something, and then after all.</summary>
+    private async Task ConfirmAsync(List<Suspect> suspects, CancellationToken stop)
+    {
+        if (suspects is not [{ Trial: var trial }, ..])
+            return;
+        await ReplayAsync(suspects, at => ChangesState(trial.Baseline[at]), stop);
+        await ReplayAsync(suspects.FindAll(one => !_found.ContainsKey(one.Kind)), _ => true, stop);
+    }
+
+    private async Task ReplayAsync(List<Suspect> suspects, Func<int, bool> isNeeded, CancellationToken stop)
+    {
+        if (suspects is not [.., var last])
+            return;
+        var (requests, places, isRested) = (new List<Request>(), new Dictionary<int, int>(), true);
+        foreach (var (at, request) in last.Sequence.Requests.Take(last.At + 1).Index())
+        {
+            var isSuspect = suspects.Exists(one => one.At == at);
+            if (isSuspect && !isRested)
+                requests.Add(Pause);
+            places[at] = requests.Count;
+            if (isSuspect || isNeeded(at))
+                requests.Add(request);
+            isRested = (isRested || isSuspect) && !ChangesState(last.Trial.Baseline[at]);
+        }
+
+        var trial = last.Trial;
+        for (var count = 1; count <= Replays && suspects.Count > 0; count++)
+        {
+            Progress($"admin: replay {count} of {Replays}; differences: {suspects.Count}");
+            trial = await pair.SendAsync(last.Sequence with { Requests = [.. requests] }, stop);
+            suspects = suspects.FindAll(one => Repeats(one, trial, places[one.At]));
+        }
+
+        foreach (var suspect in suspects)
+        {
+            var shown = last.Sequence.Requests.Where((_, at) => at == suspect.At || (at < suspect.At && isNeeded(at)));
+            _found[suspect.Kind] = await Judge.DescribeAsync(suspect, trial.Candidate[places[suspect.At]], stop) with
+            {
+                Requests = [.. PasteText.Format(last.Sequence with { Requests = [.. shown] })],
+            };
+        }
+    }
+}

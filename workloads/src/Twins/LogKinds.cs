@@ -1,0 +1,45 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>The kinds of line that one build has logged: level, message and attribute names, without values.</summary>
+internal sealed partial class LogKinds
+{
+    private const int MaxKinds = 10_000, MaxLength = 160;
+
+    /// <summary>How many clusters logged each kind.</summary>
+    private readonly Dictionary<string, int> _clusters = new(StringComparer.Ordinal);
+
+    /// <summary>Lines that depend on timing: the Raft library's, Pebble's, and those about absent peers.</summary>
+    [GeneratedRegex(@"^raft|\[JOB |outbound dispatch failed|attempt failed", RegexOptions.None, 60_000)]
+    private static partial Regex Noise { get; }
+
+    [GeneratedRegex(@"\b(DEBUG|INFO|WARN|ERROR)\b", RegexOptions.ExplicitCapture, 60_000)]
+    private static partial Regex Level { get; }
+
+    [GeneratedRegex(@"""[^""]*""|(?<!\S)\S*[0-9/]\S*", RegexOptions.None, 60_000)]
+    private static partial Regex Value { get; }
+
+    /// <summary>Takes the logs of one cluster. Lines without a time or a level belong to stack traces.</summary>
+    public void Add(IEnumerable<string> lines)
+    {
+        var kinds = lines.Where(line => ErrorSignature.HasTimeStamp(line) || Level.IsMatch(line))
+            .Where(line => !Noise.IsMatch(line)).Select(Classify).Distinct(StringComparer.Ordinal);
+        foreach (var kind in kinds.Where(kind => _clusters.Count < MaxKinds || _clusters.ContainsKey(kind)))
+            _clusters[kind] = _clusters.GetValueOrDefault(kind) + 1;
+    }
+
+    /// <summary>The kinds that so many clusters have logged, and none of the other build.</summary>
+    public IEnumerable<string> Except(LogKinds other, int minClusters) => _clusters
+        .Where(kind => kind.Value >= minClusters && !other._clusters.ContainsKey(kind.Key))
+        .Select(kind => kind.Key).Order(StringComparer.Ordinal);
+
+    private static string Classify(string line)
+    {
+        var entry = LogRecord.Parse(line);
+        var names = string.Concat(entry.Attributes.Select(one => $" {one.Name}="));
+        var kind = $"{Level.Match(line).Value} {Value.Replace(entry.Message, "*")}{names}".Trim();
+        return kind[..Math.Min(kind.Length, MaxLength)];
+    }
+}
