@@ -9,9 +9,12 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal sealed partial class ReplyFilter(RequestTable table, string space, string address)
 {
     private const string Ignored = "*";
-    private const int MinIdLength = 8;
+    private const int MinIdLength = 8, ShortLife = 300;
 
     private readonly List<(string Name, JsonNode Value)> _fields = [];
+
+    /// <summary>Whether a score has become NaN. Then elastickv's sorted set is in an arbitrary order.</summary>
+    private bool _hasNan;
 
     /// <summary>Pointers and timestamps in the text of an error.</summary>
     [GeneratedRegex("0x[0-9a-f]{6,}|[0-9]{13,}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
@@ -24,14 +27,21 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Position { get; }
 
+    /// <summary>A stream id made from the clock, between the years 2001 and 2065.</summary>
+    [GeneratedRegex("^[12][0-9]{12}-[0-9]+$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex AutomaticId { get; }
+
     public Reply Accept(Request sent, JsonNode? raw)
     {
         if (table.Protocol != RequestTable.Redis)
             Remember("", raw);
         var reply = new Reply(sent, raw, Value: null);
+        var isSorted = table.Protocol == RequestTable.Redis && sent.Operation.StartsWith('Z');
+        var varies = sent.Varies || (isSorted && _hasNan);
+        _hasNan |= isSorted && raw is JsonValue && $"{raw}".Equals("nan", StringComparison.OrdinalIgnoreCase);
         return reply with
         {
-            Value = sent.Varies && !reply.IsError
+            Value = varies && !reply.IsError
                 ? $"any {raw?.GetValueKind() ?? JsonValueKind.Null}"
                 : Normalize(sent.Operation, raw, isError: false),
         };
@@ -89,8 +99,12 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
             case JsonValue when isError && table.Protocol == RequestTable.Admin:
                 return Position.Replace($"{json}", Ignored);
             case JsonValue value when value.TryGetValue(out string? text):
-                return isError ? Incidental.Replace(Rename(HideIds(text)), Ignored) : Rename(text);
+                return isError
+                    ? Incidental.Replace(Rename(HideIds(text)), Ignored)
+                    : AutomaticId.Replace(Rename(text), Ignored);
             case JsonValue value when table.Has("round", name) && value.TryGetValue(out long number):
+                if (number > 0 && number < name switch { "TTL" => ShortLife, "PTTL" => 1000 * ShortLife, _ => 0 })
+                    return $"under {ShortLife} s";
                 return double.Parse(number.ToString("E1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
             default:
                 return json?.DeepClone();

@@ -7,6 +7,9 @@ internal sealed record Request(string Operation, string Arguments)
 {
     public const string Multi = "MULTI", Script = "EVAL", Sleep = "SLEEP";
 
+    /// <summary>Among the rows of a state, stands for the section's <c>first</c> rows.</summary>
+    public const string First = "FIRST";
+
     /// <summary>Whether the reply varies by design, so that only its type is compared.</summary>
     public bool Varies { get; init; }
 
@@ -18,6 +21,9 @@ internal sealed record Request(string Operation, string Arguments)
 
     /// <summary>Whose gRPC port gets an admin row. Both count from 1.</summary>
     public (int Node, int Group) Port { get; init; } = (1, 1);
+
+    /// <summary>Which argument of the row was changed, and how; null if none was.</summary>
+    public string? Variation { get; init; }
 
     /// <summary>Null for a shipped row.</summary>
     public RowOrigin? Origin { get; init; }

@@ -6,14 +6,26 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal sealed class RequestDraw(RequestTable table, SeededRandom random)
 {
     private readonly Dictionary<string, string> _pinned = new(StringComparer.Ordinal);
+    private bool _needsSubject;
 
     public Request Fill(Request row) => row with { Arguments = Placeholders.Replace(row.Arguments, Draw) };
+
+    /// <summary>The same, but the first variable defined by <c>subject</c> gets its first choice.</summary>
+    public Request FillForState(Request row)
+    {
+        _needsSubject = true;
+        var filled = Fill(row);
+        _needsSubject = false;
+        return filled;
+    }
 
     private string? Draw(string name)
     {
         if (_pinned.TryGetValue(name, out var value) || !table.Choices.TryGetValue(name, out var choices))
             return value;
-        value = Placeholders.Replace(random.Pick(choices), Draw);
+        var isSubject = _needsSubject && table.Has("subject", name);
+        _needsSubject &= !isSubject;
+        value = Placeholders.Replace(isSubject ? choices[0] : random.Pick(choices), Draw);
         if (table.Has("pin", name))
             _pinned[name] = value;
         return value;

@@ -12,5 +12,8 @@ internal sealed class RequestSection
     /// <summary>The reads of the final contents.</summary>
     public List<Request> Last { get; } = [];
 
+    /// <summary>Rows that follow the first ones in derived sequences, by the name of the state they make.</summary>
+    public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
+
     public IEnumerable<Request> Rows => First.Concat(Any).Concat(Last);
 }

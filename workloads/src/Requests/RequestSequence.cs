@@ -11,6 +11,10 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
     /// <summary>The reads of the final contents, with which a whole sequence ends.</summary>
     public ImmutableArray<Request> FinalReads { get; init; } = [];
 
+    public Route Route { get; init; } = Route.Direct;
+
+    public bool IsDerived { get; init; }
+
     /// <summary>Draws sequences that together send every row, also in a transaction and a script if allowed.</summary>
     public static List<RequestSequence> DrawPass(IEnumerable<RequestTable> tables, SeededRandom random)
     {

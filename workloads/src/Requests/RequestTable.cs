@@ -32,6 +32,9 @@ internal sealed class RequestTable
 
     public OrderedDictionary<string, RequestSection> Sections { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The <see cref="RequestSection.States"/> that all sections have.</summary>
+    public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
+
     /// <summary>What each variable may stand for.</summary>
     public Dictionary<string, string[]> Choices { get; }
 

@@ -23,6 +23,9 @@ internal sealed class SequenceSender(
     /// <summary>Where Redis commands go instead of the server.</summary>
     public UnixDomainSocketEndPoint? UnixSocket { get; init; }
 
+    /// <summary>Waits for replication. A follower of elastickv answers <c>EXISTS</c> from its own store.</summary>
+    public Func<CancellationToken, Task> CatchUp { get; init; } = _ => Task.CompletedTask;
+
     /// <summary>Returns a reply for each request, up to the first that got none.</summary>
     public async Task<List<Reply>> SendAsync(CancellationToken stop)
     {
@@ -31,6 +34,8 @@ internal sealed class SequenceSender(
         foreach (var rows in Request.Group(sequence.Requests))
         {
             var group = rows.ConvertAll(row => Placeholders.Fill(row, space, _filter.FindField));
+            if (group[0].Operation == "EXISTS")
+                await CatchUp(stop);
             if (group[0].IsSleep)
             {
                 var pause = int.Parse(group[0].Arguments, CultureInfo.InvariantCulture);

@@ -15,9 +15,12 @@ internal sealed partial class TableReader
     private const int MaxAlternations = 9;
 
     private static readonly string[] Rules =
-        ["ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round", "multi", "script"];
+    [
+        "ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round", "multi", "script", "vary", "keep", "time",
+    ];
 
-    private static readonly string[] Keywords = ["protocol", "section", "let", "pin", "first", "any", "last", .. Rules];
+    private static readonly string[] Keywords =
+        ["protocol", "section", "let", "pin", "subject", "state", "first", "any", "last", .. Rules];
 
     private readonly Dictionary<RequestTable, TableVariables> _variables = [];
     private RequestTable? _table;
@@ -129,7 +132,7 @@ internal sealed partial class TableReader
                 table.Sections.TryAdd(rest, new RequestSection());
                 _section = table.Sections[rest];
                 break;
-            case "let" or "pin":
+            case "let" or "pin" or "subject":
                 if (rest.Split('=', 2, StringSplitOptions.TrimEntries) is not [var name, var text])
                     throw new FormatException($"the choices are missing: write {keyword} NAME = ONE | ANOTHER");
                 var choices = TableLines.SplitChoices(text).SelectMany(one => Expand(one));
@@ -144,6 +147,11 @@ internal sealed partial class TableReader
                     .ToList();
                 target.AddRange(rows);
                 Added.AddRange(rows.Select(row => row.Origin).OfType<RowOrigin>());
+                break;
+            case "state":
+                var (states, (state, step)) = (_section?.States ?? table.States, SplitWord(rest));
+                states.TryAdd(state, []);
+                states[state].AddRange(step == Request.First ? [new Request(step, "")] : ParseRows(table, step));
                 break;
             case var rule when Rules.Contains(rule):
                 var names = rest.Split(' ', StringSplitOptions.RemoveEmptyEntries);

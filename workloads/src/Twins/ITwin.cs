@@ -10,4 +10,7 @@ internal interface ITwin
 
     /// <summary>Removes the cluster, so that the next sequence goes to a new one.</summary>
     Task DiscardAsync();
+
+    /// <summary>The same for the cluster of one route.</summary>
+    Task DiscardAsync(Route route) => DiscardAsync();
 }

@@ -30,7 +30,7 @@ internal sealed record Suspect(Trial Trial, int At)
         (not null, _) => $"{Writer} leaves other contents",
         (_, not null) => $"{Symptom} after {Previous}",
         _ => Symptom,
-    };
+    } + Sequence.Route.Description;
 
     private string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
 

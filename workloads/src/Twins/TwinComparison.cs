@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -15,15 +14,25 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     private const int MaxCausesPerSymptom = 3;
 
+    /// <summary>Larger clusters that keep failing would take all the time.</summary>
+    private const int MaxRouteLosses = 2;
+
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
 
     private readonly List<Suspect> _suspects = [];
     private readonly HashSet<Request> _unanswered = [];
+    private readonly Dictionary<Route, int> _losses = [];
     private readonly TwinLedger _ledger = new(tables);
 
     /// <summary>Operations that are never sent, with the known issue that says so.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
+
+    /// <summary>Whether derived sequences follow the rows as they are written.</summary>
+    public bool Derives { get; init; }
+
+    /// <summary>The protocols that get most of the time.</summary>
+    public IReadOnlyCollection<string> Touched { get; init; } = [];
 
     public DifferenceJudge Judge { get; init; } = new();
 
@@ -35,7 +44,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
         var doubts = new List<string>();
-        if (!await ExploreAsync(new SeededRandom(report.Seed), duration, stop))
+        var schedule = new TwinSchedule(tables, report.Seed) { Derives = Derives, Touched = Touched };
+        if (!await ExploreAsync(schedule, duration, stop))
             doubts.Add("the time ran out before every row was sent");
         if (_suspects.Count > 0)
         {
@@ -67,7 +77,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
                     .DistinctBy(one => (one.Kind, one.Difference.Cause)).Select(one => one.Difference),
             ],
             Doubts = [.. doubts, .. _ledger.ListDoubts()],
-            NotCompared = [.. _ledger.Omissions],
+            NotCompared = [.. _ledger.Omissions, .. schedule.ListOmissions()],
         };
     }
 
@@ -77,27 +87,32 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         return await Judge.DescribeAsync(suspect, again?.Candidate.ElementAtOrDefault(suspect.At), stop);
     }
 
-    private async Task<bool> ExploreAsync(SeededRandom random, TimeSpan duration, CancellationToken stop)
+    private async Task<bool> ExploreAsync(TwinSchedule schedule, TimeSpan duration, CancellationToken stop)
     {
         var (began, nextProgress) = (time.GetTimestamp(), ProgressInterval);
-        for (var pass = 1; tables.Count > 0; pass++)
+        var isComplete = await CompareUntilAsync(schedule.ListRequired(), duration + MaxOvertime);
+        if (time.GetElapsedTime(began) < duration)
+            await CompareUntilAsync(schedule.ListFurther(), duration);
+        return isComplete;
+
+        async Task<bool> CompareUntilAsync(IEnumerable<RequestSequence> sequences, TimeSpan end)
         {
-            foreach (var sequence in RequestSequence.DrawPass(tables, random))
+            foreach (var sequence in sequences.Where(one => _losses.GetValueOrDefault(one.Route) < MaxRouteLosses))
             {
                 var elapsed = time.GetElapsedTime(began);
-                if (elapsed >= (pass == 1 ? duration + MaxOvertime : duration))
-                    return pass > 1;
+                if (elapsed >= end)
+                    return false;
                 if (elapsed >= nextProgress)
                 {
                     nextProgress = elapsed + ProgressInterval;
-                    Progress($"{elapsed.TotalSeconds:0} s: pass {pass}, {_ledger.Equal} equal replies");
+                    Progress($"{elapsed.TotalSeconds:0} s: {_ledger.Equal} equal replies");
                 }
 
                 await CompareAsync(sequence, stop);
             }
-        }
 
-        return true;
+            return true;
+        }
     }
 
     private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
@@ -106,7 +121,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var known = Judge.FindKnownExit(new Suspect(trial, trial.Comparable));
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.
-        if (known is null && trial.Baseline is [.., { IsLost: true } silent])
+        if (known is null && sequence.Route == Route.Direct && trial.Baseline is [.., { IsLost: true } silent])
         {
             Progress($"{silent.Sent.Name} got {silent.Text}. Trying again on new clusters");
             trial = await pair.SendAsync(trial.Sequence, stop);
@@ -128,13 +143,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
                 break;
         }
 
-        if (trial.Baseline.FindIndex(reply => reply.IsLost) is >= 0 and var lost)
-        {
-            _unanswered.Add(trial.Sequence.Requests[lost]);
-            var reason = known is null ? $"the baseline gave {trial.Baseline[lost].Text}" : $"{known} ends both nodes";
-            _ledger.Omit($"{sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}, "
-                + $"because {reason}");
-        }
+        RecordLoss(trial, known);
 
         // A write that is known to differ would hide the other causes in its sequence.
         var rest = sequence.Without(request => _suspects.Exists(one => one.Writer == request.Operation));
@@ -142,12 +151,31 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             await CompareAsync(rest, stop);
     }
 
+    /// <summary>Keeps a request that the baseline did not answer from being sent again.</summary>
+    private void RecordLoss(Trial trial, string? known)
+    {
+        var (route, lost) = (trial.Sequence.Route, trial.Baseline.FindIndex(reply => reply.IsLost));
+        if (route != Route.Direct && known is null && (lost >= 0 || trial.Candidate is [.., { IsLost: true }])
+            && (_losses[route] = _losses.GetValueOrDefault(route) + 1) == MaxRouteLosses)
+            _ledger.Omit($"further requests{route.Description}, because several got no answer");
+        if (lost < 0)
+            return;
+        if (route == Route.Direct)
+            _unanswered.Add(Generalize(trial.Sequence.Requests[lost]));
+        var reason = known is null ? $"the baseline gave {trial.Baseline[lost].Text}" : $"{known} ends both nodes";
+        _ledger.Omit($"{trial.Sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}"
+            + $"{route.Description}, because {reason}");
+    }
+
+    private static Request Generalize(Request request) =>
+        request.Variation is null ? request : request with { Arguments = "" };
+
     private bool IsLeftOut(Request request)
     {
         var reason = Avoided[request.Operation].Concat(Avoided[request.Name]).FirstOrDefault();
         if (reason is not null)
             _ledger.Omit($"{request.Name}: avoided for {reason}");
-        return reason is not null || _unanswered.Contains(request)
+        return reason is not null || _unanswered.Contains(Generalize(request))
             || _suspects.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
     }
 

@@ -20,7 +20,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
         // A node that gave no answer may be stuck. Both are replaced, so that they keep having the same contents.
         if (replies.Any(side => side is [.., { IsLost: true }]))
-            await RenewAsync();
+            await Task.WhenAll(baseline.DiscardAsync(sequence.Route), candidate.DiscardAsync(sequence.Route));
         return new Trial(sequence, replies[0], replies[1]);
     }
 
@@ -47,10 +47,12 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         return hits == times ? ReplayResult.Repeated : ReplayResult.NotRepeated;
     }
 
-    /// <summary>Removes requests, then transactions and scripts, while the symptom stays.</summary>
+    /// <summary>Removes the other nodes, then requests, then transactions and scripts, while it differs.</summary>
     public async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
     {
         var began = time.GetTimestamp();
+        if (suspect.Sequence.Route != Route.Direct)
+            suspect = (await SendAsync(suspect.Sequence with { Route = Route.Direct }, stop)).Find(suspect) ?? suspect;
         await TryAsync(suspect.Sequence.Requests.Where((request, at) => at == suspect.At || request.IsSleep));
         var size = suspect.Sequence.Requests.Length;
         while (size > 1)

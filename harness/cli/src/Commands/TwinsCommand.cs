@@ -45,7 +45,8 @@ internal sealed class TwinsCommand
 
     private readonly Option<string?> _duration = new("--duration")
     {
-        Description = "How long to send requests. Every row is sent once, even if that takes longer. [default: 25s]",
+        Description = "How long to send requests. Every row is sent once, even if that takes longer. "
+            + "[default: 25s, or 3m with --against]",
     };
 
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Decides the requests. [default: 1]" };

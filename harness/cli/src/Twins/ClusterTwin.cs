@@ -1,3 +1,4 @@
+using System.Net;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.Costs;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -15,6 +16,14 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     private BenchCluster? _cluster;
 
+    public static IPEndPoint FindPort(INode node, RequestSequence sequence) => sequence.Table.Protocol switch
+    {
+        RequestTable.Redis => node.Redis,
+        RequestTable.Dynamo => node.Dynamo,
+        RequestTable.Sqs => node.Sqs,
+        _ => node.S3,
+    };
+
     /// <summary>Returns a cluster that has acknowledged a write.</summary>
     /// <exception cref="ClusterException">None can be started.</exception>
     public async Task<ICluster> OpenAsync(CancellationToken stop)
@@ -28,6 +37,13 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         var redis = await _cluster.FindLeaderAsync(stop);
         if (!settings.Unencrypted)
             await _cluster.EncryptAsync(stop);
+        await AwaitWriteAsync(redis, stop);
+        return _cluster.Cluster;
+    }
+
+    /// <exception cref="ClusterException">The node acknowledges none in time.</exception>
+    public async Task AwaitWriteAsync(IPEndPoint redis, CancellationToken stop)
+    {
         var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
         while (await ProbeWrite.TimeAsync(redis, ProbeWrite.Key, ReadyTimeout, time, stop) is null)
         {
@@ -35,21 +51,12 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
                 throw new ClusterException($"{subject.Node} takes no writes: investigate with rollout --faults none.");
             await Task.Delay(Pause, time, stop);
         }
-
-        return _cluster.Cluster;
     }
 
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
         var node = (await OpenAsync(stop)).Nodes[0];
-        var server = sequence.Table.Protocol switch
-        {
-            RequestTable.Redis => node.Redis,
-            RequestTable.Dynamo => node.Dynamo,
-            RequestTable.Sqs => node.Sqs,
-            _ => node.S3,
-        };
-        var sender = new SequenceSender(sequence, space, server, node.Admin, TimeProvider.System);
+        var sender = new SequenceSender(sequence, space, FindPort(node, sequence), node.Admin, TimeProvider.System);
         return await ExitWatcher.WatchAsync([node], sender.SendAsync(stop), stop);
     }
 

@@ -36,7 +36,8 @@ internal sealed class TwinOptions
     public TwinRequest Read(ParseResult parsed, RunSubject node, RunSubject? against, Overrides setup)
     {
         if (parsed.GetValue(_same) && against is null)
-            throw new BadInputException($"{_same.Name} needs a base: use twins or pull-request with --against.");
+            throw new BadInputException(
+                $"{_same.Name} needs a base: add --against to twins, pull-request or nightly.");
         var (reader, inputs) = (TableReader.ReadShipped(), new List<(string Name, string Text)>());
         foreach (var path in parsed.GetValue(_requests) ?? [])
         {
@@ -58,7 +59,7 @@ internal sealed class TwinOptions
             Added = reader.Added,
             Approved = approved,
             Inputs = inputs,
-            Duration = TimeSpan.FromSeconds(25),
+            Duration = TimeSpan.FromSeconds(against is null ? 25 : 180),
             NeedsSameAnswers = parsed.GetValue(_same),
         };
     }

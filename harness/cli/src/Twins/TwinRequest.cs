@@ -25,6 +25,12 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether any difference from the base fails.</summary>
     public bool NeedsSameAnswers { get; init; }
 
+    /// <summary>Whether derived sequences follow the rows as they are written.</summary>
+    public bool Derives { get; init; } = true;
+
+    /// <summary>The protocols whose source the change touches.</summary>
+    public IReadOnlyCollection<string> Touched { get; init; } = [];
+
     public bool AllowsSharedExits { get; init; }
 
     public ApprovedChanges? Approved { get; init; }

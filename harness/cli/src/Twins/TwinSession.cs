@@ -42,9 +42,9 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
     {
         await using var baseline =
-            new ClusterTwin(request.Base ?? request.Node, request.BaselineSettings, Path.Combine(disks, "a"));
-        await using var candidate = new ClusterTwin(request.Node, request.Settings, Path.Combine(disks, "b"));
-        var clusters = await Task.WhenAll(baseline.OpenAsync(stop), candidate.OpenAsync(stop));
+            new RoutedTwin(request.Base ?? request.Node, request.BaselineSettings, Path.Combine(disks, "a"));
+        await using var candidate = new RoutedTwin(request.Node, request.Settings, Path.Combine(disks, "b"));
+        var clusters = await Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
             .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
         var time = TimeProvider.System;
@@ -53,6 +53,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
                 .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
+            Derives = request.Derives,
+            Touched = request.Touched,
             Judge = judge,
             Added = _added,
             Progress = Print,
