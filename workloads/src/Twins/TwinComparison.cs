@@ -117,7 +117,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
     {
-        var trial = await pair.SendAsync(sequence.Without(IsLeftOut), stop);
+        var trial = await pair.SendAsync(sequence.Without(request => IsLeftOut(sequence.Table, request)), stop);
         var known = Judge.FindKnownExit(new Suspect(trial, trial.Comparable));
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.
@@ -170,9 +170,12 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private static Request Generalize(Request request) =>
         request.Variation is null ? request : request with { Arguments = "" };
 
-    private bool IsLeftOut(Request request)
+    private bool IsLeftOut(RequestTable table, Request request)
     {
-        var reason = Avoided[request.Operation].Concat(Avoided[request.Name]).FirstOrDefault();
+        var named = table.Protocol == RequestTable.Redis
+            ? request with { Operation = request.Operation.ToUpperInvariant() }
+            : request;
+        var reason = Avoided[named.Operation].Concat(Avoided[named.Name]).FirstOrDefault();
         if (reason is not null)
             _ledger.Omit($"{request.Name}: avoided for {reason}");
         return reason is not null || _unanswered.Contains(Generalize(request))

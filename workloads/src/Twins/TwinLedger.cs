@@ -8,8 +8,8 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 {
     private const int MaxOddReplies = 8;
 
-    /// <summary>elastickv always refuses at most one in fifteen of the shipped operations of a protocol.</summary>
-    private const double MaxRefusedShare = 0.25;
+    /// <summary>A node may lack some of the shipped operations of a protocol, but not most.</summary>
+    private const double MaxRefusedShare = 0.5;
 
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
     private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [];

@@ -36,6 +36,10 @@ internal sealed class RequestTableTests
     [TestCase("protocol sqs\nsection s\nany SendMessage {\n  \"a\":", 3)]
     [TestCase("protocol s3\nsection s\nany GetObject {\"Bogus\":1}", 3)]
     [TestCase("protocol s3\nsection s\nany HTTP {\"Path\":\"no-slash\"}", 3)]
+    [TestCase("protocol redis\nsection s\nany GET ${dek:1}", 3)]
+    [TestCase("protocol admin\nsection s\nfirst START 9", 3)]
+    [TestCase("protocol admin\nsection s\nfirst SEND nothing", 3)]
+    [TestCase("protocol admin\nsection s\nfirst RaftAdmin.Status:leader {}", 3)]
     public void A_wrong_line_is_refused_by_its_number(string text, int line)
     {
         var failure = Assert.Throws<MalformedInputException>(() => new TableReader().Add("rows.txt", text));

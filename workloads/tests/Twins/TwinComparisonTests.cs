@@ -172,7 +172,7 @@ internal sealed class TwinComparisonTests
     [TestCase("", "INFO", 500, ExpectedResult = Verdict.Invalid)]
     [TestCase("INFO", "INFO", 500, ExpectedResult = Verdict.Unknown)]
     [TestCase("INFO", "INFO", 501, ExpectedResult = Verdict.Valid)]
-    [TestCase("INFO PING SREM", "INFO PING SREM", 400, ExpectedResult = Verdict.Unknown)]
+    [TestCase("INFO PING SREM SCARD", "INFO PING SREM SCARD", 400, ExpectedResult = Verdict.Unknown)]
     public async Task<Verdict> Server_errors_and_many_refusals_do_not_pass(string baseline, string candidate, int status)
     {
         return (await CompareAsync(Create(baseline), Create(candidate))).Verdict;
@@ -201,6 +201,20 @@ internal sealed class TwinComparisonTests
         return ModelOpinion.FindViolation(new Suspect(trial, 2)) is not null;
 
         List<Reply> Answer(long count) => [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];
+    }
+
+    [TestCase("redis", ExpectedResult = 0)]
+    [TestCase("dynamodb", ExpectedResult = 1)]
+    public async Task<int> Only_Redis_commands_are_avoided_in_any_spelling(string protocol)
+    {
+        var (reader, time) = (new TableReader(), new FakeTimeProvider());
+        reader.Add("table", $"protocol {protocol}\nsection s\nany Scan {{}}");
+        var comparison = new TwinComparison(new TwinPair(new SetStore(), new SetStore(), time), reader.Tables, time)
+        {
+            Avoided = Enumerable.Repeat("SCAN", 1).ToLookup(name => name),
+        };
+
+        return (await comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, default)).Equal;
     }
 
     private static Task<TwinReport> CompareAsync(

@@ -16,7 +16,8 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     /// <summary>Without it or a token, elastickv does not offer the read-only service <c>Admin</c>.</summary>
     private const string AdminFlag = "adminInsecureNoAuth";
 
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(40);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(40), HaltTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
 
     private readonly ClusterSteering _steering = new(bench.Cluster);
     private readonly Dictionary<string, string> _addresses = new(StringComparer.Ordinal);
@@ -65,12 +66,14 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
         var port = new GrpcClient(node.GroupAdmins[request.Port.Group - 1]);
         if (await client.CallAsync(port, call, stop) is not { } answer)
             return null;
+        var administers = !AdminRow.IsRead(call) && call.Operation.Contains("Admin.", StringComparison.Ordinal);
         await (answer[ReplyJson.Error]?["Code"]?.ToString() switch
         {
             nameof(GrpcStatus.InvalidArgument) or nameof(GrpcStatus.Unimplemented) => Task.CompletedTask,
+            not (null or nameof(GrpcStatus.FailedPrecondition)) when administers => AwaitHaltAsync(node, stop),
             not null => _steering.AwaitExitsAsync(stop),
             _ when AdminRow.IsRead(call) => Task.CompletedTask,
-            _ when call.Operation.Contains("Admin.", StringComparison.Ordinal) => _steering.SettleAsync(stop),
+            _ when administers => _steering.SettleAsync(stop),
             _ => _steering.ReplicateAsync(stop),
         });
         return ReplyJson.Parse(_addresses.OrderByDescending(one => one.Value.Length).Aggregate(
@@ -79,6 +82,10 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     }
 
     public ValueTask DisposeAsync() => bench.DisposeAsync();
+
+    /// <summary>A call that fails without being refused may have halted the node, which still answers.</summary>
+    private static Task<bool> AwaitHaltAsync(INode node, CancellationToken stop) => Repeat.UntilAsync(
+        _ => Task.FromResult(node.State != NodeState.Running), Poll, HaltTimeout, TimeProvider.System, stop);
 
     private string Fill(string placeholder, Request request)
     {

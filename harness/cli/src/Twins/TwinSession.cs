@@ -52,7 +52,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
-                .ToLookup(one => one.Command, one => one.Issue, StringComparer.OrdinalIgnoreCase),
+                .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
             Derives = request.Derives,
             Touched = request.Touched,
             Judge = judge,

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using FieldKind = Google.Protobuf.Reflection.FieldDescriptorProto.Types.Type;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
-using FieldKind = Google.Protobuf.Reflection.FieldDescriptorProto.Types.Type;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
@@ -60,7 +61,7 @@ internal sealed class ProtoJson
         foreach (var (name, value) in json as JsonObject ?? throw new FormatException($"{type[1..]} takes an object"))
         {
             var member = _messages.GetValueOrDefault(type)?.Field
-                .FirstOrDefault(one => one.Name == name || one.JsonName == name)
+                .FirstOrDefault(one => one.Name == name || one.Name == JsonNamingPolicy.SnakeCaseLower.ConvertName(name))
                 ?? throw new FormatException($"there is no field {name}");
             foreach (var item in value is JsonArray items ? items.ToArray() : [value])
                 WriteField(output, member, item);

@@ -1,0 +1,129 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+using Elastickv.Jepsen.Workloads.Twins;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Twins;
+
+[TestFixture]
+internal sealed class AdminComparisonTests
+{
+    private const string Table = """
+        protocol admin
+        section state
+        any Keys.${GetValue|GetCount|GetNote} {}
+        section life
+        first START 2 1
+        first SEND:${n1|n2} state
+        first Keys.Rotate:${n1|n2} {}
+        first SEND:${n1|n2} state
+        """;
+
+    [Test]
+    public async Task Equal_builds_pass_on_one_cluster_each()
+    {
+        var baseline = new KeyStore();
+
+        var report = await CompareAsync(baseline, new KeyStore());
+
+        Assert.That((report.Verdict, report.Equal, baseline.Clusters), Is.EqualTo((Verdict.Valid, 15, 1)));
+    }
+
+    [Test]
+    public async Task A_call_that_only_one_side_accepts_is_one_cause_without_the_reads()
+    {
+        var report = await CompareAsync(new KeyStore(), new KeyStore { FollowerRotates = true });
+
+        Assert.That(report.Differences.Single().Cause, Is.EqualTo("admin: Keys.Rotate is accepted"));
+        Assert.That(report.Differences[0].Requests, Has.Length.EqualTo(3));
+        Assert.That(report.Differences[0].Requests[^1], Does.EndWith("\"${N2_GROUP1:?}\" Keys/Rotate"));
+    }
+
+    [Test]
+    public async Task A_refused_call_stays_if_the_difference_needs_it()
+    {
+        var report = await CompareAsync(new KeyStore(), new KeyStore { CountsRefusals = true });
+
+        Assert.That(report.Differences.Single().Requests, Has.Exactly(2).EndsWith("Keys/Rotate"));
+    }
+
+    [Test]
+    public async Task Random_replies_are_no_difference()
+    {
+        var random = new SeededRandom(1);
+        for (var round = 0; round < 50; round++)
+            Assert.That((await CompareAsync(Create(), Create())).Verdict, Is.EqualTo(Verdict.Valid));
+
+        KeyStore Create() => new() { Note = () => random.Next(2) };
+    }
+
+    [Test]
+    public async Task A_new_log_line_is_shown_and_fails_nothing()
+    {
+        var report = await CompareAsync(new KeyStore(), new KeyStore { Log = ["WARN odd key=1"] });
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(report.Notes, Is.EqualTo(["Only the candidate logs: WARN odd key="]));
+    }
+
+    [TestCase(null, ExpectedResult = Verdict.Invalid)]
+    [TestCase("Keys.GetNote", ExpectedResult = Verdict.Unknown)]
+    public async Task<Verdict> A_lifecycle_that_breaks_off_does_not_pass(string? baseline) =>
+        (await CompareAsync(new KeyStore { HangsOn = baseline }, new KeyStore { HangsOn = "Keys.GetNote" })).Verdict;
+
+    private static Task<TwinReport> CompareAsync(KeyStore baseline, KeyStore candidate)
+    {
+        var (reader, time) = (new TableReader(), new FakeTimeProvider());
+        reader.Add("table", Table);
+        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time), reader.Tables[0], time)
+        {
+            Logs = (baseline.Logs, candidate.Logs),
+        };
+        return comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
+    }
+
+    private sealed class KeyStore : ITwin
+    {
+        public bool FollowerRotates { get; init; }
+
+        public bool CountsRefusals { get; init; }
+
+        public string? HangsOn { get; init; }
+
+        public Func<int> Note { get; init; } = () => 0;
+
+        public string[] Log { get; init; } = [];
+
+        public LogKinds Logs { get; } = new();
+
+        public int Clusters { get; private set; }
+
+        public Task DiscardAsync() => Task.CompletedTask;
+
+        public Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
+        {
+            var (keys, replies) = (0, new List<Reply>());
+            Clusters++;
+            Logs.Add(Log);
+            foreach (var request in sequence.Requests.TakeWhile(_ => replies is not [.., { IsLost: true }]))
+            {
+                var accepts = request.Port.Node == 1 || FollowerRotates;
+                keys += request.Operation == "Keys.Rotate" && (accepts || CountsRefusals) ? 1 : 0;
+                JsonNode reply = request.Operation switch
+                {
+                    "Keys.Rotate" when !accepts => ReflectiveClient.FormatError("FailedPrecondition", "not leader"),
+                    "Keys.GetCount" => keys,
+                    "Keys.GetNote" => Note(),
+                    _ => RequestTable.Marker,
+                };
+                replies.Add(request.Operation == HangsOn ? Reply.Lose(request, "timeout") : new(request, reply, reply));
+            }
+
+            return Task.FromResult(replies);
+        }
+    }
+}
