@@ -112,12 +112,17 @@ internal sealed record NodeFlags
     private string[] MemberFlags()
     {
         var own = (Members.FirstOrDefault(member => member.Id == Own.Id) ?? Own).Raft;
+
+        // elastickv refuses a list with one peer. Without the list, the node founds each group alone.
+        string[] peers = Members.Count == 1
+            ? []
+            : ["--raftGroupPeers", string.Join(';', own.Select((_, index) => $"{index + 1}={Peers(index, '@')}"))];
         return own.Count == 1
             ? ["--raftBootstrapMembers", Peers(0, '=')]
             :
             [
                 "--raftGroups", string.Join(',', own.Select((address, index) => $"{index + 1}={address}")),
-                "--raftGroupPeers", string.Join(';', own.Select((_, index) => $"{index + 1}={Peers(index, '@')}")),
+                .. peers,
                 "--shardRanges", ShardRanges(own.Count),
             ];
 

@@ -27,8 +27,6 @@ public static class PlanLimits
         Check("value size", settings.ValueSize, 0, MaxValueSize);
         Check("snapshot count", settings.SnapshotCount, 1, MaxSnapshotCount);
         Check("number of Raft groups", settings.GroupCount, 1, ShardLayout.MaxGroups);
-        if (settings is { GroupCount: > 1, Nodes: 1 })
-            throw new PlanException("several Raft groups need at least two nodes: use more nodes, or one group.");
         if (settings is { Unencrypted: true, KekService: not null })
             throw new PlanException("a key service needs encryption: leave out --kek-service or --no-encryption.");
         CheckNodeSettings(settings.NodeArgs, settings.NodeEnv);

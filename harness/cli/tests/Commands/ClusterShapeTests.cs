@@ -17,7 +17,6 @@ public sealed partial class ClusterShapeTests : IDisposable
 
     [TestCase("rollout --groups 0", "Raft groups is 0")]
     [TestCase("rollout --groups 6", "Raft groups is 6")]
-    [TestCase("rollout --groups 3 --nodes 1", "at least two nodes")]
     [TestCase("rollout --groups 3 --faults replace-member", "replace-member")]
     [TestCase("scenario learner-joins-late --groups 3", "learner")]
     [TestCase("rollout --faults scatter-leaders", "--groups")]
