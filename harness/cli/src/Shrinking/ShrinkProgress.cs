@@ -10,6 +10,9 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
 {
     private bool _isRunning;
 
+    /// <summary>Whether a rerun has shown the cause. The first cut is made without one.</summary>
+    public bool IsConfirmed { get; set; }
+
     public void Tries(Plan plan)
     {
         EndLine();
@@ -21,6 +24,7 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
     public void Tried(bool isShown)
     {
         _isRunning = false;
+        IsConfirmed |= isShown;
         output.WriteLine(isShown ? "reproduced" : "not reproduced");
     }
 
@@ -28,7 +32,7 @@ internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShri
     {
         EndLine();
         PlanFile.Write(plan, smallest);
-        output.WriteLine($"smallest so far: {PlanSize.Of(plan)}");
+        output.WriteLine($"smallest so far: {PlanSize.Of(plan)}{(IsConfirmed ? "" : " (unconfirmed)")}");
     }
 
     public void Unreliable(ShrinkResult smaller, Plan larger) =>

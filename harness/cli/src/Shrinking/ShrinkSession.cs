@@ -39,7 +39,9 @@ internal static class ShrinkSession
         Tries.RemoveOf(order.Journal, store);
         var sought = Identify(order);
         var launcher = new CampaignLauncher(store, new NoArchive(), faults);
-        var shrinker = new Shrinker(TryAsync, journal, new ShrinkProgress(order.Smallest, output), TimeProvider.System)
+        var progress =
+            new ShrinkProgress(order.Smallest, output) { IsConfirmed = journal.Entries.Any(run => run.IsShown) };
+        var shrinker = new Shrinker(TryAsync, journal, progress, TimeProvider.System)
         {
             Timeline = File.Exists(order.Folder.Timeline) ? [.. TimelineReader.ReadFile(order.Folder.Timeline)] : [],
         };
@@ -61,6 +63,8 @@ internal static class ShrinkSession
         await output.WriteLineAsync($"replay: {ReplayCommand.Rollout(order.Smallest, order.Subject.Node)}");
         if (order.ScenarioPath is { } path && !signals.Stop.IsCancellationRequested)
             await SaveAsync(order, result, path, output);
+        if (!result.IsReproduced)
+            await output.WriteLineAsync("The plan is unconfirmed: no rerun showed the bug. Try a larger --budget.");
         return result.IsReproduced || hasRequests ? ExitCode.Valid : ExitCode.Unknown;
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
