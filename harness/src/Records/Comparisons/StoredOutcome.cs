@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -42,7 +43,7 @@ public static class StoredOutcome
     internal static ImmutableArray<Cause> RankCauses(RunFolder run, RunVerdict verdict)
     {
         var issues = ReadBlamedIssues(run);
-        var ranked = CauseIdentity.Rank(verdict.Causes, CauseIdentity.Of, ReadBlamed(run));
+        var ranked = CauseIdentity.Rank(HarmOrder.Sort(verdict.Causes, []), CauseIdentity.Of, ReadBlamed(run));
         return [.. ranked.OrderBy(cause => !issues.Contains(cause.Known))];
     }
 

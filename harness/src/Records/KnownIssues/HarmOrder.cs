@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -10,15 +11,20 @@ internal static class HarmOrder
         [.. GroupByRoot(issues).SelectMany(same => same)];
 
     /// <summary>By harm, then by how little it takes, then by the number of broken promises.</summary>
-    public static IEnumerable<IEnumerable<KnownIssue>> GroupByRoot(IEnumerable<KnownIssue> issues) => issues
-        .OrderBy(issue => (issue.MainHarm, issue.Needs ?? IssueNeeds.Fault, -issue.Breaks.Length))
-        .GroupBy(issue => (issue.Root, issue.Root is null ? issue.Id : null));
+    public static IEnumerable<KnownIssue> Rank(IEnumerable<KnownIssue> issues) =>
+        issues.OrderBy(issue => (issue.MainHarm, issue.Needs ?? IssueNeeds.Fault, -issue.Breaks.Length));
+
+    public static IEnumerable<IEnumerable<KnownIssue>> GroupByRoot(IEnumerable<KnownIssue> issues) =>
+        Rank(issues).GroupBy(issue => (issue.Root, issue.Root is null ? issue.Id : null));
 
     /// <summary>That of its known issue, or else the worst of its findings.</summary>
     public static Harm HarmOf(Cause cause, IEnumerable<KnownIssue> issues) =>
         FindIssue(cause, issues)?.MainHarm ?? cause.Consequences.Append(cause.Mechanism).Min(FindingHarms.Of);
 
-    /// <summary>Sorts like <see cref="Sort"/>. Causes without an entry come first, by their harm.</summary>
+    public static ImmutableArray<Cause> Sort(IEnumerable<Cause> causes, IEnumerable<KnownIssue> issues) =>
+        [.. SortCauses(causes, cause => cause, issues)];
+
+    /// <summary>In the order of their entries. Causes without an entry come first, by their harm.</summary>
     public static IEnumerable<T> SortCauses<T>(
         IEnumerable<T> items, Func<T, Cause> causeOf, IEnumerable<KnownIssue> issues)
     {

@@ -5,6 +5,9 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// </summary>
 internal sealed record IssueDescription(string Harm, string Trigger, string Effect, string Source, string Reproduction)
 {
+    internal string Text => $"Trigger: {Trigger}. Effect: {Effect}"
+        + (Source is "" ? "" : $" Look at {Source}. Reproduction: {Reproduction}.");
+
     public static IssueDescription? Find(string link) =>
         KnownIssueFile.ShippedIssues.FirstOrDefault(issue => issue.Link == link)
             is { Trigger: { } trigger, Effect: { } effect } listed

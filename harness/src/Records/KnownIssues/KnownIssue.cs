@@ -98,6 +98,9 @@ public sealed record KnownIssue(string Id, string Link)
         ? first
         : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("").Min(FindingHarms.Of);
 
+    /// <summary>False if it only lists missing features, or errors that are allowed.</summary>
+    internal bool IsBug => Explanations.IsEmpty ? Lacks.IsEmpty : !LawfulEntry.Is(this);
+
     internal ImmutableArray<Harm> AllHarms => Harms.IsEmpty ? [MainHarm] : Harms;
 
     /// <summary>The file or scenario that <c>repro</c> runs; null if there is none.</summary>

@@ -20,7 +20,7 @@ public sealed record CauseIdentity(string Mechanism, string? Signature)
     public static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
 
     /// <summary>The causes that a comparison blamed, then the new ones, then the known ones.</summary>
-    /// <param name="causes">In the order in which they showed.</param>
+    /// <param name="causes">The worst first.</param>
     /// <param name="identify">Gives the identity of one.</param>
     /// <param name="blamed">The names of those in which the build is worse than its base.</param>
     public static IEnumerable<T> Rank<T>(

@@ -26,7 +26,7 @@ internal static class KnownIssueMarkdown
     private static string Describe(IssueReference issue) => $"Known issue {Markdown.Text(issue.Id)}" + issue switch
     {
         { Url: { } url } => $": <{url}>",
-        { Description: { } row } => $" ({Markdown.Code(issue.Link)}). Trigger: {row.Trigger}. Effect: {row.Effect}",
+        { Description: { } row } => $" ({Markdown.Code(issue.Link)}). {row.Text} Harm: {row.Harm}.",
         { Link: "" } => ".",
         _ => $": {Markdown.Text(issue.Link)}",
     };

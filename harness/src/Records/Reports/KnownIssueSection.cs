@@ -44,6 +44,14 @@ internal static class KnownIssueSection
         select PrintableText.Of(
             $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
 
+    /// <summary>The places that its entry names, or for a new cause those of a dropped entry like it.</summary>
+    public static IEnumerable<string> FindSource(StoredRun run, Cause cause) =>
+        from issue in run.KnownIssues.UnionBy(KnownIssueFile.ShippedIssues, one => one.Id, StringComparer.Ordinal)
+        let isLike = cause.Known is null && run.Subject.DroppedKnownIssues.Contains(issue.Id)
+            && issue.Signature.Contains(cause.Signature ?? "")
+        where !issue.Source.IsEmpty && (isLike || IssueReference.Names(cause.Known, issue))
+        select string.Join(", ", issue.Source) + (isLike ? $", if it is {issue.Id} (try repro {issue.Id})" : "");
+
     private static string? SuggestSignature(KnownIssue issue, RunVerdict verdict)
     {
         var open = verdict.Causes.Where(cause => cause.Known is null).Select(cause => cause.Signature ?? "");

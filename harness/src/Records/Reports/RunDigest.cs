@@ -30,7 +30,7 @@ public static class RunDigest
     {
         var folder = new RunFolder(Shorten(run.Folder.Target));
         var policy = new OutcomePolicy { AcceptsKnown = outcome != Verdict.Invalid };
-        var overview = new RunOverview(verdict, policy.Decide(verdict));
+        var overview = new RunOverview(verdict, policy.Decide(verdict)) { Issues = run.KnownIssues };
 
         // Known issues get their proofs only if they are what fails the run.
         var (open, folded) = overview.Outcome.Reason == OutcomeReason.KnownNotAccepted
@@ -39,6 +39,7 @@ public static class RunDigest
         List<string> ending =
         [
             .. Label("Violated:", open.IsEmpty ? [] : FindViolations(run, verdict), 1),
+            .. Label("Look at:", open.Take(1).SelectMany(cause => KnownIssueSection.FindSource(run, cause)), 2),
             .. Fold(run, folded),
             .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -19,9 +20,18 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
     public RunOverview(StoredRun run, RunVerdict verdict)
         : this(verdict, StoredOutcome.Decide(run, verdict))
     {
+        Issues = run.KnownIssues;
     }
 
-    public RunOutcome Outcome => outcome;
+    /// <summary>The entries that give known causes their harm, besides the shipped ones.</summary>
+    public ImmutableArray<KnownIssue> Issues { get; init; } = [];
+
+    /// <summary>With the worst causes first.</summary>
+    public RunOutcome Outcome => field ??= outcome with
+    {
+        NewCauses = HarmOrder.Sort(outcome.NewCauses, Issues),
+        KnownCauses = HarmOrder.Sort(outcome.KnownCauses, Issues),
+    };
 
     public string Heading => outcome.Reason switch
     {

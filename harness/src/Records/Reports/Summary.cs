@@ -2,6 +2,7 @@ using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
@@ -22,8 +23,8 @@ public static class Summary
         Append(text, "Why it is inconclusive", reasons);
         if (ComparisonFile.Read(run.Folder) is { } compared)
             Append(text, "Against the base", [compared.Reason, .. compared.Causes.Select(cause => $"{cause}")]);
-        Append(
-            text, "Causes", CauseSection.Lines(verdict.Verdict == Verdict.Invalid ? verdict.Causes : [.. overview.Hints]));
+        var causes = verdict.Verdict == Verdict.Invalid ? verdict.Causes : overview.Hints;
+        Append(text, "Causes", CauseSection.Lines(HarmOrder.Sort(causes, run.KnownIssues)));
         Append(text, "Known issues", KnownIssueSection.Lines(run, verdict));
         Append(text, "Run", RunSection.Lines(run));
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));

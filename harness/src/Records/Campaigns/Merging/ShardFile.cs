@@ -104,29 +104,39 @@ public static class ShardFile
 
     private sealed record Issue(string Id, string Link, string? Scenario, int Tries = 1)
     {
-        private static readonly Lazy<ImmutableArray<KnownIssue>> Shipped = new(KnownIssueFile.ReadShipped);
-
         public string? Summary { get; init; }
 
         public ImmutableArray<string>? Breaks { get; init; }
+
+        public ImmutableArray<Harm>? Harm { get; init; }
+
+        public IssueNeeds? Needs { get; init; }
+
+        public string? Root { get; init; }
 
         public static Issue Store(KnownIssue issue) => new(issue.Id, issue.Link, issue.Scenario, issue.Tries)
         {
             Summary = issue.Summary,
             Breaks = IssuePromises.List(issue),
+            Harm = issue.AllHarms,
+            Needs = issue.Needs,
+            Root = issue.Root,
         };
 
-        /// <summary>Older files lack the summary and the promises, which the shipped list has for its bugs.</summary>
+        /// <summary>Older files lack the harm, or also the promises, which the shipped list has for its bugs.</summary>
         public KnownIssue Restore()
         {
-            var shipped = Breaks is null ? Shipped.Value.FirstOrDefault(one => one.Id == Id && one.Link == Link) : null;
-            var source = shipped is null ? this : Store(shipped);
+            var shipped = KnownIssueFile.ShippedIssues.FirstOrDefault(one => one.Id == Id && one.Link == Link);
+            var source = shipped is null || (Harm is not null && Breaks is not null) ? this : Store(shipped);
             return new(Id, Link)
             {
                 Scenario = Scenario,
                 Tries = Tries,
                 Summary = source.Summary,
                 Breaks = source.Breaks ?? [],
+                Harms = source.Harm ?? [],
+                Needs = source.Needs,
+                Root = source.Root,
             };
         }
     }

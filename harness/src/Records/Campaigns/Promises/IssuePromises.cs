@@ -50,7 +50,12 @@ internal static class IssuePromises
             || subjects.Any(subject => issue.IsExpectedOf(subject) && !subject.DroppedKnownIssues.Contains(issue.Id)));
         var issues = campaign.KnownIssues.Concat(expected)
             .GroupBy(issue => issue.Id, StringComparer.Ordinal)
-            .Select(same => same.First() with { Summary = same.Last().Summary, Breaks = List(same.Last()) });
+            .Select(same => same.First() with
+            {
+                Summary = same.Last().Summary,
+                Breaks = List(same.Last()),
+                Harms = same.Last().AllHarms,
+            });
         return campaign with { KnownIssues = [.. issues] };
     }
 

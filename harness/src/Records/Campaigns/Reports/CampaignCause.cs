@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -15,18 +16,12 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
 {
     private const string New = "new";
 
-    /// <summary>What is no known issue comes first, then what the baseline lacks, then what most runs show.</summary>
+    /// <summary>What is no known issue comes first, then what the baseline lacks, then what is worst.</summary>
     public static ImmutableArray<CampaignCause> Of(CampaignResult result) =>
     [
-        .. from outcome in result.Outcomes
-           where outcome.Judgement?.Verdict == Verdict.Invalid
-           from cause in outcome.Judgement!.Causes
-           let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
-           let race = cause.Known is null ? cause.First.Diagnosis : null
-           group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, Beyond: beyond) into shown
-           let found = Create([.. shown], result)
+        .. from found in HarmOrder.SortCauses(ListByFrequency(result), one => one.Cause, result.Campaign.KnownIssues)
            orderby found.Compared?.Status ?? CauseStatus.Shared,
-               shown.Key is { Known: not null, Beyond: "" }, found.Status != New, found.Runs descending
+               CauseIdentity.IsCovered(found.Cause), found.Status != New
            select found,
     ];
 
@@ -46,6 +41,17 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
 
     /// <summary>Its first evidence, and what preceded it.</summary>
     public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.Proof ?? Cause.First.Message)}";
+
+    private static IEnumerable<CampaignCause> ListByFrequency(CampaignResult result) =>
+        from outcome in result.Outcomes
+        where outcome.Judgement?.Verdict == Verdict.Invalid
+        from cause in outcome.Judgement!.Causes
+        let beyond = string.Join(',', cause.NotAccepted.Order(StringComparer.Ordinal))
+        let race = cause.Known is null ? cause.First.Diagnosis : null
+        group (Cause: cause, Outcome: outcome) by (Identify(cause), race, cause.Known, beyond) into shown
+        let found = Create([.. shown], result)
+        orderby found.Runs descending
+        select found;
 
     /// <summary>Comparisons of older releases name no known issue.</summary>
     private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome)

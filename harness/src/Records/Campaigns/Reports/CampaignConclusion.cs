@@ -1,12 +1,13 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>What a campaign prints last: at most 25 lines, the verdict at the end.</summary>
+/// <summary>What a campaign prints last: at most 25 lines, the advice and the verdict at the end.</summary>
 public static class CampaignConclusion
 {
     private const int MaxLines = 25;
@@ -41,10 +42,21 @@ public static class CampaignConclusion
             .. PromiseReport.FormatLine(result),
             $"Details: {Path.Combine(folder, CampaignPage.Name)} (also summary.txt, junit.xml and verdict.json)",
             $"Tested: {result.Campaign.Tested.Build}. {result.Campaign.Tested.Warning}".TrimEnd(),
+            .. Advise(new CampaignDocument(result)),
             CampaignHeadline.Of(result),
         ];
         var lines = Causes([.. causes[false]], MaxLines - rest.Count).Concat(rest);
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line.ReplaceLineEndings(" "))}\n"));
+    }
+
+    private static IEnumerable<string> Advise(CampaignDocument document)
+    {
+        if (document.Harms is { Items.IsEmpty: false } harms)
+            yield return $"{harms.Title} {harms.Lead}";
+
+        // The line above has the warning that is the reason for the reference node.
+        var (advice, hasWarned) = (document.Advice, document.Campaign.Tested.Warning is not null);
+        yield return hasWarned ? $"{advice.Title}." : $"{advice.Title}. {advice.Reason}";
     }
 
     /// <summary>The first causes get their evidence and replay command while there is room, the others one line.</summary>

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -25,6 +26,7 @@ internal static class CampaignPage
             $"<span class=\"{PromiseSections.ChooseTone(same.First())}\"><b>{same.Count()}</b> {same.Key}</span>");
         var links = sections.Where(section => !section.IsFolded)
             .Select(section => $"<a href=\"#{section.Id}\">{Escape(section.Title)}</a>");
+        var page = sections.Exists(section => section.Id == "bugs") ? "" : Name;
         return $"""
             <!doctype html>
             <html lang="en"><head><meta charset="utf-8">
@@ -39,35 +41,48 @@ internal static class CampaignPage
             <p>{Escape(advice.Reason)}</p>
             <p class="soft">{Escape(document.Headline)}</p>
             </header><main>
-            <div class="overview">{Format(document.Tested)}{Format(document.Disk)}</div>
+            {Format(document.Harms, page)}
+            <div class="overview">{Format(document.Tested, page)}{Format(document.Disk, page)}</div>
             <section id="tally"><h2>The design's {document.Promises.Length} promises</h2>
             <div aria-hidden="true">{string.Concat(marks)}</div><p>{string.Join(' ', counts)}</p></section>
             <nav aria-label="Sections">{string.Join(' ', links)}</nav>
             <p class="signature"><span>Decision</span><span>Name and signature</span><span>Date</span></p>
-            {string.Join('\n', sections.Select(Format))}
+            {string.Join('\n', sections.Select(section => Format(section, page)))}
             </main></body></html>
 
             """;
     }
 
-    private static string Format(ReportSection section)
+    /// <summary>The page is the one that has the rows of the known issues; empty for this one.</summary>
+    private static string Format(ReportSection section, string page)
     {
-        var body = $"{Element("p", "lead", section.Lead)}<ul>{string.Join('\n', section.Items.Select(Format))}</ul>";
+        var items = section.Items.Select(item => Format(item, page));
+        var body = $"{Element("p", "lead", section.Lead)}<ul>{string.Join('\n', items)}</ul>";
         return section.IsFolded
             ? $"<details id=\"{section.Id}\"><summary>{Escape(section.Title)}</summary>{body}</details>"
             : $"<section id=\"{section.Id}\"><h2>{Escape(section.Title)}</h2>{body}</section>";
     }
 
-    private static string Format(ReportItem item) =>
+    private static string Format(ReportItem item, string page) =>
         (item.Id is null ? "<li>" : $"<li id=\"{Escape(item.Id)}\">")
-        + Element("span", $"label {item.Tone}", item.Label)
+        + (item.Label is "" ? "" : $"<span class=\"label {item.Tone}\">{Link(item.Label, item, page)}</span>")
         + "<div><p class=\"text\">"
         + (item.Link is null ? Escape(item.Text) : $"<a href=\"{Escape(item.Link)}\">{Escape(item.Text)}</a>")
         + "</p>"
         + Element("p", "meaning", item.Meaning)
-        + string.Concat(item.Notes.Select(note => Element("p", "note", note)))
+        + string.Concat(item.Notes.Select(note => $"<p class=\"note\">{Link(note, item, page)}</p>"))
         + Element("pre", "command", item.Command)
         + "</div></li>";
+
+    private static string Link(string text, ReportItem item, string page)
+    {
+        if (item.Issues.IsEmpty)
+            return Escape(text);
+        var ids = $"(?<=^| )(?<id>{string.Join('|', item.Issues.Select(Regex.Escape))})(?=[:,]| ·|$)";
+        var parts = Regex.Split(text, ids, RegexOptions.ExplicitCapture, TimeSpan.FromMinutes(1));
+        return string.Concat(parts.Select((part, at) =>
+            at % 2 == 0 ? Escape(part) : $"<a href=\"{page}#{BugSections.Anchor(part)}\">{Escape(part)}</a>"));
+    }
 
     private static string Element(string tag, string classes, string? text) =>
         string.IsNullOrEmpty(text) ? "" : $"<{tag} class=\"{classes}\">{Escape(text)}</{tag}>";

@@ -14,6 +14,8 @@ public static class CampaignSummary
         if (!result.Campaign.Tested.Subjects.IsEmpty)
         {
             lines.Add($"{document.Advice.Title}. {document.Advice.Reason}");
+            var harms = document.Harms;
+            lines.AddRange(Format(harms with { Title = $"{harms.Title} {harms.Lead}" }));
             lines.AddRange([.. Format(document.Tested), .. Format(document.Disk)]);
             lines.AddRange(PromiseReport.FormatLine(result).SelectMany(line => new[] { "", line }));
         }

@@ -19,6 +19,7 @@ public static class MarkdownSummary
             $"**{document.Advice.Title}.** {Escape(document.Advice.Reason)}",
             $"**Tested: {Escape(result.Campaign.Tested.Build)}.** "
                 + Escape(string.Join(" · ", document.Tested.Items.Select(item => $"{item.Label}: {item.Text}"))),
+            Format(document.Harms),
             Format(document.Disk),
             $"**Promises:** {PromiseSections.Count(document.Promises)}.",
             .. document.ListDetails().Select(Format),

@@ -45,7 +45,8 @@ internal static class SummarySections
         ("Disk calls", [.. result.Points?.ListDiskCalls() ?? []]),
         ("Waivers", [.. result.Campaign.Waivers.Names]),
         ("Repeated", [.. OutcomeText.Repeats(result)]),
-        ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => $"{issue}")]),
+        ("Known issues that did not reproduce and may be fixed",
+            [.. result.Mended.Select(issue => issue.Summary is null ? $"{issue}" : $"{issue.Id}: {issue.Summary}")]),
     ];
 
     /// <summary>The runs without a result. A portable list has no paths of the machines that made them.</summary>

@@ -41,6 +41,8 @@ public static class BugReport
             if (causes.Count > 1)
                 text.Paragraph($"## {shown + 1}. {Title(run, causes[shown])}");
             new CauseChapter(text, run, causes[shown], heading: causes.Count > 1 ? "###" : "##").Append();
+            foreach (var place in KnownIssueSection.FindSource(run, causes[shown]))
+                text.Paragraph($"Look at {Markdown.Text(place)}.");
         }
 
         if (shown < causes.Count)

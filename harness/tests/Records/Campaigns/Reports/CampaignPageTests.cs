@@ -66,13 +66,16 @@ public sealed class CampaignPageTests
         await page.SetContentAsync(CampaignPage.Format(Gate(Verdict.Invalid)));
 
         Assert.That(await page.InnerTextAsync("header"), Does.Contain("Do not release").And.Contain("d9a031d"));
+        Assert.That(await page.InnerTextAsync("#harm"), Does.Contain("is lost").And.Contain("cleartext"));
+        Assert.That(await page.Locator("#writes-resume a").AllInnerTextsAsync(), Is.EqualTo(["U-09"]));
+        Assert.That(await page.Locator("#harm a[href='#issue-U-08'], #issue-U-08").CountAsync(), Is.EqualTo(2));
         Assert.That(await page.InnerTextAsync("#bugs"), Does.Contain(Markup));
         Assert.That(await page.Locator("script, [src], [href]:not([href^='#'])").CountAsync(), Is.Zero);
         foreach (var (width, height) in new[] { (1280, 640), (375, 740) })
         {
             await page.SetViewportSizeAsync(width, height);
-            var disk = (await page.Locator("#disk").BoundingBoxAsync())!;
-            Assert.That(disk.Y + disk.Height, Is.LessThan(height));
+            var harm = (await page.Locator("#harm").BoundingBoxAsync())!;
+            Assert.That(harm.Y + harm.Height, Is.LessThan(height));
             Assert.That(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), Is.AtMost(width));
         }
 

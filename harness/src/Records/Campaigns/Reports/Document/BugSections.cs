@@ -7,11 +7,10 @@ internal static class BugSections
 {
     public static IEnumerable<ReportSection> List(CampaignResult result)
     {
-        var listed = result.Campaign.KnownIssues;
+        var listed = HarmOrder.Sort(result.Campaign.KnownIssues);
         var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown);
         var shown = causes[true]
             .Select(cause => DescribeKnown(IssueReference.Parse(cause.Cause.Known!, listed), Describe(cause)))
-            .OrderBy(item => item.Label, StringComparer.Ordinal)
             .ToList();
         var others = listed.Where(issue => !shown.Exists(item => item.Label == issue.Id))
             .Select(issue => DescribeKnown(new(issue.Id, issue.Link), new ReportItem("", "No summary.")))
@@ -29,14 +28,23 @@ internal static class BugSections
         ReportItem DescribeKnown(IssueReference issue, ReportItem item) => item with
         {
             Label = issue.Id,
-            Text = listed.FirstOrDefault(one => one.Id == issue.Id)?.Summary ?? item.Text,
+            Id = Anchor(issue.Id),
+            Meaning = listed.Find(one => one.Id == issue.Id) is { } entry ? DescribeHarm(entry) : null,
+            Text = listed.Find(one => one.Id == issue.Id)?.Summary ?? item.Text,
             Tone = Tone.Warning,
             Link = issue.Url,
             Notes = issue.Description is { } row
-                ? [$"Trigger: {row.Trigger}. Effect: {row.Effect}".Replace("`", ""), .. item.Notes]
+                ? [row.Text.Replace("`", ""), .. item.Notes]
                 : item.Notes.Add(issue.Url is null ? issue.Link : "").Remove(""),
         };
     }
+
+    /// <summary>The anchor of a known issue's row.</summary>
+    public static string Anchor(string id) => $"issue-{Uri.EscapeDataString(id)}";
+
+    private static string DescribeHarm(KnownIssue issue) => $"Harm: {HarmOrder.DescribeHarms(issue)}."
+        + (issue.Needs is null ? "" : $" It takes {HarmOrder.Describe(issue.Needs)}.")
+        + (issue.Root is null ? "" : $" Root: {issue.Root}.");
 
     private static ReportSection Fold(string id, string what, List<ReportItem> items) =>
         new(id, $"{CampaignHeadline.Plural(items.Count, "known issue")} {what}", [.. items]) { IsFolded = true };
@@ -44,6 +52,7 @@ internal static class BugSections
     private static ReportItem Describe(CampaignCause cause) =>
         new(cause.Status ?? (cause.Compared is null ? "new" : "bug"), (cause with { Status = null }).Title, Tone.Bad)
         {
+            Meaning = $"Harm: {HarmOrder.Describe(HarmOrder.HarmOf(cause.Cause, []))}.",
             Notes = [cause.Evidence, $"Run {OutcomeText.Place(cause.Quickest)}"],
             Command = OutcomeText.PortableReplay(cause.Quickest),
         };

@@ -7,6 +7,9 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 /// <summary>What <c>report.html</c> and <c>summary.md</c> say, in their order.</summary>
 internal sealed class CampaignDocument(CampaignResult result)
 {
+    /// <summary>More required promises than this are only counted.</summary>
+    private const int MaxRequired = 3;
+
     public Campaign Campaign => result.Campaign;
 
     public ImmutableArray<PromiseRow> Promises { get; } = PromiseRow.ListAll(result);
@@ -17,6 +20,8 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public ReportSection Tested =>
         new("tested", "What was tested", [.. ListFacts().Select(fact => new ReportItem(fact.Label, fact.Value))]);
+
+    public ReportSection Harms => HarmSection.Describe(result);
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
 
@@ -57,8 +62,10 @@ internal sealed class CampaignDocument(CampaignResult result)
             yield return ("Node options", ShortText.Of(text));
         if (!Campaign.LaterLists.IsEmpty)
             yield return ("Newer list", $"{string.Join(", ", Campaign.LaterLists)}, applied to the promises only");
-        if (Campaign.RequiredPromises.Length is > 0 and var count)
+        if (Campaign.RequiredPromises.Length is > MaxRequired and var count)
             yield return ("Required", CampaignHeadline.Plural(count, "promise"));
+        else if (Promises.RemoveAll(row => !Campaign.RequiredPromises.Contains(row.Promise.Id)) is [_, ..] required)
+            yield return ("Required", string.Join(' ', required.Select(row => row.Promise.Text)));
     }
 
     private static ReportSection Describe((string Title, List<string> Lines) list) => new(

@@ -70,6 +70,7 @@ internal static class PromiseSections
         return new ReportItem(label, row.IsBroken ? promise.Risk : promise.Text, ChooseTone(row))
         {
             Id = promise.Id,
+            Issues = row.Issues,
             Meaning = meaning.Length == 0 ? null : meaning,
             Notes = [.. ListReasons(row, campaign), string.Join(" · ", ListSources(row))],
         };

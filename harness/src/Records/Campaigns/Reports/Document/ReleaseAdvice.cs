@@ -33,7 +33,7 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
         {
             return new(
                 "Release only if you accept the known bugs",
-                "The gate found nothing new, but the bugs below are still open.",
+                "The gate found nothing new, but the known bugs are still open.",
                 Tone.Warning);
         }
 
@@ -50,7 +50,8 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
                 return $"The tests found that {twins.Describe()}.";
             return result.Cost?.Status == BudgetStatus.Exceeded
                 ? "The build is slower than its budget allows."
-                : "A promise that this release requires is broken.";
+                : "A promise that this release requires is broken: "
+                    + PromiseRow.ListUnmet(result).FirstOrDefault(row => row.IsBroken)?.Promise.Risk;
         }
 
         var causes = CampaignCause.Of(result)
@@ -59,7 +60,7 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
         {
             [] => "The tests found bugs that have not been accepted.",
             [var only] => $"The tests found a new problem: {ShortText.Of(only.Cause.What)}.",
-            _ => $"The tests found {causes.Length} new problems, such as: {ShortText.Of(causes[0].Cause.What)}.",
+            _ => $"The tests found {causes.Length} new problems. The worst: {ShortText.Of(causes[0].Cause.What)}.",
         };
     }
 }

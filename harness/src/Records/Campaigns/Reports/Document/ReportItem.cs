@@ -14,6 +14,9 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     /// <summary>Evidence, in small print.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
+    /// <summary>The ids of known issues in its label and notes, which a page links to their rows.</summary>
+    public ImmutableArray<string> Issues { get; init; } = [];
+
     public string? Command { get; init; }
 
     /// <summary>An escaped relative path, or an HTTP address.</summary>

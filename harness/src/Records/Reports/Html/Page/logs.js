@@ -74,7 +74,7 @@ export function lineOf(finding) {
 }
 
 /**
- * A mark for each second in which the node logged what is searched for. Errors are taller, and red.
+ * A mark for each second in which the node logged what is searched for. Errors are taller; red is for violations.
  * @param {CanvasRenderingContext2D} context
  * @param {{ left: number, width: number, surface: { spots: object[] } }} area
  * @param {string} node
@@ -93,7 +93,7 @@ export function drawLog(context, area, node, y, height) {
   }
   for (const { line, count } of marks.values()) {
     const x = placeAt(line.at, area) - MarkWidth / 2, inset = line.isError ? 1 : 4;
-    context.fillStyle = line.isError ? palette.found : logs.search ? palette.accent : palette.paused;
+    context.fillStyle = line.isError ? palette.ink : logs.search ? palette.accent : palette.paused;
     context.fillRect(x, y + inset, MarkWidth, height - 2 * inset);
     area.surface.spots.push({
       x, y, width: MarkWidth, height, title: `${node} logged ${plural(count, "line")} at about ${moment(line.at, 100)}`,

@@ -47,8 +47,10 @@ function drawGap(context, area, gap, height) {
   context.fillStyle = colors.faint;
   context.fillRect(x, 6, width, height - 6);
   context.fillStyle = colors.soft;
-  fitText(context, gap.title, x + 4, 14, width - 6);
-  if (height > 34)
+  const fits = text => context.measureText(text).width <= width - 6;
+  const title = [gap.title, gap.title === "clients paused" ? "idle" : "wait"].find(fits);
+  context.fillText(title ?? "", x + 4, 14);
+  if (height > 34 && title === gap.title)
     fitText(context, gap.text, x + 4, 28, width - 6);
   area.surface.spots.push({ x, y: 6, width, height: height - 6, title: gap.title, text: gap.text, go: gap });
 }
