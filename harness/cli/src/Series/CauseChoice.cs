@@ -49,7 +49,9 @@ internal static class CauseChoice
         return new SoughtCause(
             sought.Name,
             other => (!other.IsAccepted || !accepts || seen.IsAccepted)
-                && (hasSignature ? sought.Matches(other with { IsAccepted = false }) : other.IsCalled(seen.Mechanism)),
+                && (hasSignature
+                    ? sought.Matches(other with { IsAccepted = false, Known = other.Known ?? seen.Known })
+                    : other.IsCalled(seen.Mechanism)),
             isOwnPlan ? seen.Trigger : [Milestones.WholePlan]);
 
         bool IsBlamed(Symptom symptom) => blamed.Contains(symptom.Signature, StringComparer.Ordinal);

@@ -162,6 +162,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _ when _candidate.Exists(run => run.HasHung) =>
             (Verdict.Unknown, "a node of the candidate hung when it was started"),
         null => (Verdict.Valid, "no violation was found, and no fix is proven"),
+        { Status: CauseStatus.Fixed } when !IsTested =>
+            (Verdict.Valid, "fixed, but every run left a check unknown, so CI will exit with 2"),
         { Status: CauseStatus.Fixed } => (Verdict.Valid, "fixed"),
         _ => (Verdict.Valid, "the candidate is no worse than the base"),
     };

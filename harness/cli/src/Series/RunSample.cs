@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -33,12 +34,12 @@ internal sealed record RunSample(
     public static RunSample Of(RunVerdict verdict, ImmutableArray<RunEvent> timeline, OutcomePolicy policy)
     {
         var milestones = new Milestones(timeline, verdict);
-        var symptoms = verdict.Verdict == Verdict.Invalid ? verdict.Causes.SelectMany(Describe) : [];
+        var causes = verdict.Verdict == Verdict.Invalid ? HarmOrder.Sort(verdict.Causes, []) : [];
         var ifShared = policy.Decide(verdict, ComparisonResult.NoWorseButUntested);
         return new RunSample(
             policy.Decide(verdict).Verdict,
             ifShared.Undecided.IsEmpty,
-            [.. symptoms, .. verdict.Counts.Select(Measure)],
+            [.. causes.SelectMany(Describe), .. verdict.Counts.Select(Measure)],
             milestones.Reached)
         {
             HasHung = ifShared.Reason == OutcomeReason.HungStart,

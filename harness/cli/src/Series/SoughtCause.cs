@@ -15,7 +15,7 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
     public static SoughtCause Of(Symptom seen) => new(
         seen.IsConsequence ? $"{seen.Signature} (as a consequence)" : seen.Signature,
         other => seen.IsConsequence ? !other.IsAccepted && other.IsCalled(seen.Signature)
-            : seen.Known is not null && other.Known is not null ? seen.Known == other.Known
+            : seen.Known is not null ? seen.Known == other.Known
             : seen.Identity.IsReproducedBy(other.Identity),
         seen.Trigger);
 

@@ -10,6 +10,15 @@ internal sealed class PairedRunsTests
     private const int Trials = 2000;
 
     [Test]
+    public void A_known_issue_is_not_counted_for_another_cause_with_its_signature()
+    {
+        var known = Stale with { IsAccepted = true, Known = "U-07 link" };
+
+        Assert.That(SoughtCause.Of(known).Count([Showing(known), Showing(Stale)]).Shown,
+            Is.EqualTo(1));
+    }
+
+    [Test]
     public void An_unchanged_build_is_blamed_for_at_most_2_percent_of_causes(
         [Values(0.1, 0.2, 0.3, 0.4, 0.5, 0.7, 1)] double rate, [Values(1, 4)] int repeat) =>
         Assert.That(Simulate(rate, rate, repeat), Is.LessThanOrEqualTo(0.02));
