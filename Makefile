@@ -86,12 +86,18 @@ doctor: build ## Check this machine for a run: Docker Engine, images, kernel, di
 rollout: build ## Run a three-node cluster through the encryption rollout under faults, and check the result
 	@$(JEPSEN) rollout $(options)
 
-repro: build ## List the scenarios and planted defects that make repro-NAME can run
+repro: build ## List the known bugs, scenarios and planted defects that make repro-NAME can run
+	@$(JEPSEN) repro --list
 	@$(JEPSEN) scenarios
 	@$(JEPSEN) defects
 
-repro-%: build ## Run one scenario, or one planted defect in its scenario; NODE_BINARY or IMAGE tests your node for that bug
-	@$(JEPSEN) scenario $* $(if $(filter soak,$*),$(call option,--time-limit,TIME_LIMIT)) $(run)
+# A bug's id goes to the command repro, unless only scenario has an option, or no node is named and the bug can be planted.
+scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE UPGRADE_FROM CAUSE AGAINST_BUDGET,$(call switch,yes,$(name))))
+plants = $(if $(value NODE_BINARY)$(value IMAGE)$(node_env),,$(shell $(JEPSEN) defects | grep -wF -- $(call quote,$*)))
+repro_command = $(if $(filter U-% C-%,$*),$(if $(or $(scenario_only),$(plants)),scenario,repro),scenario)
+
+repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINARY=PATH tests your node for a known bug
+	@$(JEPSEN) $(repro_command) $* $(if $(filter soak,$*),$(call option,--time-limit,TIME_LIMIT)) $(run)
 
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \

@@ -109,6 +109,7 @@ public static class CommandLine
             ShrinkCommand.Create(faults, signals),
             DefectsCommand.Create(),
             SensitivityCommand.Create(faults, signals),
+            ReproCommand.Create(),
             ExplainCommand.Create(faults),
             KnownIssueCommand.Create(faults),
             ArchiveCommand.Create(faults),

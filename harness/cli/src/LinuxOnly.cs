@@ -8,7 +8,7 @@ internal static class LinuxOnly
     private static readonly string[] Commands =
     [
         "rollout", "scenario", "campaign", "twins", "instrument", "shrink", "sensitivity", "defects", "bench", "doctor",
-        "clean",
+        "clean", "repro",
     ];
 
     /// <summary>The name of the Linux-only command that a command line would run; null for any other, and for help.</summary>

@@ -24,7 +24,7 @@ public static class NameHint
     }
 
     /// <summary>The Levenshtein distance, except that two swapped neighbours alone are one error.</summary>
-    private static int CountEdits(string typed, string name)
+    internal static int CountEdits(string typed, string name)
     {
         var same = typed.AsSpan().CommonPrefixLength(name);
         if (typed[same..] is [var first, var second, .. var rest] && name[same..] == $"{second}{first}{rest}")

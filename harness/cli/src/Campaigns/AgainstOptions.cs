@@ -39,7 +39,7 @@ internal sealed class AgainstOptions
             budget ?? (repeats ? Timeout.InfiniteTimeSpan : DefaultBudget));
     }
 
-    private static void Check(string name, Driver driver)
+    public static void Check(string name, Driver driver)
     {
         const UnixFileMode Execute = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
         if (driver == Driver.Docker && (File.Exists(name) || name is "" or ['.' or '/', ..]))

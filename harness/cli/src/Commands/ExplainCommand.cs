@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -22,35 +23,25 @@ internal static class ExplainCommand
         var directory = new RunArgument(
             "Folder of a run with a verdict, or of a campaign for each of its new causes; or the id of a known issue.");
         var command = new Command("explain", "Print a bug report in Markdown: build, expected and observed behaviour, proof, and steps to reproduce.") { directory };
+        var known = new KnownIssueOptions();
+        command.Add(known.All.Single(option => option.Name == "--known-issues"));
         command.SetAction(parsed => parsed.InvocationConfiguration.Output.WriteLine(parsed.GetRequiredValue(directory) switch
         {
-            var id when !Path.Exists(id) && FindIssue(id) is { } issue => ExplainIssue(issue),
+            var id when !Path.Exists(id) && ExplainIssue(id, known.Read(parsed)) is { } report => report,
             var path when NewCauses.IsCampaign(path) => ExplainCampaign(path, faults),
             var path => ExplainRun(path, faults),
         }));
         return command;
     }
 
-    private static KnownIssue? FindIssue(string id) => Drafts.ReadLists([], target: null)
-        .Find(issue => string.Equals(issue.Id, id, StringComparison.OrdinalIgnoreCase));
-
-    private static string ExplainIssue(KnownIssue issue)
+    /// <summary>Null if the word is not meant as an id.</summary>
+    private static string? ExplainIssue(string id, KnownIssueChoice known)
     {
-        var described = IssueDescription.Find(issue.Link ?? "");
-        (string Name, string? Value)[] facts =
-        [
-            ("Trigger", described?.Trigger),
-            ("Effect", described?.Effect),
-            ("Signature", string.Join(", ", issue.Signature.Select(signature => Markdown.Code(signature)))),
-            ("To reproduce it", issue.Scenario is { } scenario ? Markdown.Code(Reproduce(scenario)) : null),
-            ("To treat it as fixed", Markdown.Code($"--drop-known {ShellWords.Quote(issue.Id)}")),
-            ("Link", described is null ? Markdown.Text(issue.Link) : null),
-        ];
-        var lines = facts.Where(fact => fact.Value is { Length: > 0 }).Select(fact => $"- {fact.Name}: {fact.Value}");
-        return $"# {Markdown.Text(issue.Id)}\n\n{Markdown.Text(issue.Summary)}\n\n{string.Join('\n', lines)}";
-
-        string Reproduce(string name) => $"{Executable.Name} scenario {ShellWords.Quote(name)} --node-binary ./elastickv"
-            + (described is null ? "" : $" --known-issues {KnownIssueFile.Shipped}");
+        var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
+        var all = files.Issues;
+        if (IssueLookup.Find(id, all) is { } issue)
+            return IssueReport.Format(issue, files);
+        return id is [_, '-', >= '0' and <= '9', ..] ? throw IssueLookup.Refuse(id, all) : null;
     }
 
     private static string ExplainRun(string directory, ImmutableArray<Fault> faults)

@@ -35,12 +35,17 @@ internal sealed class KnownIssueOptions
 
     public IEnumerable<Option> All => [_lists, _drop, _accept];
 
+    /// <summary>Whether the shipped list applies unless lists are named.</summary>
+    public bool DefaultsToShipped { get; init; }
+
     /// <param name="run">A stored run, whose own lists and options apply unless a list is typed.</param>
     /// <exception cref="BadInputException">A list cannot be read, or lacks an issue that is to be dropped.</exception>
     public KnownIssueChoice Read(ParseResult parsed, RunFolder? run = null)
     {
         var own = ProjectOptions.IsTyped(parsed, _lists) ? null : run?.ReadSubject();
         var current = FindCurrent(parsed);
+        if (DefaultsToShipped && parsed.GetValue(_lists) is not [_, ..])
+            current = [KnownIssueFile.Shipped, .. current];
         var (sources, later) = own is null
             ? (current, null)
             : Inherit(new RunLists(run!), own.Lists, current, parsed.InvocationConfiguration.Error);

@@ -32,6 +32,8 @@ internal sealed partial class ScenarioFile
 
     public string Name { get; }
 
+    public string? Description => _document.Description;
+
     /// <summary>The seed to use unless the user gives one; null for any.</summary>
     public ulong? Seed => _document.Seed;
 
@@ -39,13 +41,10 @@ internal sealed partial class ScenarioFile
     public static bool IsPath(string name) => Path.GetExtension(name).ToUpperInvariant() is ".JSON" or ".JSONC";
 
     /// <exception cref="PlanException">The file cannot be read, or is not a scenario that this suite can run.</exception>
-    public static ScenarioFile Read(string path)
-    {
-        var file = Load(path);
-        // Reading a plan makes every check that a stored plan gets.
-        PlanFile.Parse(PlanFile.Bytes(file._plan), path, FaultCatalogue.All);
-        return file;
-    }
+    public static ScenarioFile Read(string path) => Check(Load(path, () => ConfigFile.Read(path)));
+
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public static ScenarioFile Parse(string text, string path) => Check(Load(path, () => ConfigFile.Parse(text, path)));
 
     /// <param name="seed">Seeds the clients.</param>
     /// <param name="given">What the command line adds: node options, a defect, and what known issues avoid.</param>
@@ -65,11 +64,18 @@ internal sealed partial class ScenarioFile
         return plan;
     }
 
-    private static ScenarioFile Load(string path)
+    /// <summary>Reading a plan makes every check that a stored plan gets.</summary>
+    private static ScenarioFile Check(ScenarioFile file)
+    {
+        PlanFile.Parse(PlanFile.Bytes(file._plan), file._path, FaultCatalogue.All);
+        return file;
+    }
+
+    private static ScenarioFile Load(string path, Func<JsonNode?> read)
     {
         try
         {
-            return new ScenarioFile(path, Parse(ConfigFile.Read(path)));
+            return new ScenarioFile(path, Parse(read()));
         }
         catch (JsonException exception)
         {

@@ -22,6 +22,7 @@ internal static class RootHelp
             ("rollout", "Run the encryption rollout under load and random faults"),
             ("scenario", "Run one fixed sequence of faults, built in or from a file"),
             ("campaign", "Run many tests for one verdict: pull-request, nightly or gate"),
+            ("repro", "Show a known bug, or prove that it is fixed"),
             ("twins", "Compare the answers of encrypted and clear, or of two builds"),
             ("instrument", "Build a Go node that can be killed or delayed at any line"),
             ("doctor", "Check that this machine can run a cluster"),

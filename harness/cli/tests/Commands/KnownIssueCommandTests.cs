@@ -50,7 +50,7 @@ public sealed class KnownIssueCommandTests : IDisposable
     [Test]
     public async Task Explain_describes_a_known_issue_by_its_id() => Assert.That(
         (await CommandLineRun.OfAsync("explain", "u-07")).Output,
-        Does.Contain("- Trigger: ").And.Contain("scenario stale-leader"));
+        Does.Contain("- Trigger: ").And.Contain("repro U-07"));
 
     [Test]
     public async Task The_printed_list_is_a_valid_file_with_the_shipped_issues() => Assert.That(

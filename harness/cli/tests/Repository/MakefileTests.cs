@@ -36,6 +36,10 @@ internal sealed class MakefileTests
         Is.EqualTo(["scenario", "stale-leader", "--node-arg=--a=1", "--node-arg=--b", "--node-env=X=1", "--node-env=Y=2"]));
 
     [Test]
+    public async Task A_known_bug_is_reproduced_by_its_id() => Assert.That(
+        await ArgumentsAsync("repro-U-70", "NODE_BINARY=node"), Is.EqualTo(["repro", "U-70", "--node-binary", "node"]));
+
+    [Test]
     public async Task Several_lists_of_known_issues_are_passed() => Assert.That(
         await ArgumentsAsync("rollout", "KNOWN_ISSUES=elastickv ~/$mine.json", "HOME=/home/ci"),
         Is.EqualTo(["rollout", "--known-issues", "elastickv", "--known-issues", "/home/ci/$mine.json"]));

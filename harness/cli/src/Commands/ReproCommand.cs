@@ -1,0 +1,149 @@
+using System.CommandLine;
+using System.Security.Cryptography;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Repro;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Workloads.Reproductions;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary><c>repro ID</c>: is this known bug in this build?</summary>
+internal sealed class ReproCommand
+{
+    private const string Summary = "Provoke a known bug alone, stop at the first proof, and name the Go function to "
+        + "look at. It uses the shipped list unless you name lists. "
+        + "Exit codes: 1 it is still there, 0 it was provoked often enough and is gone, 2 neither.";
+
+    private static readonly string[] Unused = ["--keep", "--verbose", "--archive", "--upgrade-from"];
+
+    private readonly Argument<string[]> _ids = new("id")
+    {
+        Description = "Known issues, such as U-70, or request files (FILE.txt). [default: all, the worst first]",
+        Arity = ArgumentArity.ZeroOrMore,
+    };
+
+    private readonly Option<bool> _list = new("--list") { Description = "Lists the bugs, and starts no node." };
+
+    private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
+    {
+        Description = "Proves a fix: this old build must show the bug. The new one is then tried for bugs with the "
+            + "same root, and must pass an ordinary run.",
+        HelpName = "BINARY|IMAGE",
+    };
+
+    private readonly Option<bool> _bisect = new("--bisect")
+    {
+        Description = "For git bisect run: exits with 125 if the build does not start or the bug is not provoked.",
+    };
+
+    private readonly Option<int?> _repeat = new("--repeat")
+    {
+        Description = "How many rounds of requests, or runs of a scenario, must pass. [default: set for each bug]",
+    };
+
+    private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the first run. [default: random]" };
+    private readonly KnownIssueOptions _known = new() { DefaultsToShipped = true };
+    private readonly NodeSetupOptions _setup = new();
+    private readonly ClusterOptions _cluster = new();
+
+    private IEnumerable<Option> All =>
+    [
+        _list, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
+        .. _cluster.All.ExceptBy(_known.All.Select(own => own.Name).Concat(Unused), option => option.Name),
+    ];
+
+    public static Command Create()
+    {
+        var repro = new ReproCommand();
+        var command = new Command("repro", Summary) { repro._ids };
+        foreach (var option in repro.All)
+            command.Add(option);
+        command.SetAction(repro.RunAsync);
+        return command;
+    }
+
+    private static IEnumerable<string> List(List<KnownIssue> issues) => ColumnText.Lines(
+        ["id", "harm", "takes", "repro runs", ""],
+        issues.Select(issue => new[]
+        {
+            issue.Id, HarmOrder.Describe(issue.MainHarm), HarmOrder.Describe(issue.Needs) ?? "",
+            issue.ReproducedBy ?? "nothing", issue.Summary?.ReplaceLineEndings(" ") ?? "",
+        }));
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
+    {
+        var (known, output) = (_known.Read(parsed), parsed.InvocationConfiguration.Output);
+        var (issues, bisects) = (Choose(parsed, known), parsed.GetValue(_bisect));
+        if (parsed.GetValue(_list))
+        {
+            await output.WriteLineAsync(string.Join('\n', List(issues).Select(line => PrintableText.Of(line))));
+            return ExitCode.Valid;
+        }
+
+        if (parsed.GetValue(_against) is not null && (bisects || issues.Count != 1))
+            throw new BadInputException("--against proves one fix: name one id, and leave out --bisect.");
+        if (bisects && issues is not [{ ReproducedBy: not null }])
+            throw new BadInputException("--bisect looks for one bug: name one id that has a reproduction.");
+        try
+        {
+            var verdict = await TryAsync(parsed, known with { Accepts = true }, issues, stop);
+            return bisects && verdict == Verdict.Unknown ? Bisection.Skip : ExitCode.Of(verdict);
+        }
+        catch (Exception failure) when (bisects && QuietRuns.IsUnusableBuild(failure))
+        {
+            await output.WriteLineAsync($"SKIP: {ErrorLine.Of(failure.Message)}");
+            return Bisection.Skip;
+        }
+        catch (OperationCanceledException) when (bisects && stop.IsCancellationRequested)
+        {
+            return Bisection.Interrupted;
+        }
+    }
+
+    private List<KnownIssue> Choose(ParseResult parsed, KnownIssueChoice known)
+    {
+        if (parsed.GetValue(_ids) is not { Length: > 0 } ids)
+        {
+            return HarmOrder.Sort(known.Issues.Where(issue => issue.IsBug)) is [_, ..] bugs
+                ? bugs
+                : throw new BadInputException("no bug is listed: name a list with --known-issues.");
+        }
+
+        var all = new ReproFiles(known).Issues;
+        return HarmOrder.Sort(ids.Select(id => IssueLookup.Find(id, all) ?? id switch
+        {
+            ['-', ..] => throw new BadInputException($"the option {id} is unknown: see repro --help."),
+            _ when RequestFile.IsPath(id) => new KnownIssue(id, "") { Reproduction = new() { Run = id } },
+            _ => throw IssueLookup.Refuse(id, all),
+        }));
+    }
+
+    private async Task<Verdict> TryAsync(
+        ParseResult parsed, KnownIssueChoice known, List<KnownIssue> issues, CancellationToken stop)
+    {
+        if (parsed.GetValue(_repeat) is < 1 or > RepeatOption.MaxRepeats)
+            throw new BadInputException($"--repeat is out of range: give 1 to {RepeatOption.MaxRepeats}.");
+
+        // A mistake in the last file must not end the command after an hour.
+        var files = new ReproFiles(known);
+        issues.ForEach(issue => _ = (files.FindRequests(issue), files.FindScenario(issue)));
+        var (driver, output) = (await _cluster.FindDriverAsync(parsed, stop), parsed.InvocationConfiguration.Output);
+        var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
+        var plan = NodeSupport.EmptyPlan(ScenarioOptions.Usual) with { Seed = seed };
+        var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
+        var build = new Reproducer(template, _setup.Read(parsed), output) { Repeat = parsed.GetValue(_repeat) };
+        var session = new ReproSession(build, output, stop);
+        if (parsed.GetValue(_against) is not { } name)
+            return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
+        AgainstOptions.Check(name, driver.Driver);
+        var old = new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
+        return await session.ProveFixAsync(issues[0], build with { Template = old.Repeat(template) }, known.Issues);
+    }
+}

@@ -1,0 +1,70 @@
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Manual;
+using Elastickv.Jepsen.Cli.Repro;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Repro;
+
+[TestFixture]
+internal sealed class ReproCommandTests
+{
+    [TestCase("repro U-700", "nearest are U-70,")]
+    [TestCase("explain u-7", "nearest are U-07,")]
+    [TestCase("repro --against old", "name one id")]
+    [TestCase("repro U-74 --bisect", "has a reproduction")]
+    [TestCase("repro U-70 --repeat 0", "out of range")]
+    [TestCase("repro none.txt", "does not exist")]
+    public async Task Bad_input_is_refused(string line, string reason) =>
+        (await CommandLineRun.OfAsync(line.Split(' '))).IsBadInput(reason);
+
+    [TestCase("U-70", 0, "50 rounds")]
+    [TestCase("U-71 --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream", 1, "getAt")]
+    public async Task Requests_decide_the_exit_code(string line, int code, string text)
+    {
+        var run = await CommandLineRun.OfAsync(["repro", .. line.Split(' '), "--node-binary", BuiltPrograms.Node]);
+
+        Assert.That(run.Code, Is.EqualTo(code), run.Output + run.Error);
+        Assert.That(run.Output, Does.Contain(text));
+    }
+
+    [Test]
+    public async Task An_own_entry_has_its_file_beside_the_list_and_the_harm_of_its_finding()
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(folder.At("own.txt"), "NOSUCH k => 1");
+        await File.WriteAllTextAsync(
+            folder.At("list.json"),
+            """[{"id":"X","link":"","signature":"write-lost","reproduction":{"run":"own.txt"}}]""");
+
+        var run = await CommandLineRun.OfAsync(
+            "repro", "X", "--bisect", "--known-issues", folder.At("list.json"), "--node-binary", BuiltPrograms.Node);
+        var report = await CommandLineRun.OfAsync("explain", "X", "--known-issues", folder.At("list.json"));
+
+        Assert.That(run.Code, Is.EqualTo(125), run.Output + run.Error);
+        Assert.That(report.Output, Does.Contain("loses data").And.Contain("NOSUCH k"));
+    }
+
+    [Test]
+    public void Every_shipped_reproduction_can_be_read_and_planned()
+    {
+        var files = new ReproFiles(KnownIssueChoice.Nothing with { Sources = [KnownIssueFile.Shipped] });
+        var builtIn = files.Issues
+            .Where(one => files.FindRequests(one) is null && files.FindScenario(one)?.PlanOf(1, Overrides.None) is null)
+            .Select(issue => issue.ReproducedBy)
+            .OfType<string>();
+
+        Assert.That(builtIn.Except(ScenarioCatalogue.All.Select(one => one.Name), StringComparer.Ordinal), Is.Empty);
+    }
+
+    [Test]
+    public void The_page_of_findings_is_up_to_date()
+    {
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs/findings.md"));
+
+        Assert.That(page, Is.EqualTo(FindingsPage.Update(page)), "run make docs");
+    }
+}

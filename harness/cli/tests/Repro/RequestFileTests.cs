@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Workloads.Reproductions;
+
+namespace Elastickv.Jepsen.Cli.Tests.Repro;
+
+[TestFixture]
+internal sealed class RequestFileTests
+{
+    private const string Busy = """{"error":"BUSY now"}""";
+
+    [TestCase("GET k => 1 or null", "null", ExpectedResult = Verdict.Valid)]
+    [TestCase("GET k => \"a or ${ns}\"", "\"a or x\"", ExpectedResult = Verdict.Valid)]
+    [TestCase("GET k => 1", "\"1\"", ExpectedResult = Verdict.Invalid)]
+    [TestCase("GET k => [1]", "[1,2]", ExpectedResult = Verdict.Invalid)]
+    [TestCase("GET k => {} not -1", "-1", ExpectedResult = Verdict.Invalid)]
+    [TestCase("GET k => {} not -1", Busy, ExpectedResult = Verdict.Unknown)]
+    [TestCase("""GET k => 1 not {"error":"BUSY"}""", Busy, ExpectedResult = Verdict.Invalid)]
+    [TestCase("""GET k => {"a":1}""", """{"a":1,"b":2}""", ExpectedResult = Verdict.Valid)]
+    [TestCase("INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Unknown)]
+    [TestCase("~INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Valid)]
+    [TestCase("~INCR k || INCR k", $"[{Busy},{Busy}]", ExpectedResult = Verdict.Unknown)]
+    public Verdict A_reply_is_right_wrong_or_proves_nothing(string row, string reply) =>
+        RequestFile.Parse($"{row}\nPING => 1", "file").Rows[0].Judge(JsonNode.Parse(reply), "x");
+
+    [Test]
+    public void Separators_in_quotes_are_text_and_deeper_lines_continue_a_row()
+    {
+        var file = RequestFile.Parse("  rounds 2\r\n  SET k \"a ; \\\" || b\" ; GET k\r\n    || DEL k => 1\r\n", "file");
+
+        Assert.That(file.Rounds, Is.EqualTo(2));
+        Assert.That(file.Rows.Single().Sides.Select(side => side.Count), Is.EqualTo([2, 1]));
+    }
+
+    [TestCase("SET k v", "no reply is checked")]
+    [TestCase("GET k => OK", "not JSON")]
+    [TestCase("GET k =>", "not JSON")]
+    [TestCase("GET k || || GET k => 1", "no operation")]
+    [TestCase("GET ${key} => 1", "unknown")]
+    [TestCase("rounds 0", "give 1 to")]
+    [TestCase("half-close GET k => 1", "HTTP")]
+    [TestCase("SLEEP 1 ; GET k => 1", "only Redis")]
+    public void A_mistake_is_refused(string text, string reason) => Assert.That(
+        () => RequestFile.Parse(text, "file"), Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
+}

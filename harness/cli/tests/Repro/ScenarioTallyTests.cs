@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Repro;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Tests.Repro;
+
+[TestFixture]
+internal sealed class ScenarioTallyTests
+{
+    private static readonly KnownIssue Issue =
+        KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-07") with { Tries = 8 };
+
+    private static readonly CheckResult Passed =
+        new("durable", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty);
+
+    [TestCase(2, false, Verdict.Valid, 4)]
+    [TestCase(0, false, Verdict.Unknown, 3)]
+    [TestCase(8, true, Verdict.Unknown, 3)]
+    public void A_bug_is_gone_after_its_tries_without_a_sign(int triggers, bool hasSigns, Verdict verdict, int runs) =>
+        Assert.That(
+            Repeat(new RunVerdict([Passed]) { Issues = [new(Issue.Id) { Triggers = triggers, HasSigns = hasSigns }] }),
+            Is.EqualTo((verdict, runs)));
+
+    [TestCase("U-07 link", ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-45 link", ExpectedResult = Verdict.Valid)]
+    [TestCase(null, ExpectedResult = Verdict.Unknown)]
+    public Verdict A_cause_counts_by_its_id_and_not_by_its_signature(string? known)
+    {
+        var finding = new Finding("stale-read", "");
+        return Repeat(new RunVerdict([Passed with { Verdict = Verdict.Invalid, Findings = [finding] }])
+        {
+            Causes = [new("stale-read", "", finding, 1) { Known = known, Signature = Issue.Signature[0] }],
+            Issues = [new(Issue.Id) { Triggers = 8 }],
+        }).Verdict;
+    }
+
+    [Test]
+    public void A_fault_that_the_build_lacks_ends_the_search() => Assert.That(
+        Repeat(new RunVerdict([Passed with { NotTested = [new(UntestedReason.Unsupported, "pause", "")] }])),
+        Is.EqualTo((Verdict.Unknown, 1)));
+
+    private static (Verdict Verdict, int Runs) Repeat(RunVerdict run)
+    {
+        var tally = new ScenarioTally(Issue, runs: null);
+        var (result, count) = Enumerable.Range(1, 20)
+            .Select(number => (Result: tally.Add(run, ["pause"]), number))
+            .First(step => step.Result is not null);
+        return (result!.Verdict, count);
+    }
+}

@@ -1,0 +1,28 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Reproductions;
+
+/// <summary>Compares a reply with the JSON that a request file gives for it.</summary>
+internal static class ReplyPattern
+{
+    /// <summary>Of an object only the given fields count, and of an error a part of its text.</summary>
+    public static bool Matches(JsonNode? pattern, JsonNode? reply) => (pattern, reply) switch
+    {
+        (JsonObject { Count: 0 }, _) => !HasError(reply),
+        (JsonObject wanted, JsonObject given) => wanted.All(one => one is { Key: ReplyJson.Error, Value: JsonValue }
+            ? given[one.Key] is { } error && ReadText(error).Contains($"{one.Value}", StringComparison.Ordinal)
+            : Matches(one.Value, given[one.Key])),
+        (JsonArray wanted, JsonArray given) => wanted.Count == given.Count && wanted.Zip(given, Matches).All(ok => ok),
+        _ => JsonNode.DeepEquals(pattern, reply),
+    };
+
+    public static bool HasError(JsonNode? reply) => reply switch
+    {
+        JsonArray items => items.Any(HasError),
+        JsonObject fields => fields.ContainsKey(ReplyJson.Error),
+        _ => false,
+    };
+
+    private static string ReadText(JsonNode error) => error is JsonValue ? $"{error}" : ReplyJson.Format(error);
+}
