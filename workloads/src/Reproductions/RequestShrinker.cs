@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
@@ -24,14 +25,9 @@ internal sealed class RequestShrinker(
             var began = time.GetTimestamp();
             if (!await TryAsync(requests.ConvertAll(Separate)) && !await TryAsync(requests))
                 return null;
-
-            // Removing one request can make a later one unnecessary.
-            for (var (size, before) = (requests.Count, 0); size > 1 || requests.Count != before;)
-            {
-                (size, before) = ((size + 1) / 2, requests.Count);
-                for (var end = requests.Count; end > 0 && time.GetElapsedTime(began) < budget; end -= size)
-                    await TryAsync([.. requests.Where((_, at) => at < end - size || at >= end)]);
-            }
+            var tries = Shrinking.ListTries(() => requests.Count).TakeWhile(_ => time.GetElapsedTime(began) < budget);
+            foreach (var stays in tries)
+                await TryAsync([.. requests.Where((_, at) => stays(at))]);
 
             async Task<bool> TryAsync(List<RecordedRequest> fewer)
             {

@@ -54,18 +54,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         if (suspect.Sequence.Route != Route.Direct)
             suspect = (await SendAsync(suspect.Sequence with { Route = Route.Direct }, stop)).Find(suspect) ?? suspect;
         await TryAsync(suspect.Sequence.Requests.Where((request, at) => at == suspect.At || request.IsSleep));
-        var size = suspect.Sequence.Requests.Length;
-        while (size > 1)
-        {
-            size = (size + 1) / 2;
-            for (var end = suspect.Sequence.Requests.Length; end > 0; end -= size)
-            {
-                // Without its pause, a sequence would measure which side is faster.
-                await TryAsync(suspect.Sequence.Requests
-                    .Where((request, at) => at < end - size || at >= end || at == suspect.At || request.IsSleep));
-            }
-        }
 
+        // Without its pause, a sequence would measure which side is faster.
+        foreach (var stays in Shrinking.ListTries(() => suspect.Sequence.Requests.Length))
+            await TryAsync(suspect.Sequence.Requests.Where((row, at) => stays(at) || at == suspect.At || row.IsSleep));
         var needed = suspect.Sequence.Requests.SkipWhile(request => request.IsSleep);
         await TryAsync(needed.Select(request => request with { Inside = null }));
         return suspect;
