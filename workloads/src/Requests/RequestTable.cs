@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The requests of one protocol, and how its replies are compared. The format is in docs/twins.md.</summary>
+/// <summary>The requests of one protocol, and how its replies are compared. See docs/request-tables.md.</summary>
 internal sealed class RequestTable
 {
     public const string Redis = "redis", Dynamo = "dynamodb", Sqs = "sqs", S3 = "s3", Admin = "admin";

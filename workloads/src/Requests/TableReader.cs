@@ -68,10 +68,11 @@ internal sealed partial class TableReader
         return _entries;
     }
 
-    private static (string Word, string Others) SplitWord(string text) =>
+    public static (string Word, string Others) SplitWord(string text) =>
         text.Split(' ', 2, StringSplitOptions.TrimEntries) is [var word, var others] ? (word, others) : (text, "");
 
-    private static IEnumerable<string> Expand(string row, int depth = 0)
+    /// <summary>One row for each alternative.</summary>
+    public static IEnumerable<string> Expand(string row, int depth = 0)
     {
         var match = Alternatives.Match(row);
         var rows = !match.Success || depth > MaxAlternations
@@ -153,6 +154,8 @@ internal sealed partial class TableReader
                 states.TryAdd(state, []);
                 states[state].AddRange(step == Request.First ? [new Request(step, "")] : ParseRows(table, step));
                 break;
+            case "race" or "watch":
+                throw new FormatException("twins sends one request at a time: add races to the suite's races.txt");
             case var rule when Rules.Contains(rule):
                 var names = rest.Split(' ', StringSplitOptions.RemoveEmptyEntries);
                 table.Rules.UnionWith(names.Select(one => (rule, one)));

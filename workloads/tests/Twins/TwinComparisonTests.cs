@@ -139,11 +139,14 @@ internal sealed class TwinComparisonTests
         var judge = new DifferenceJudge { Known = [new("X-1", "link") { Signature = [listed] }] };
 
         var report = await CompareAsync(
-            new SetStore { CrashesOn = baseline, Exit = exit }, new SetStore { CrashesOn = "INFO", Exit = exit }, judge);
+            new SetStore { CrashesOn = baseline, Exit = exit },
+            new SetStore { CrashesOn = "INFO", Exit = exit },
+            judge);
 
         Assert.That(report.Verdict, Is.EqualTo(expected));
         Assert.That(report.Differences.SelectMany(one => one.Requests), Is.All.EqualTo("INFO tw0000000"));
-        Assert.That((report with { AllowsSharedExits = true }).Verdict == Verdict.Invalid, Is.EqualTo(baseline is null));
+        Assert.That(
+            (report with { AllowsSharedExits = true }).Verdict == Verdict.Invalid, Is.EqualTo(baseline is null));
     }
 
     [TestCase("new", ExpectedResult = Verdict.Valid)]
@@ -173,7 +176,7 @@ internal sealed class TwinComparisonTests
     [TestCase("INFO", "INFO", 500, ExpectedResult = Verdict.Unknown)]
     [TestCase("INFO", "INFO", 501, ExpectedResult = Verdict.Valid)]
     [TestCase("INFO PING SREM SCARD", "INFO PING SREM SCARD", 400, ExpectedResult = Verdict.Unknown)]
-    public async Task<Verdict> Server_errors_and_many_refusals_do_not_pass(string baseline, string candidate, int status)
+    public async Task<Verdict> Server_errors_and_mass_refusals_count(string baseline, string candidate, int status)
     {
         return (await CompareAsync(Create(baseline), Create(candidate))).Verdict;
 
@@ -200,7 +203,8 @@ internal sealed class TwinComparisonTests
 
         return ModelOpinion.FindViolation(new Suspect(trial, 2)) is not null;
 
-        List<Reply> Answer(long count) => [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];
+        List<Reply> Answer(long count) =>
+            [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];
     }
 
     [TestCase("redis", ExpectedResult = 0)]

@@ -7,8 +7,4 @@ internal sealed record CollisionRow(string Request, string? Read = null)
 {
     /// <summary>Whether it reads or waits, so that it is only paired with a request that does not.</summary>
     public bool IsPassive { get; init; }
-
-    public static implicit operator CollisionRow(string request) => new(request);
-
-    public static CollisionRow Passive(string request) => new(request) { IsPassive = true };
 }

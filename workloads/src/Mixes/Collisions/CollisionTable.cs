@@ -14,6 +14,6 @@ internal sealed record CollisionTable(
     /// <summary>The kinds of names that the protocol does not allow.</summary>
     public ImmutableArray<string> IllegalNames { get; init; } = [];
 
-    /// <summary>Finds the text of <c>$receipt</c> in a reply.</summary>
+    /// <summary>Finds the text of <c>${receipt}</c> in a reply.</summary>
     public Func<Completion, string?> FindReceipt { get; init; } = _ => null;
 }

@@ -68,7 +68,7 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
 
         _receipt ??= isOk ? table.FindReceipt(completion) : null;
         var lacksReceipt = _stage == pair.Setup.Length - 1 && _receipt is null
-            && (pair.First.Request + pair.Second.Request).Contains("$receipt", StringComparison.Ordinal);
+            && (pair.First.Request + pair.Second.Request).Contains("${receipt}", StringComparison.Ordinal);
         _stage = isOk && !lacksReceipt ? _stage + 1 : Abandoned;
     }
 

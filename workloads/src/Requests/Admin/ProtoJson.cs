@@ -60,8 +60,9 @@ internal sealed class ProtoJson
     {
         foreach (var (name, value) in json as JsonObject ?? throw new FormatException($"{type[1..]} takes an object"))
         {
+            var declared = JsonNamingPolicy.SnakeCaseLower.ConvertName(name);
             var member = _messages.GetValueOrDefault(type)?.Field
-                .FirstOrDefault(one => one.Name == name || one.Name == JsonNamingPolicy.SnakeCaseLower.ConvertName(name))
+                .FirstOrDefault(one => one.Name == name || one.Name == declared)
                 ?? throw new FormatException($"there is no field {name}");
             foreach (var item in value is JsonArray items ? items.ToArray() : [value])
                 WriteField(output, member, item);
