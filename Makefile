@@ -103,6 +103,7 @@ repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINAR
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
   $(call option,--diff,DIFF) $(call option,--requests,REQUESTS) $(call switch,--same-answers,SAME_ANSWERS) \
+  $(call option,--approved-changes,APPROVED_CHANGES) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 
 .PHONY: nightly gate pull-request

@@ -24,7 +24,8 @@ internal static class CommandHelp
         ("Nodes",
             ["--driver", "--nodes", "--groups", "--node-arg", "--node-env", "--no-encryption", "--kek-service",
                 "--admin-binary", "--upgrade-from", "--commit", "--defect", "--engine", "--base-port"]),
-        ("Repeating and comparing", ["--repeat", "--against", "--same-answers", "--bisect", "--cause", "--baseline"]),
+        ("Repeating and comparing", ["--repeat", "--against", "--same-answers", "--approved-changes",
+            "--bisect", "--cause", "--baseline"]),
     ];
 
     public static IEnumerable<string> Format(Command command)

@@ -43,7 +43,7 @@ internal sealed class TwinOptions
         {
             inputs.Add(($"twins-requests-{inputs.Count + 1}.txt", ReadFile(_requests, path)));
             if (reader.Add(path, inputs[^1].Text) == 0)
-                throw new BadInputException($"--requests {path} has no rows: add some, as in docs/twins.md.");
+                throw new BadInputException($"--requests {path} has no rows: add some, as in docs/request-tables.md.");
         }
 
         ApprovedChanges? approved = null;
