@@ -45,6 +45,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         var missing = writes.Rows.Where(row => !seen.Contains(row.Key) && !told.Contains(row.Key)).Select(row => row.Value)
             .Where(row => row.Index <= state.Index && state.Meta.Retains(row.Commit))
             .Where(row => row.MayBeRefused ? requests.Contains(row.Request) : entries.Contains(row.Index))
+            .Where(row => Skipped?.WasRefused(row) != true)
             .ToList();
         var older = missing.Exists(row => row.Plaintext is null) ? OldestVersions(state) : [];
         foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != Nothing : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))
@@ -68,7 +69,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     {
         var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value).Where(row => state.Meta.Retains(row.Commit))
             .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
-        absent.RemoveAll(row => Skipped?.TryReport(state, row) == true);
+        absent.RemoveAll(row => Skipped is not null && (Skipped.WasRefused(row) || Skipped.TryReport(state, row)));
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;

@@ -19,6 +19,14 @@ internal sealed class SkippedEntries(
 {
     private ILookup<ulong, string>? _writers;
 
+    private HashSet<int> Applied => field ??= [.. states.SelectMany(LoggedRows).Select(row => row.Request)];
+
+    /// <summary>
+    /// A node may refuse any request, if all replicas do. Whether a client was told otherwise is checked against the
+    /// history, so without one a refusal cannot be told from a loss.
+    /// </summary>
+    public bool WasRefused(LoggedRow row) => run.History.Count > 0 && !Applied.Contains(row.Request);
+
     /// <summary>
     /// Reports a row that a snapshot lacks, if another replica wrote it. A snapshot is one file with a checksum, so no
     /// part of it was lost in the capture, and it keeps the evidence after the store was replaced.
