@@ -41,6 +41,14 @@ public static class ExplanationDraft
         IReadOnlyList<CauseOccurrence> occurrences)
     {
         var part = seen[0].Part;
+        if (bounds < DraftBounds.Signature
+            && seen.TrueForAll(one => one.Part.Steps?.All(WrongStepsExplanation.CanAccept) == true))
+        {
+            return new WrongStepsExplanation
+            {
+                Steps = [.. seen.SelectMany(one => one.Part.Steps ?? []).Distinct(StringComparer.Ordinal)],
+            };
+        }
 
         // A halt that only a log shows has no time, and as a rule repeats a recorded exit.
         var timed = seen.FindAll(one => one.Part.From is not null);

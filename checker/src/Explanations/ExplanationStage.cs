@@ -12,7 +12,7 @@ internal enum ExplanationStage
     /// <summary>Demands less of some operations.</summary>
     Weaken,
 
-    /// <summary>Searches the log for what made a key invalid that still is.</summary>
+    /// <summary>Looks in the log for damage to the keys that are still invalid.</summary>
     Search,
 
     /// <summary>Excuses findings about nodes and their disks.</summary>

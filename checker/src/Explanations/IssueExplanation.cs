@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
-using Elastickv.Jepsen.Checker.Explanations.Races;
+using Elastickv.Jepsen.Checker.Explanations.Damage;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -10,6 +11,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(FindingsExplanation), "findings")]
+[JsonDerivedType(typeof(WrongStepsExplanation), "wrong-steps")]
 [JsonDerivedType(typeof(NodeDownExplanation), "node-down")]
 [JsonDerivedType(typeof(MissingKeysExplanation), "missing-keys")]
 [JsonDerivedType(typeof(StaleReadsExplanation), "stale-reads")]
@@ -34,6 +36,9 @@ public abstract record IssueExplanation
 
     internal abstract ExplanationStage Stage { get; }
 
+    /// <summary>Itself, and what it does in other stages.</summary>
+    internal virtual IEnumerable<IssueExplanation> Parts => [this];
+
     /// <summary>Whether it gives failed requests a reason, which they need even if they are no violation.</summary>
     internal virtual bool ExplainsFailures => false;
 
@@ -49,9 +54,25 @@ public abstract record IssueExplanation
             trigger.Validate(namesOf);
     }
 
-    /// <summary>Names the mechanisms of new violations where a kind knows them, although no issue lists it.</summary>
-    internal static CheckResult Diagnose(RunEvidence evidence, CheckResult result) =>
-        RaceAnalysis.Diagnose(evidence, result);
+    /// <inheritdoc cref="StepAnalysis"/>
+    internal static CheckResult BlameSteps(RunEvidence evidence, CheckResult result, Predicate<Finding> isExcused) =>
+        StepAnalysis.Covers(result)
+            ? StepAnalysis.Of(evidence).Apply(result, isExcused)
+            : DamagedKeys.Of(evidence).Diagnose(result, isExcused);
+
+    /// <summary>Accepts wrong steps by their names, with what follows on the keys that they damaged.</summary>
+    internal static void AcceptSteps(ExplanationContext context, Predicate<string> accepts)
+    {
+        var (steps, keys) = (StepAnalysis.Of(context.Evidence), DamagedKeys.Of(context.Evidence));
+        context.Excuse(finding => finding.Step is { } step && accepts(step));
+        keys.Apply(context, accepts);
+        StruckKeys.ExcuseErrors(
+            context, attempt => steps.MetDamage(attempt, accepts) || keys.MetDamage(attempt, accepts));
+    }
+
+    /// <summary>Whether a diagnosis names a race that the Raft log proves.</summary>
+    internal static bool IsRace(string? diagnosis) =>
+        Array.Exists(Enum.GetValues<RaceReason>(), reason => StepEffects.Of(reason) == diagnosis);
 
     /// <inheritdoc cref="Validate" path="/exception"/>
     internal virtual void CheckParameters()

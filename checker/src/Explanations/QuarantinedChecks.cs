@@ -20,8 +20,7 @@ internal static class QuarantinedChecks
         result = Attribute(result, id, doubt => doubt.Is(EvidenceKinds.PartMissing) && doubt.Key is not null);
 
         // Where the log proves a race that no issue lists, the violation is known to be another bug.
-        var unlisted = IssueExplanation.Diagnose(context.Evidence, result).Findings
-            .Where((named, at) => named.Diagnosis is not null && result.Findings[at].Diagnosis is null)
+        var unlisted = result.Findings.Where(finding => IssueExplanation.IsRace(finding.Diagnosis))
             .Select(finding => finding.Key)
             .ToHashSet(StringComparer.Ordinal);
         var violations = result.Violations.ToLookup(finding =>

@@ -38,9 +38,6 @@ internal sealed class RunEvidence(
     /// <summary>The results of the checkers with the corrections so far.</summary>
     public CheckResult[] Current { get; } = [.. results];
 
-    /// <summary>Runs the checker whose result has this place on other evidence.</summary>
-    public Func<int, RunRecord, CheckResult> Check { get; init; } = (place, _) => results[place];
-
     /// <summary>The exits, refusals and halts that no fault allows, in order of time.</summary>
     public List<Finding> Stops => field ??=
     [

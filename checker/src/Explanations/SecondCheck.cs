@@ -29,11 +29,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
     {
         var stops = issues.SelectMany(issue => issue.Explains).OfType<NodeDownExplanation>();
-        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken)
-        {
-            KnownStops = [.. stops],
-            Check = check,
-        };
+        var evidence = new RunEvidence(run, verdict.Results, RequestOf, cancellationToken) { KnownStops = [.. stops] };
         var contexts = issues.Select(issue => new ExplanationContext(evidence, issue)).ToList();
         var results = evidence.Current;
         verdict = verdict with { Counts = FindingCounts.Of(results) };
@@ -51,23 +47,29 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             Requests = [.. results.SelectMany(result => result.Requests)],
         };
         for (var place = 0; place < results.Length; place++)
-            results[place] = QuarantinedChecks.Apply(contexts, Excuse(evidence, contexts, place, results[place]));
+        {
+            var steps = IssueExplanation.BlameSteps(
+                evidence, results[place], finding => contexts.Exists(context => context.Excuses(finding)));
+            if (steps.Verdict == Verdict.Invalid && verdict.Results[place].Verdict != Verdict.Invalid)
+                verdict = verdict with { Results = verdict.Results.SetItem(place, steps) };
+            results[place] = QuarantinedChecks.Apply(
+                contexts, AttributeMissingKeys(contexts, Excuse(evidence, contexts, place, steps)));
+        }
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
         {
-            var all = verdict.Results.Select(Diagnose);
+            var all = verdict.Results.Zip(
+                results, (first, last) => last.Findings.Any(one => one.Diagnosis is not null) ? last : first);
             return verdict with { Causes = causes.FindAll([.. all]), Issues = Report(contexts, results) };
         }
 
         return verdict with
         {
-            Causes = causes.Find(showed, [.. results.Select(Diagnose)]),
+            Causes = causes.Find(showed, [.. results]),
             Issues = Report(contexts, results),
             Remaining = [.. results, .. ExcusedWorkloads.Check(evidence, showed, Workloads)],
         };
-
-        CheckResult Diagnose(CheckResult result) => IssueExplanation.Diagnose(evidence, result);
     }
 
     private static ImmutableArray<IssueOutcome> Report(List<ExplanationContext> contexts, CheckResult[] results)
@@ -91,8 +93,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     }
 
     /// <summary>Whether a correction of the history could remove one of its violations.</summary>
-    private static bool DependsOnHistory(CheckResult result) =>
-        result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
+    private static bool DependsOnHistory(CheckResult result) => !result.Unexplained.IsEmpty
+        || result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
             || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
 
     private static bool IsAboutFailures(Finding finding) =>
@@ -118,9 +120,19 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         static bool IsGap(Finding finding) => finding.Is(CoverageKinds.NotReached);
     }
 
+    private static CheckResult AttributeMissingKeys(List<ExplanationContext> contexts, CheckResult result) => result with
+    {
+        Findings =
+        [
+            .. result.Findings.Select(one => one.Is(EvidenceKinds.PartMissing)
+                && contexts.Find(context => context.Excuses(one)) is { } cause
+                    ? one with { Issue = cause.Issue.Id } : one),
+        ],
+    };
+
     private void Explain(ExplanationContext context, ExplanationStage stage, CheckResult[] results)
     {
-        var explanations = context.Issue.Explains
+        var explanations = context.Issue.Explains.SelectMany(explanation => explanation.Parts)
             .Where(explanation => explanation.Stage == stage && context.AppliesFrom(explanation) is not null)
             .ToList();
         var isNeeded = explanations.Count > 0 && (context.Issue.IsProvoked || Array.Exists(results, result =>
@@ -171,7 +183,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         if (!before.HasIndependentKeys)
             return check(place, corrected);
         var keys = evidence.History.FindEditedKeys(evidence.Attempts)
-            .Concat(before.Findings.Select(finding => finding.Key).OfType<string>());
+            .Concat(before.Findings.Concat(before.Unexplained).Select(finding => finding.Key).OfType<string>());
         var after = check(place, corrected with { OnlyKeys = keys.ToHashSet(StringComparer.Ordinal) });
         return Samples(after).SetEquals(Samples(before))
             ? after with { Looked = before.Looked }
@@ -198,6 +210,9 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         {
             if (excused.Key is not { } issue)
                 continue;
+            // A bug that spoils every reply of one kind also keeps the workload from showing that kind to work.
+            if (excused.Any(finding => finding.Step is not null))
+                result = AttributeLostWitnesses(result with { Findings = [] }, result, issue.Issue.Id);
             issue.Explained.AddRange(Sample(excused));
             issue.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
         }

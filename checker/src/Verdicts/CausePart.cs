@@ -28,5 +28,10 @@ public sealed record CausePart([property: JsonPropertyName("shows")] string Sign
     /// <summary>Whether the checker found more than it can list.</summary>
     public bool Truncated { get; init; }
 
+    /// <summary>The names of their wrong steps, if each has one.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<string>? Steps { get; init; }
+
     internal string Mechanism => MechanismCatalogue.NameIn(Signature);
 }

@@ -22,6 +22,12 @@ public sealed record CheckResult(
     /// <summary>Whether the operations of each key were checked without regard to any others.</summary>
     internal bool HasIndependentKeys { get; init; }
 
+    /// <summary>The model of a store's API that gave this result, if one did.</summary>
+    internal string? Model { get; init; }
+
+    /// <summary>Everything that this model rejected and could not go on from, whether listed or not.</summary>
+    internal ImmutableArray<Finding> Unexplained { get; init; } = [];
+
     /// <summary>Why requests failed or were slow, if this checker accounts for them.</summary>
     internal ImmutableArray<RequestCount> Requests { get; init; } = [];
 

@@ -62,6 +62,12 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>A more exact title for its cause than its kind gives. Different ones make different causes.</summary>
     internal string? Diagnosis { get; init; }
 
+    /// <summary>The name of the wrong step that it reports, if the stored rows show one.</summary>
+    internal string? Step { get; init; }
+
+    /// <summary>Whether a model knows this difference exactly, and went on checking after it.</summary>
+    internal bool IsDeviation { get; init; }
+
     /// <summary>What <c>check</c> prints. It may be plainer than the message, which known issues match.</summary>
     internal string Text { get => field ?? Message; init; }
 

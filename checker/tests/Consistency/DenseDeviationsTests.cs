@@ -8,11 +8,10 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency;
 /// <summary>Differences that dense runs of the real elastickv showed, and similar ones that must stay apart.</summary>
 public sealed class DenseDeviationsTests
 {
-    private const string Setex = "SETEX leaves a sorted set", Skip = "ZREVRANGEBYSCORE skips a longer name";
+    private const string Skip = "ZREVRANGEBYSCORE skips a longer name";
     private const string Order = "messages of one millisecond come in the order of their ids";
     private const string Other = "not-linearizable";
 
-    [TestCase("setex", "redis", ExpectedResult = Setex)]
     [TestCase("wrapped", "redis", ExpectedResult = "HINCRBY is not rejected")]
     [TestCase("batch", "sqs", ExpectedResult = Order)]
     public string A_recorded_difference_has_its_name(string cut, string model) =>
@@ -30,10 +29,6 @@ public sealed class DenseDeviationsTests
             : value.Items is { } items ? OperationValue.Of([.. items.Select(Rename)]) : value;
     }
 
-    [TestCase("command [[SETEX k 1000 v OK]]", "read [[ZCOUNT k 0 5 1]]", ExpectedResult = Setex)]
-    [TestCase("command [[SETEX k 1000 v OK]]", "read [[ZCOUNT k 0 5 2]]", ExpectedResult = Other)]
-    [TestCase("command [[SETEX k 1000 v OK]]", "read [[ZCARD k 1]]", ExpectedResult = Other)]
-    [TestCase("command [[SET k v OK]]", "read [[ZCOUNT k 0 5 1]]", ExpectedResult = Other)]
     [TestCase("command [[ZADD k 1 ab 1]]", "read [[ZREVRANGEBYSCORE k 5 0 [a]]]", ExpectedResult = Skip)]
     [TestCase("multi [[ZADD k 1 ab 1] [ZREM k a 1]]", "read [[ZREVRANGEBYSCORE k 5 0 []]]", ExpectedResult = Skip)]
     [TestCase("command [[ZADD k 1 ab 1]]", "read [[ZREVRANGEBYSCORE k 5 0 [ab]]]", ExpectedResult = Other)]
@@ -43,15 +38,6 @@ public sealed class DenseDeviationsTests
         .Check("redis", $"command [[ZADD k 1 a 1]] @0-1; {write} @5000-5001; {read} @6000-6001").Findings
         .Select(finding => finding.Variant ?? finding.Kind)
         .Single();
-
-    [Test]
-    public void A_buried_set_can_also_hide_a_longer_name() => Assert.That(
-        CallScript.Check(
-                "redis",
-                "command [[ZADD k 1 a 1 ab 2]] @0-1; command [[SETEX k 1000 v OK]] @2-3; "
-                + "read [[ZREVRANGEBYSCORE k 5 0 [a]]] @4-5")
-            .Findings.Select(finding => finding.Variant),
-        Is.EquivalentTo([Setex, Skip]));
 
     private static string Check(string model, List<Operation> history) => string.Join(
         "; ",

@@ -136,6 +136,13 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
         {
             Explanation = linearizability?.Explanation,
             HasIndependentKeys = HasIndependentKeys,
+            Model = name,
+            Unexplained =
+            [
+                .. linearizability?.Findings.Where(IsProof) ?? [],
+                .. _differences.Where(finding => !finding.IsDeviation),
+                .. _uncovered.Where(finding => finding.Subject == DeviationSearch<T>.SeveralMoments),
+            ],
         };
         return new CheckReport(result, result.Explanation);
     }

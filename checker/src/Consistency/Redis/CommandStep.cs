@@ -71,8 +71,6 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     {
         if (call.IsAborted)
             return [new Outcome(before, RedisReply.Error("EXECABORT"))];
-        if (BuriedSets.RunOnMix(call, Command, before) is { } any)
-            return [any];
 
         if (!IsShared && Command.Keys.Length > MaxKeys)
         {
@@ -99,12 +97,10 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
 
     private IEnumerable<Outcome> Execute(Keyspace view)
     {
-        var right = BuriedSets.Keep(Command, view, Command.Execute(view, call.Time));
+        var right = Command.Execute(view, call.Time);
         yield return MarkEmptied(right);
         if (RedisDeviations.Find(call, Command, view, right) is { } deviant)
             yield return MarkEmptied(deviant);
-        foreach (var outcome in BuriedSets.FindOutcomes(call, Command, view, right, Execute))
-            yield return outcome;
         foreach (var outcome in call.Scans?.FindOutcomes(Command, Reply, view, call.Time) ?? [])
             yield return outcome;
         if (call.Call.Function != RedisHistory.Script)

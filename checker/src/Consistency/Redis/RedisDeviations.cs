@@ -23,9 +23,6 @@ internal static class RedisDeviations
         "a script brings back the members of a sorted set",
         "A sorted set that a script creates has the members of the deleted or expired one before it.");
 
-    public static readonly Deviation SetOutlivesSetex = new(
-        "SETEX leaves a sorted set", "A sorted set that SETEX replaced is still there for some commands.");
-
     public static readonly Deviation LongerNameSkipped = new(
         "ZREVRANGEBYSCORE skips a longer name",
         "A member is left out whose name begins with that of another with the same score.");

@@ -40,7 +40,7 @@ internal sealed class Suspects
         _ => command.Name is "TYPE" or "EXISTS" || ReadsContents(command) ? "contents" : null,
     };
 
-    public static bool ReadsContents(RedisCommand command) => command.Name switch
+    private static bool ReadsContents(RedisCommand command) => command.Name switch
     {
         "GET" or "HGETALL" or "SMEMBERS" => !command.HasWrongArity,
         "LRANGE" or "ZRANGE" => command.Words is [_, _, "0", "-1"] or [_, _, "0", "-1", "WITHSCORES"],

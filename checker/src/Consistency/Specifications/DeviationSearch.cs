@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budget)
     where T : IEquatable<T>
 {
+    public const string SeveralMoments = "a read of several moments";
+
     /// <summary>The findings that explain the whole group; null if something else is wrong with it.</summary>
     public List<Finding>? Explain(List<SharedCall<T>> calls)
     {
@@ -25,7 +27,7 @@ internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budg
         {
             Key = calls[0].Call.Key,
             IsDoubt = true,
-            Subject = "a read of several moments",
+            Subject = SeveralMoments,
         };
         return [.. others, doubt];
     }

@@ -26,6 +26,7 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
         foreach (var (deviation, operation) in needs.Distinct())
         {
             Report(call, deviation.Variant, $"{deviation.Summary} {step.Describe(State.Likeliest).Message}", operation);
+            Findings[^1] = Findings[^1] with { IsDeviation = true };
             if (deviation.Standing == Standing.Inconclusive)
                 Findings[^1] = Findings[^1] with { Kind = HistoryKinds.NotInModel, IsDoubt = true };
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -12,9 +13,13 @@ public sealed record DroppedWritesExplanation : IssueExplanation
 
     internal override ExplanationStage Stage => ExplanationStage.Correct;
 
+    internal override IEnumerable<IssueExplanation> Parts =>
+        [this, new WrongStepsExplanation { Steps = [.. Because.Select(StepEffects.Of)], EvenIfAvoided = EvenIfAvoided }];
+
     internal override void CheckParameters() => Parameters.Require(
         !Because.IsDefaultOrEmpty && Because.All(Enum.IsDefined),
-        "dropped writes need \"because\": list any of prepare-skipped, lock-aborted, lock-hidden and same-timestamp");
+        "dropped writes need \"because\": list any of prepare-skipped, lock-aborted, lock-hidden, same-timestamp "
+            + "and shared-identity");
 
     /// <summary>The version of a skipped write holds its rival's value. A missing row has no offset.</summary>
     internal override bool MayExcuse(Finding finding) =>
@@ -24,8 +29,32 @@ public sealed record DroppedWritesExplanation : IssueExplanation
     {
         var dropped = new DroppedWrites(corrections);
         context.Excuse(finding => MayExcuse(finding) && dropped.Versions.Contains((finding.Key, finding.Version)));
+        if (Because.Contains(DropReason.SharedIdentity) && corrections.Replay.Groups.Count > 1)
+            ExcuseMixedValues(context, corrections);
+
+        // A key whose only write was dropped leaves no row, which a disk checker can only suspect.
+        context.Excuse(doubt => doubt is { IsDoubt: true, Key: { } key } && doubt.Is(EvidenceKinds.PartMissing)
+            && CommitIndex.Of(context.Evidence).CommitsOf(key) is { } commits
+            && commits.Exists(commit => commit.Dropped.Exists(one => Because.Contains(one.Reason))));
         var drops = dropped.Correct(Because);
         StruckKeys.ExcuseErrors(context, one => dropped.Struck.Exists(hit => hit.Span.Overlaps(one) && one.Names(hit.Key)));
         return drops;
     });
+
+    /// <summary>
+    /// A value of either transaction may be lost, stored although it failed, or stored again by a retry.
+    /// </summary>
+    private static void ExcuseMixedValues(ExplanationContext context, Corrections corrections)
+    {
+        var writers = CommitIndex.Of(context.Evidence).All
+            .Where(commit => commit.IsMixed && corrections.Confirm(commit.Entries))
+            .SelectMany(commit => commit.Proposed.SelectMany(corrections.Log.CanariesIn).Where(canary =>
+                !corrections.Log.Versions[canary].Any(version => version.Timestamp <= commit.Snapshot)))
+            .SelectMany(corrections.Log.WritersOf)
+            .Select(writer => writer.Invocation.Index)
+            .ToHashSet();
+        context.Excuse(
+            finding => finding.Is(ReplicaKinds.LostVersion, ReplicaKinds.ValueTwice, ReplicaKinds.FailedValue)
+            && finding.Operations.Any(writers.Contains));
+    }
 }

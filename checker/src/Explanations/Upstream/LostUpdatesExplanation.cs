@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -10,6 +11,9 @@ public sealed record LostUpdatesExplanation : IssueExplanation
 {
     internal override ExplanationStage Stage => ExplanationStage.Infer;
 
-    internal override void Apply(ExplanationContext context) =>
+    internal override void Apply(ExplanationContext context)
+    {
+        context.Excuse(finding => finding.Step == StepEffects.Of(RaceReason.LateCommit));
         LogProofs.Apply(context, corrections => new LostUpdates(corrections).Correct());
+    }
 }

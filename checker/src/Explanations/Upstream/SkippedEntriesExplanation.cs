@@ -61,7 +61,11 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
         var exposed = replay.Requests.Where(RouteChanges.NamesNewVersion).ToList();
         return from node in context.Run.Nodes
                where exposed.Count > 0
-               let requests = RouteChanges.FindRefused(replay, node, [.. FindSkipped(context, replay, node, exposed)])
+               let requests = RouteChanges.FindRefused(
+                   replay,
+                   node,
+                   [.. FindSkipped(context, replay, node, exposed)],
+                   [.. context.Evidence.Logs.FindRestoredSnapshots(node).Select(snapshot => snapshot.Index)])
                where requests.Count > 0
                select (node, requests);
     }

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed record UncheckedReadsExplanation : IssueExplanation
 {
-    internal override ExplanationStage Stage => ExplanationStage.Infer;
+    internal override ExplanationStage Stage => ExplanationStage.Excuse;
 
     internal override void Apply(ExplanationContext context) =>
-        LogProofs.Apply(context, corrections => new UncheckedReads(corrections).Correct());
+        context.Excuse(finding => finding.Step == StepEffects.Of(RaceReason.ScriptRead));
 }

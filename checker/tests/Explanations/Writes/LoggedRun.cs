@@ -114,9 +114,14 @@ internal sealed partial class LoggedRun
         var context = CreateContext(explanation, checker);
         explanation.Apply(context);
         outcome = context.Outcome;
-        return (checker.Check(context.Run, CancellationToken.None).Verdict,
-            checker.Check(context.Evidence.History.ApplyTo(context.Run), CancellationToken.None).Verdict);
+        var after = CheckAgain(context, checker);
+        var isExcused = after.Verdict == Verdict.Invalid && after.Violations.All(context.Excuses);
+        return (checker.Check(context.Run, CancellationToken.None).Verdict, isExcused ? Verdict.Valid : after.Verdict);
     }
+
+    /// <summary>The result for the corrected history, with each wrong step as a finding.</summary>
+    public static CheckResult CheckAgain(ExplanationContext context, IChecker checker) => IssueExplanation.BlameSteps(
+        context.Evidence, checker.Check(context.History.ApplyTo(context.Run), CancellationToken.None), context.Excuses);
 
     public ExplanationContext CreateContext(IssueExplanation explanation, IChecker? checker = null)
     {
@@ -136,10 +141,7 @@ internal sealed partial class LoggedRun
         };
         var evidence = checker is null
             ? new RunEvidence(run, [], RequestOf, CancellationToken.None)
-            : new RunEvidence(run, [checker.Check(run, CancellationToken.None)], RequestOf, CancellationToken.None)
-            {
-                Check = (_, other) => checker.Check(other, CancellationToken.None),
-            };
+            : new RunEvidence(run, [checker.Check(run, CancellationToken.None)], RequestOf, CancellationToken.None);
         evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
         return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
     }

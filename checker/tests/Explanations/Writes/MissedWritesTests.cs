@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Explanations;
-using Elastickv.Jepsen.Checker.Explanations.Races;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// </summary>
 public sealed class MissedWritesTests
 {
+    private const string One = "\0\0\0\0\0\0\0\u0001";
+
     [TestCase("two-types", "redis", "LateCommit")]
     [TestCase("rename", "redis", "LateCommit")]
     [TestCase("create-queue", "sqs", "LateCommit")]
@@ -38,17 +40,17 @@ public sealed class MissedWritesTests
         Assert.That(FindReasons(run, "redis"), Is.Empty);
     }
 
-    [TestCase(false, ExpectedResult = Verdict.Invalid)]
-    [TestCase(true, ExpectedResult = Verdict.Unknown)]
-    public Verdict A_quarantine_does_not_take_a_proven_race_that_no_issue_lists(bool isListed)
+    [Test]
+    public void A_quarantine_does_not_take_a_proven_race_that_no_issue_lists()
     {
         var checker = new ModelChecker("redis", "redis");
-        var evidence = LoggedRun.Read("setnx").CreateContext(new MissedWritesExplanation(), checker).Evidence;
-        var area = new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", []) { Quarantines = ["redis"] });
-        if (isListed)
-            RaceAnalysis.Of(evidence).Listed.Add(RaceReason.NoFence);
+        var context = LoggedRun.Read("setnx").CreateContext(new MissedWritesExplanation(), checker);
+        var area = new ExplanationContext(
+            context.Evidence, new ExplainedIssue("K-1", "K-1", []) { Quarantines = ["redis"] });
 
-        return QuarantinedChecks.Apply([area], evidence.Current[0]).Verdict;
+        Assert.That(QuarantinedChecks.Apply([area], context.Evidence.Current[0]).Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(QuarantinedChecks.Apply([area], LoggedRun.CheckAgain(context, checker))
+            .Verdict, Is.EqualTo(Verdict.Invalid));
     }
 
     /// <summary>The race of this cut only spoils one reply, so the key is checked before it and after it.</summary>
@@ -78,10 +80,13 @@ public sealed class MissedWritesTests
         "counter");
 
     [TestCase("SETNX y.a CNRYb 1", "!redis|str|y.a=CNRYb", ExpectedResult = "NoFence")]
-    [TestCase("HSET y.a f CNRYb 1", "!hs|fld|\0\0\0\u0003y.af=CNRYb", ExpectedResult = "")]
+    [TestCase("HSET y.a f CNRYb 1", "!hs|fld|\0\0\0\u0003y.af=CNRYb !hs|meta|\0\0\0\u0003y.a=" + One, ExpectedResult =
+        "")]
     public string A_writer_of_elements_that_ignores_the_fences_is_new(string command, string row) => FindReasons(
-        new LoggedRun().Entry(1, 2, "!lst|itm|y.a00000000=CNRYa", "!redis|txn-wide-list|y.a=").Entry(1, 3, row)
-            .Calls("command y [[LPUSH y.a CNRYa 1]]", $"command y [[{command}]]"),
+        new LoggedRun()
+            .Entry(1, 2, "!st|mem|\0\0\0\u0003y.am=", "!st|meta|\0\0\0\u0003y.a=" + One, "!redis|txn-wide-set|y.a=")
+            .Entry(1, 3, row.Split(' '))
+            .Calls("command y [[SADD y.a m 1]]", $"command y [[{command}]]"),
         "redis");
 
     [TestCase(2, true, ExpectedResult = "OtherGroup")]
@@ -122,18 +127,22 @@ public sealed class MissedWritesTests
 
     private static string Text(string key, string value) => $"!redis|str|{key}=\u00ff\u0001\0{value}";
 
-    /// <summary>The mechanisms that together leave no violation but named differences, or nothing.</summary>
+    /// <summary>The mechanisms that are needed to leave no violation but named differences, or nothing.</summary>
     private static string FindReasons(LoggedRun run, string model)
     {
-        var checker = new ModelChecker(model, model);
-        var first = run.CreateContext(new MissedWritesExplanation(), checker);
-        Assert.That(IsInvalid(first), Is.True);
-        var found = RaceAnalysis.Of(first.Evidence).Repairs.Select(repair => repair.Reason).Distinct().ToList();
-        found.ForEach(reason => new MissedWritesExplanation { Because = reason }.Apply(first));
-        return IsInvalid(first) ? "" : string.Join(' ', found);
+        var all = Enum.GetValues<RaceReason>();
+        Assert.That(IsInvalid([]), Is.True);
+        return IsInvalid(all) ? "" : string.Join(' ', all.Where(reason => IsInvalid(all.Except([reason]))));
 
-        bool IsInvalid(ExplanationContext context) => checker
-            .Check(context.History.ApplyTo(context.Run), CancellationToken.None).Violations
-            .Any(finding => finding.Variant is null);
+        bool IsInvalid(IEnumerable<RaceReason> listed)
+        {
+            var checker = new ModelChecker(model, model);
+            var context = run.CreateContext(new MissedWritesExplanation(), checker);
+            new WrongStepsExplanation { Steps = ["SETEX on a hash: old rows stay"] }.Apply(context);
+            foreach (var reason in listed)
+                new MissedWritesExplanation { Because = reason }.Apply(context);
+            return LoggedRun.CheckAgain(context, checker)
+                .Violations.Any(one => one.Variant is null && !context.Excuses(one));
+        }
     }
 }

@@ -15,7 +15,7 @@ public sealed class ReplayProofTests
         var log = new LoggedRun().Entry(1, 2, "k=a").Entry(3, 4, "k=b").Log;
         var store = new GroupStore("n1", 9, mark, [(new Mutation("k", [(byte)held]), 4)]);
 
-        return new GroupReplay(log, store).IsConfirmed(log[0], out _);
+        return new GroupReplay(log, store).IsConfirmed(log[0], out _) && log[0].Written.Count > 0;
     }
 
     [TestCase("CNRYa", ExpectedResult = Verdict.Valid)]

@@ -44,9 +44,9 @@ internal sealed class DraftedList
             }
 
             foreach (var part in cause.Parts)
-                _entryOf.TryAdd(part.Signature, cause.Signature);
+                _entryOf.TryAdd(part.Signature, KnownIssueDraft.Identify(cause));
             var parts = cause.Parts.RemoveAll(part => IsEffect(part, cause));
-            Add(cause.Signature, cause with { Parts = parts }, run, verdict);
+            Add(KnownIssueDraft.Identify(cause), cause with { Parts = parts }, run, verdict);
         }
     }
 

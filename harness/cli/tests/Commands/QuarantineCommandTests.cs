@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
@@ -45,8 +44,8 @@ public sealed class QuarantineCommandTests : IDisposable
     }
 
     [Test]
-    public void The_shipped_quarantines_have_valid_names() =>
-        Assert.That(() => QuarantineNames.Check(KnownIssueFile.ReadShipped(), "shipped"), Throws.Nothing);
+    public void The_shipped_list_quarantines_nothing() =>
+        Assert.That(KnownIssueFile.ReadShipped().Select(issue => issue.Quarantine), Is.All.Null);
 
     private async Task<CommandLineRun> JudgeAsync(string fields)
     {

@@ -42,7 +42,7 @@ public static class KnownIssueDraft
         var signatures = List(occurrences.Select(one => one.Cause.Signature!));
         var dropped = List(occurrences.Where(one => !one.Cause.InFlight.IsEmpty).SelectMany(one => one.Timeline)
             .Select(happened => happened.Data).OfType<RequestDropped>().Select(request => request.Command));
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(cause.Signature!)));
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Identify(cause))));
         var entry = new JsonObject
         {
             ["id"] = $"{cause.Mechanism}-{hash[..IdDigits]}",
@@ -60,6 +60,11 @@ public static class KnownIssueDraft
             entry["avoid"] = new JsonObject { ["commands"] = dropped };
         return entry;
     }
+
+    /// <summary>What keeps bugs apart. Different wrong steps can have one signature.</summary>
+    internal static string Identify(Cause cause) =>
+        cause.Parts.Any(part => part.Steps is not null)
+            ? $"{cause.Signature}: {cause.First.Diagnosis}" : cause.Signature!;
 
     private static JsonNode RemoveDefaults(JsonNode node) => node switch
     {

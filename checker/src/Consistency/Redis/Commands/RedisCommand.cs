@@ -46,6 +46,19 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
 
     public bool MaySetExpiry => Name is "EXPIRE" or "PEXPIRE" or "SETEX" || (Name == "SET" && words.Length > 4);
 
+    /// <summary>The positive TTLs among its arguments, in milliseconds.</summary>
+    public IEnumerable<Int128> Ttls => !MaySetExpiry || HasWrongArity ? [] :
+        from at in Enumerable.Range(2, words.Length - 2)
+        let unit = (at == 2 ? Name : words[at - 1].ToUpperInvariant()) switch
+        {
+            "EXPIRE" or "SETEX" or "EX" => KeyCommands.Second,
+            "PEXPIRE" or "PX" => 1,
+            _ => 0,
+        }
+        let ttl = (Int128)unit * (RedisNumbers.ParseInteger(words[at]) ?? 0)
+        where ttl > 0
+        select ttl;
+
     /// <summary>The keys that it names. Any argument of an unknown command may be one.</summary>
     public ImmutableArray<string> Keys => HasWrongArity ? [] : words[_spec?.Keys ?? 1..];
 
@@ -71,15 +84,5 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     }
 
     /// <summary>Whether a TTL is beyond the model's clock, and yet not certain to overflow.</summary>
-    private bool HasVastTtl() => MaySetExpiry && Enumerable.Range(2, words.Length - 2).Any(at =>
-    {
-        Int128 unit = (at == 2 ? Name : words[at - 1].ToUpperInvariant()) switch
-        {
-            "EXPIRE" or "SETEX" or "EX" => KeyCommands.Second,
-            "PEXPIRE" or "PX" => 1,
-            _ => 0,
-        };
-        var ttl = unit * (RedisNumbers.ParseInteger(words[at]) ?? 0);
-        return ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl;
-    });
+    private bool HasVastTtl() => Ttls.Any(ttl => ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl);
 }

@@ -11,12 +11,6 @@ internal sealed record RedisEntry(string Type, OperationValue Items, TimeRange? 
     public const string Text = "string", List = "list", Hash = "hash", Set = "set", SortedSet = "zset";
     public const string Stream = "stream";
 
-    /// <summary>No type of Redis: see <see cref="BuriedSets"/>.</summary>
-    public const string Mixed = "mixed";
-
-    /// <summary>The sorted set whose rows are left under this string.</summary>
-    public RedisEntry? Buried { get; init; }
-
     /// <summary>By how much the stored length is too small, after a name was counted twice.</summary>
     public long Miscount { get; init; }
 

@@ -37,8 +37,6 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
 
     public bool Matches(OperationValue seen)
     {
-        if (Shape == ReplyShape.Any)
-            return true;
         var (expectedError, seenError) = (ErrorOf(Value), ErrorOf(seen));
         if (expectedError is not null || seenError is not null)
             return expectedError is not null && seenError is not null

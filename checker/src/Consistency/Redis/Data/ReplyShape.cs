@@ -16,7 +16,4 @@ internal enum ReplyShape
 
     /// <summary>An integer between the two that the value lists.</summary>
     Between,
-
-    /// <summary>Any reply, even an error.</summary>
-    Any,
 }

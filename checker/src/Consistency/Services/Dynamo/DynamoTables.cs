@@ -9,6 +9,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 /// </summary>
 internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 {
+    /// <summary>Begins the name of the row that says whether a table exists.</summary>
+    public const string MarkPrefix = "\ntable\n";
+
     private const string NotFound = "ResourceNotFoundException", InUse = "ResourceInUseException";
 
     private readonly Dictionary<string, DynamoTable> _tables = new(StringComparer.Ordinal);
@@ -71,9 +74,9 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
         ? batch.Select(table => table.Key)
         : PartsOf(request).Select(part => part["TableName"]?.ToString()).OfType<string>();
 
-    private static Rows Mark(Rows rows, string name, OperationValue exists) => rows.With($"\ntable\n{name}", exists);
+    private static Rows Mark(Rows rows, string name, OperationValue exists) => rows.With(MarkPrefix + name, exists);
 
-    private bool Exists(Rows rows, string name) => rows[$"\ntable\n{name}"].Integer is { } mark
+    private bool Exists(Rows rows, string name) => rows[MarkPrefix + name].Integer is { } mark
         ? mark == 1
         : !_tables[name].IsDeclared && _uses[name].Where(use => use.Reply is not null)
             .Select(use => $"{use.Reply![ServiceHistory.ErrorMember]}" != NotFound).DefaultIfEmpty(true).Any(found => found);

@@ -14,10 +14,15 @@ internal sealed class DivergedReplica
         foreach (var group in replay.Groups.Where(group => group.Requests.Exists(skipped.Contains)))
         {
             var rules = new TransactionRules(group.TookEffect);
+
+            // A follower that knew the catalog at a PREPARE also knows it at the COMMIT.
+            var prepares = group.Requests.Where(skipped.Contains).Where(RouteChanges.NamesNewVersion)
+                .SelectMany(replay.ChecksOf)
+                .ToHashSet();
             foreach (var request in group.Requests)
             {
                 var own = request.Copy();
-                var isSkipped = skipped.Contains(request)
+                var isSkipped = skipped.Contains(request) || prepares.Contains(request)
                     || (request is { Phase: RequestPhase.OnePhase, Written.Count: 0 } && !holds(request));
                 if (!isSkipped)
                     rules.Apply(own);

@@ -18,7 +18,7 @@ internal sealed class GroupReplay
         if (requests.Exists(request => request.Phase == RequestPhase.Commands))
             FillInCommands();
         _committed = [.. requests.Where(one => one.Phase == RequestPhase.Commit).Select(one => one.Transaction)];
-        Rules = new TransactionRules(TookEffect);
+        Rules = new TransactionRules(TookEffect) { Observed = new StoredOutcomes(requests, stores) };
         var highestApplied = 0UL;
         foreach (var (order, request) in requests.Index())
         {

@@ -22,6 +22,10 @@ internal sealed record GroupStore(
     public ILookup<string, (Mutation Row, ulong Timestamp)> ByKey =>
         field ??= Versions.ToLookup(version => version.Row.Key, StringComparer.Ordinal);
 
+    public Dictionary<(string Key, ulong Timestamp), Mutation> ByVersion => field ??= Versions
+        .DistinctBy(version => (version.Row.Key, version.Timestamp))
+        .ToDictionary(version => (version.Row.Key, version.Timestamp), version => version.Row);
+
     /// <summary>The different stores of the last capture that has one, the fullest first.</summary>
     public static GroupStore[] Read(RunRecord run, KeyRing ring)
     {

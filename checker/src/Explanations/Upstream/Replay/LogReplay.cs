@@ -53,6 +53,10 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
     public GroupReplay GroupOf(LoggedRequest request) =>
         groups.First(group => group.Requests.ElementAtOrDefault(request.Order) == request);
 
+    /// <summary>Where a request is, for people.</summary>
+    public string Describe(LoggedRequest request) =>
+        $"log entry {request.Index}{(GroupOf(request).Id is { } id ? $" of group {id}" : "")}";
+
     /// <summary>The applied requests of a transaction in all groups.</summary>
     public IEnumerable<LoggedRequest> PartsOf(LoggedRequest request) => request.Phase == RequestPhase.OnePhase
         ? [request]

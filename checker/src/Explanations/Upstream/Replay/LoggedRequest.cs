@@ -45,6 +45,9 @@ internal sealed class LoggedRequest
     /// <summary>Whether it wrote rows after its group had applied the same or a higher timestamp.</summary>
     public bool IsLate { get; set; }
 
+    /// <summary>Whether it passed the check for conflicts only because a longer name hid a row or lock.</summary>
+    public bool OverlookedConflict { get; set; }
+
     /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
     public List<RowVersion> Written { get; private set; } = [];
 

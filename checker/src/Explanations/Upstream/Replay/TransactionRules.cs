@@ -2,7 +2,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
 /// The state machine of one Raft group of elastickv (kv/fsm.go and store/lsm_store.go at d9a031d), with its bugs. The
-/// log holds refused requests too and no outcomes, so only these rules tell what each request did.
+/// log holds refused requests too and no outcomes. These rules say why a request ended as it did, and how it ended only
+/// where the stores cannot tell.
 /// </summary>
 /// <param name="tookEffect">
 /// Whether a request wrote a row. It decides only where a longer name hides a row or lock, so that the replay fits
@@ -19,6 +20,9 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
 
     private readonly Dictionary<(string, ulong), LoggedRequest> _decisions = [];
     private readonly HashSet<((string, ulong) Transaction, string Key)> _hiddenLocks = [];
+
+    /// <summary>What all replicas did, which overrules the rules; null to follow the rules alone.</summary>
+    public StoredOutcomes? Observed { get; init; }
 
     public IEnumerable<RowVersion> VersionsOf(string key) => _rows.Last(key)?.AndEarlier() ?? [];
 
@@ -50,6 +54,18 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
             return Write(request, [.. live.Select(row => row with { Value = null })]);
         }
 
+        var outcome = Decide(request);
+        var isApplied = outcome == RequestOutcome.Applied
+            ? Observed?.LacksAll(request) != true
+            : Observed?.HasAll(request) == true
+                && request.Rows.TrueForAll(row => _rows.At(row.Key, request.Commit) is null);
+        return isApplied ? Write(request, request.Rows)
+            : outcome == RequestOutcome.Applied ? RequestOutcome.Refused
+            : outcome;
+    }
+
+    private RequestOutcome Decide(LoggedRequest request)
+    {
         if (request.Rows.Exists(row => row.Key.StartsWith("!txn|", StringComparison.Ordinal)))
             return RequestOutcome.Refused;
         if (_rows.At(request.Primary, request.PreviousCommit) is not null)
@@ -60,19 +76,28 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
             return RequestOutcome.Skipped;
         return request.Rows.Exists(row => IsNewer(_rows, row.Key, request)) || HasStaleRead(request)
             ? RequestOutcome.Refused
-            : Write(request, request.Rows);
+            : RequestOutcome.Applied;
     }
 
     private RequestOutcome Prepare(LoggedRequest request)
+    {
+        var outcome = DecideLocks(request);
+        var isLocked = request.Rows.TrueForAll(row => LockOn(row)?.Writer.Transaction == request.Transaction);
+        if (outcome != RequestOutcome.Applied && (isLocked || Observed?.HasAll(request) != true))
+            return outcome;
+        request.Rows.ForEach(row => _locks.Add(row, request));
+        return RequestOutcome.Applied;
+    }
+
+    private RequestOutcome DecideLocks(LoggedRequest request)
     {
         if (request.Rows.Exists(row => IsNewer(_rows, row.Key, request) || IsLockedByOther(row, request)))
             return RequestOutcome.Refused;
         if (request.Rows.TrueForAll(row => _locks.At(row.Key, request.Start) is not null))
             return RequestOutcome.Skipped;
-        if (request.Rows.Exists(row => IsNewer(_locks, row.Key, request)) || HasStaleRead(request))
-            return RequestOutcome.Refused;
-        request.Rows.ForEach(row => _locks.Add(row, request));
-        return RequestOutcome.Applied;
+        return request.Rows.Exists(row => IsNewer(_locks, row.Key, request)) || HasStaleRead(request)
+            ? RequestOutcome.Refused
+            : RequestOutcome.Applied;
     }
 
     /// <summary>A COMMIT or ABORT. Both pass over a key that is not locked.</summary>
@@ -95,7 +120,8 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
         if (hasPrimary)
             _decisions.TryAdd(request.Transaction, request);
         locks.ForEach(held => _locks.Add(held.Row, request));
-        return Write(request, commits ? locks.ConvertAll(held => held.Row) : []);
+        var rows = commits ? locks.ConvertAll(held => held.Row) : [];
+        return Write(request, Observed?.Correct(request, rows) ?? rows);
     }
 
     private RequestOutcome Write(LoggedRequest request, List<Mutation> rows)
@@ -107,8 +133,12 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
     private bool IsNewer(VersionTable rows, string key, LoggedRequest request) =>
         rows.Last(key)?.Timestamp > request.Start && !Overlooks(rows, key, request);
 
-    private bool Overlooks(VersionTable rows, string key, LoggedRequest request) =>
-        rows.IsHidden(key) && request.Rows.TrueForAll(row => tookEffect(request, row));
+    private bool Overlooks(VersionTable rows, string key, LoggedRequest request)
+    {
+        var overlooks = rows.IsHidden(key) && request.Rows.TrueForAll(row => tookEffect(request, row));
+        request.OverlookedConflict |= overlooks;
+        return overlooks;
+    }
 
     private bool HasStaleRead(LoggedRequest request) => request.Reads.Exists(key => IsNewer(_rows, key, request));
 

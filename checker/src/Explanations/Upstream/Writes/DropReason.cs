@@ -23,4 +23,8 @@ public enum DropReason
     /// <summary>Its COMMIT does not find its lock, because the lock of a longer name sorts before it.</summary>
     [JsonStringEnumMemberName("lock-hidden")]
     LockHidden,
+
+    /// <summary>Another transaction has its smallest key and start timestamp, and so takes its locks over.</summary>
+    [JsonStringEnumMemberName("shared-identity")]
+    SharedIdentity,
 }

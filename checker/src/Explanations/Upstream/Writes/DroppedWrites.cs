@@ -71,6 +71,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     private void Correct(LoggedRequest request, Mutation row, bool isAlone)
     {
         Versions.Add((PrintableKey.Of(Encoding.Latin1.GetBytes(row.Key)), request.Commit));
+        if (_models.IsCheckedByRows(row))
+            return;
         var name = RowName.Of(row);
         if (!name.IsData && name.Family != RowFamily.Size
             && !(isAlone && !RowName.IsFence(row.Key) && _models.Covers(row)))

@@ -51,20 +51,19 @@ internal sealed class LoggedWrites
     /// <summary>The versions that hold each canary, in log order.</summary>
     public ILookup<string, RowVersion> Versions => _versions;
 
-    public List<string> CanariesIn(Mutation? row) => MarkedIn(row).FindAll(_writers.Contains);
+    public List<string> CanariesIn(Mutation? row) => row?.Value is { Length: > 0 }
+        ? [.. MarkedIn(RowValues.ContentOf(row)).Where(_writers.Contains).Distinct(StringComparer.Ordinal)]
+        : [];
 
-    /// <summary>The texts in a row that begin like canaries, whether or not they were sent.</summary>
-    public List<string> MarkedIn(Mutation? row)
+    /// <summary>The texts in a value that begin like canaries, whether or not they were sent.</summary>
+    public List<string> MarkedIn(ReadOnlySpan<byte> rest)
     {
         var found = new List<string>();
-        if (row?.Value is not { Length: > 0 } || _sample.Length < MarkLength)
+        if (_sample.Length < MarkLength)
             return found;
-        ReadOnlySpan<byte> rest = RowValues.ContentOf(row);
         while (rest.IndexOf(_sample.Span[..MarkLength]) is >= 0 and var at && at + _sample.Length <= rest.Length)
         {
-            var text = Encoding.Latin1.GetString(rest.Slice(at, _sample.Length));
-            if (!found.Contains(text))
-                found.Add(text);
+            found.Add(Encoding.Latin1.GetString(rest.Slice(at, _sample.Length)));
             rest = rest[(at + 1)..];
         }
 
@@ -108,7 +107,7 @@ internal sealed class LoggedWrites
     /// <summary>When a request was applied.</summary>
     public HistorySpan SpanOf(LoggedRequest request) => _spans[request];
 
-    private static IEnumerable<string> KeysOf(Attempt attempt) => attempt.Invocation.Key is { } key
+    public static IEnumerable<string> KeysOf(Attempt attempt) => attempt.Invocation.Key is { } key
         ? [key]
         : (attempt.Invocation.Value.Items ?? []).Where(step => step.Count > 1)
             .Select(step => step[1].ToString()).Distinct(StringComparer.Ordinal);

@@ -32,7 +32,8 @@ internal sealed class LostUpdates(Corrections corrections)
                 continue;
             if (last.Writer.IsLate)
                 races.Add(version.Writer);
-            if (corrections.Confirm(missed.Append(version).Select(one => one.Writer)))
+            if (!_models.IsCheckedByRows(version.Row)
+                && corrections.Confirm(missed.Append(version).Select(one => one.Writer)))
                 Correct(version, missed);
         }
 

@@ -6,14 +6,18 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Corrects the histories that are compared with a model of Redis, DynamoDB, S3 or SQS. Their requests are arbitrary,
-/// so most corrections only demand less of the one group of keys that was hit.
+/// Corrects the histories that are compared with a model of S3 or SQS. Their requests are arbitrary, so most
+/// corrections only demand less of the one group of keys that was hit.
 /// </summary>
 internal sealed class ModelCorrections(Corrections corrections)
 {
     public static bool IsModelled(Attempt attempt) => attempt.Invocation.Function
         is RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence
         or ServiceHistory.Request;
+
+    /// <summary>Whether its key is checked step by step against the rows, and so needs no correction.</summary>
+    public bool IsCheckedByRows(Mutation row) => corrections.Log.OperationsOn(row)
+        .Any(attempt => RowName.TableOf(row.Key) is null ? RedisKeys.AreNamedBy(attempt) : IsModelled(attempt));
 
     public bool Covers(Mutation row) => corrections.Log.OperationsOn(row).Any(IsModelled);
 

@@ -16,15 +16,18 @@ internal static class RedisKeys
         Value.Items: [{ Items: [{ Text: { } name }, _, ..] }, ..],
     } && !name.Any(char.IsLower);
 
-    public static IEnumerable<string> Of(Attempt attempt) => AreNamedBy(attempt)
-        ? attempt.Invocation.Value.Items!.Value.Select(Parse).OfType<RedisCommand>().SelectMany(Of)
-        : [];
+    public static IEnumerable<RedisCommand> CommandsOf(Attempt attempt) =>
+        AreNamedBy(attempt) ? attempt.Invocation.Value.Items!.Value.Select(Parse).OfType<RedisCommand>() : [];
 
-    public static IEnumerable<string> Of(RedisCommand command) => command.Keys.Select(key =>
-        Ascii.IsValid(key) ? key : Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(key)));
+    public static IEnumerable<string> Of(Attempt attempt) => CommandsOf(attempt).SelectMany(Of);
+
+    public static IEnumerable<string> Of(RedisCommand command) => command.Keys.Select(ToOwner);
+
+    public static string ToOwner(string key) =>
+        Ascii.IsValid(key) ? key : Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(key));
 
     /// <summary>The command of a step; null if it has no arguments.</summary>
-    public static RedisCommand? Parse(OperationValue step) => step.Items is [_, _, _, ..] words
+    private static RedisCommand? Parse(OperationValue step) => step.Items is [_, _, _, ..] words
         ? new RedisCommand([.. words[..^1].Select(word => word.Text ?? word.ToString())])
         : null;
 }

@@ -67,6 +67,11 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
         return Sized(rest) is ({ Length: > 0 } name, _) ? name : rest;
     }
 
+    /// <summary>The DynamoDB table of an item, an index entry or a definition; null for any other row.</summary>
+    public static string? TableOf(string key) => !key.StartsWith("!ddb|", StringComparison.Ordinal) ? null
+        : key.Split('|', 4) is [_, var kind, var table, var rest] ? Decode(kind == "meta" ? rest : table)
+        : null;
+
     /// <summary>Whether a row only exists so that the writers of a Redis key conflict.</summary>
     public static bool IsFence(string key) => key.StartsWith("!redis|txn-wide-", StringComparison.Ordinal);
 
@@ -87,8 +92,8 @@ internal readonly record struct RowName(RowFamily Family, string Name, string Pa
             ? (name, SplitAt(after, sizeof(int)).Tail)
             : Terminated(rest);
         return (Decode(queue), Decode(SplitAt(tail, Number).Tail));
-
-        static string Decode(string text) =>
-            Base64Url.IsValid(text) ? Encoding.Latin1.GetString(Base64Url.DecodeFromChars(text)) : "";
     }
+
+    private static string Decode(string text) =>
+        Base64Url.IsValid(text) ? Encoding.Latin1.GetString(Base64Url.DecodeFromChars(text)) : "";
 }

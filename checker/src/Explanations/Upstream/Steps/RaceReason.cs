@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Races;
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>Why a request commits although it has missed a concurrent write of one of its keys.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<RaceReason>))]
@@ -29,4 +29,10 @@ internal enum RaceReason
     /// <summary>The request is a MULTI that found the key absent, and lists no row of its new type.</summary>
     [JsonStringEnumMemberName("absent-key")]
     AbsentKey,
+
+    /// <summary>
+    /// The request's PREPARE lists the row as read, but takes no lock on it, so the write commits later.
+    /// </summary>
+    [JsonStringEnumMemberName("unlocked-read")]
+    UnlockedRead,
 }

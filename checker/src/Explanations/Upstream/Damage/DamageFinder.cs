@@ -1,0 +1,93 @@
+using Elastickv.Jepsen.Checker.Explanations.Steps;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Damage;
+
+/// <summary>Finds the commits that were torn, or that missed a write of a key. It looks at no reply.</summary>
+/// <param name="index">The commits of the run.</param>
+/// <param name="log">Their links with the history.</param>
+/// <param name="rows">The rows of the key.</param>
+internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows rows)
+{
+    /// <summary>How many of the commits before one can be concurrent with it.</summary>
+    private const int MaxRivals = 32;
+
+    private readonly List<Attempt> _operations = [.. log.OperationsOn(rows.Key)];
+
+    private bool HasTransactions => _operations[0].Invocation.Function == FunctionName.Txn;
+
+    public List<KeyDamage> Find() =>
+        [.. Enumerable.Range(0, rows.Commits.Count).SelectMany(FindInCommit), .. _operations.SelectMany(FindInReads)];
+
+    private static IEnumerable<string> FindChanged(LoggedCommit commit) => commit.Entries
+        .SelectMany(entry => entry.Written)
+        .Where(one => !RowName.IsFence(one.Row.Key) && !one.Row.HasValue(one.Previous?.Row.Value))
+        .Select(one => one.Row.Key);
+
+    /// <summary>A second creation gives a queue a new generation, without the messages of the first.</summary>
+    private static bool CreatesQueueAgain(LoggedCommit commit, LoggedCommit missed) =>
+        missed.Entries.SelectMany(entry => entry.Written).Any(one =>
+            one.Row.Key.StartsWith("!sqs|queue|meta|", StringComparison.Ordinal) && one.Previous?.Row.Value is null)
+        && FindChanged(commit).Any(row => row.StartsWith("!sqs|queue|gen|", StringComparison.Ordinal));
+
+    private IEnumerable<KeyDamage> FindInCommit(int position)
+    {
+        var commit = rows.Commits[position];
+        var from = index.SpanOf(commit).After;
+        if (commit.IsMixed)
+            yield return new KeyDamage(StepEffects.Of(DropReason.SharedIdentity), from);
+        foreach (var reason in commit.Dropped.Select(one => one.Reason).Distinct()
+            .Where(_ => rows.IsDamagedBy(position)))
+            yield return new KeyDamage(StepEffects.Of(reason), from);
+
+        foreach (var (missed, reason) in FindMissed(commit, position))
+        {
+            // A late commit was only possibly missed. Where it was overwritten whole, LostUpdates knows the effect.
+            var overwritten = FindChanged(missed).ToLookup(row =>
+                commit.Stored.Exists(own => own.Key == row && RowName.Of(own).IsData));
+            if (reason == RaceReason.LateCommit && (HasTransactions || !overwritten.Contains(false)))
+                continue;
+            var since = Math.Min(from, index.SpanOf(missed).After);
+            if (rows.IsDamagedBy(position) || CreatesQueueAgain(commit, missed)
+                || (reason == RaceReason.LongerName && overwritten.Contains(true)))
+                yield return new KeyDamage(StepEffects.Of(reason), since);
+            else if (commit.Listed.Intersect(FindChanged(missed), StringComparer.Ordinal).Any())
+                yield return new KeyDamage(
+                    StepEffects.Of(reason), since, [.. FindSenders(commit), .. FindSenders(missed)]);
+        }
+    }
+
+    /// <summary>A transaction that only read the key has its commit among those of its other keys.</summary>
+    private IEnumerable<KeyDamage> FindInReads(Attempt transaction) =>
+        from commit in HasTransactions ? index.CommitsBy(transaction) : []
+        where !rows.Commits.Exists(own => own.Entries == commit.Entries)
+        from race in FindMissed(commit, rows.Commits.FindLastIndex(one => one.Timestamp < commit.Timestamp) + 1)
+        where race.Missed.Timestamp > commit.Snapshot
+        select new KeyDamage(StepEffects.Of(race.Reason), transaction.Invocation.Index, [transaction]);
+
+    private IEnumerable<(LoggedCommit Missed, RaceReason Reason)> FindMissed(LoggedCommit commit, int position)
+    {
+        long? began = null;
+        for (var at = Math.Max(0, position - MaxRivals); at < position && commit.Snapshot < commit.Timestamp; at++)
+        {
+            var missed = rows.Commits[at];
+            if (missed.Timestamp <= commit.Snapshot && !RaceReasons.MayLandBelow(index.Replay, missed, commit))
+                continue;
+
+            // To miss a write that was acknowledged before the request began is a stale read.
+            began ??= FindSenders(commit).Min(one => (long?)one.Invocation.Index) ?? index.SpanOf(commit).After;
+            if (began < index.SpanOf(missed).Before
+                && RaceReasons.Find(index.Replay, commit, missed, function: null, missed.Owners, rows.Before(at))
+                    is { } reason
+                && reason != RaceReason.NoFence)
+                yield return (missed, reason);
+        }
+    }
+
+    /// <summary>The operation that made a commit, or all that may have.</summary>
+    private List<Attempt> FindSenders(LoggedCommit commit) => index.SenderOf(commit) is { } known
+        ? [known]
+        : _operations.FindAll(one => one.Invocation.Function != FunctionName.Read
+            && one.Completion.Type != OperationType.Fail && index.SpanOf(commit).Overlaps(one));
+}

@@ -1,0 +1,129 @@
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Damage;
+
+/// <summary>
+/// Serves the workloads whose checkers cannot go on from stored rows. Where the log proves that a known bug damaged
+/// one of their keys, its later replies are compared with its rows instead.
+/// </summary>
+internal sealed class DamagedKeys(RunEvidence evidence)
+{
+    private readonly Dictionary<string, (KeyRows Rows, List<KeyDamage> Damage)?> _keys = new(StringComparer.Ordinal);
+
+    private LoggedWrites Log => LogProofs.Read(evidence);
+
+    public static DamagedKeys Of(RunEvidence evidence) => evidence.Share(() => new DamagedKeys(evidence));
+
+    /// <summary>Takes the damage of some mechanisms out of the keys that are still invalid.</summary>
+    public void Apply(ExplanationContext context, Predicate<string> accepts)
+    {
+        var anomalies = evidence.Current.Where(result => !StepAnalysis.Covers(result))
+            .SelectMany(result => result.Violations.Where(IsAnomaly))
+            .ToList();
+
+        // A cycle names no key, and can hide others.
+        var keys = anomalies.SelectMany(
+            finding => evidence.OperationsOf(finding).Select(one => one.Key).Append(finding.Key))
+            .Concat(anomalies.SelectMany(evidence.OperationsOf).Any(one => one.Function == FunctionName.Txn)
+                ? evidence.Attempts.Where(one => one.Invocation.Function == FunctionName.Txn)
+                    .SelectMany(LoggedWrites.KeysOf)
+                : [])
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal)
+            .Where(key => Find(key)?.Damage.Exists(damage => accepts(damage.Step)) == true)
+            .ToList();
+        if (keys.Count > 0)
+            LogProofs.Apply(context, corrections => keys.Count(key => TrySetAside(corrections, key, accepts)));
+    }
+
+    /// <summary>Whether a request used a key after one of these mechanisms had damaged it.</summary>
+    public bool MetDamage(Attempt attempt, Predicate<string> accepts) => !ModelCorrections.IsModelled(attempt)
+        && !RedisKeys.AreNamedBy(attempt)
+        && LoggedWrites.KeysOf(attempt).SelectMany(key => Find(key)?.Damage ?? [])
+            .Any(damage => damage.Only is null && damage.From < attempt.Completion.Index && accepts(damage.Step));
+
+    /// <summary>Names the damage of a key that has no order, so that causes keep bugs apart.</summary>
+    public CheckResult Diagnose(CheckResult result, Predicate<Finding> isExcused) => result with
+    {
+        Findings =
+        [
+            .. result.Findings.Select(finding => finding is { Key: { } key, Subject: not null, Diagnosis: null }
+                && finding.Is(HistoryKinds.NotLinearizable)
+                && Find(key)?.Damage.Find(one => one.Only is null && !isExcused(finding with { Step = one.Step }))
+                    is { } first
+                    ? finding with { Diagnosis = first.Step }
+                    : finding),
+        ],
+    };
+
+    /// <summary>A breach of consistency. A difference that a model names is no effect of a race.</summary>
+    private static bool IsAnomaly(Finding finding) =>
+        finding is { Variant: null, Capture: null, Operations.IsEmpty: false }
+        && KindCatalogue.Of(finding.Kind).CanBeQuarantined
+        && MechanismCatalogue.Of(finding.Kind).Scope is MechanismScope.Key or MechanismScope.Itself;
+
+    /// <summary>A register has one row, so other explanations know exactly what became of each write.</summary>
+    private (KeyRows Rows, List<KeyDamage> Damage)? Find(string key)
+    {
+        if (_keys.TryGetValue(key, out var known))
+            return known;
+        if (Log.OperationsOn(key).All(one => one.Invocation.Function is FunctionName.Read or FunctionName.Write)
+            || CommitIndex.Of(evidence).CommitsOf(key) is not { } commits || commits.Exists(HasUnsentValue))
+            return _keys[key] = null;
+        try
+        {
+            var rows = new KeyRows(CommitIndex.Of(evidence), Log, key, commits);
+            return _keys[key] = (rows, new DamageFinder(CommitIndex.Of(evidence), Log, rows).Find());
+        }
+        catch (InvalidDataException)
+        {
+            return _keys[key] = null;
+        }
+    }
+
+    /// <summary>Whether it stored a canary that no write sent, or only one that failed. No race does that.</summary>
+    private bool HasUnsentValue(LoggedCommit commit) => commit.Stored
+        .SelectMany(row => Log.MarkedIn(RowValues.ContentOf(row)))
+        .Any(canary => Log.WritersOf(canary).All(writer => writer.Completion.Type == OperationType.Fail));
+
+    private bool TrySetAside(Corrections corrections, string key, Predicate<string> accepts)
+    {
+        var (rows, damage) = Find(key)!.Value;
+        var own = damage.FindAll(one => accepts(one.Step));
+        var from = own.Where(one => one.Only is null).Min(one => (long?)one.From) ?? long.MaxValue;
+        var racers = own.SelectMany(one => one.Only ?? []).ToHashSet(ReferenceEqualityComparer.Instance);
+        var affected = Log.OperationsOn(key).Where(one => one.Completion.Index > from || racers.Contains(one)).ToList();
+        if (affected.Find(
+            one => one.IsOk && !corrections.History.Weakened.Contains(one.Completion.Index) && !rows.Allows(one))
+            is { } wrong)
+        {
+            corrections.Decline(
+                $"#{wrong.Completion.Index} does not show what the rows of {PrintableText.Of(key)} held");
+            return false;
+        }
+
+        foreach (var attempt in affected)
+        {
+            // An append that began before the damage may have been read before it.
+            if (attempt.Invocation.Function == FunctionName.Txn)
+                corrections.RemoveSteps(
+                    attempt, one => one[1].Text == key && (ReadingCalls.IsRead(one) || IsUnseen(attempt, one)));
+            else if (attempt.Completion.Index <= from)
+                corrections.MakeIndeterminate(attempt);
+        }
+
+        new ModelCorrections(corrections)
+            .Abandon(affected.Where(one => one.Invocation.Function != FunctionName.Txn), from);
+        return true;
+
+        bool IsUnseen(Attempt writer, OperationValue write) =>
+            writer.Completion.Index > from && !Log.OperationsOn(key).Any(
+            reader => reader.IsOk && reader.Completion.Index <= from
+                && StoredKey.TextsIn(reader.Completion.Value).Contains(write[2].Text, StringComparer.Ordinal));
+    }
+}

@@ -1,0 +1,110 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Damage;
+
+/// <summary>What the rows of one key held over time, as the values that its workload puts into a history.</summary>
+internal sealed class KeyRows
+{
+    private readonly LoggedWrites _log;
+    private readonly List<RowSet> _states = [RowSet.Empty];
+    private readonly List<HistorySpan> _spans;
+    private readonly Dictionary<int, Contents> _contents = [];
+
+    public KeyRows(CommitIndex index, LoggedWrites log, string key, List<LoggedCommit> commits)
+    {
+        (_log, Key, Commits, _spans) = (log, key, commits, commits.ConvertAll(index.SpanOf));
+        commits.ForEach(commit => _states.Add(_states[^1].With(commit.Stored)));
+    }
+
+    public string Key { get; }
+
+    public List<LoggedCommit> Commits { get; }
+
+    public RowSet Before(int position) => _states[position];
+
+    /// <summary>Whether a commit left rows that contradict each other in another way than before.</summary>
+    public bool IsDamagedBy(int position) => Read(position + 1).Damage > Read(position).Damage;
+
+    /// <summary>
+    /// Whether a reply shows only what the rows held while its request ran. A read of the whole key must also show
+    /// all that they held throughout.
+    /// </summary>
+    public bool Allows(Attempt attempt)
+    {
+        var first = _spans.TakeWhile(span => span.Before <= attempt.Invocation.Index).Count();
+        var last = Math.Max(first, _spans.FindLastIndex(span => span.After < attempt.Completion.Index) + 1);
+        var states = Enumerable.Range(first, last - first + 1).Select(Read).ToList();
+        var (isModelled, sent) = (ModelCorrections.IsModelled(attempt), ValuesIn(attempt.Invocation.Value).ToList());
+        var isWhole = attempt.Invocation is { Function: FunctionName.Read, Value.IsNil: true }
+            || (attempt.Invocation.Function == FunctionName.Txn && StepsOf(attempt).All(ReadingCalls.IsRead));
+        return RepliesOf(attempt).All(reply => ValuesIn(reply).ToList() is var shown
+            && shown.CountBy(value => value, StringComparer.Ordinal).All(one => IsHeld(one.Key, one.Value))
+            && (!isWhole || states[0].Visible.Except(shown, StringComparer.Ordinal)
+                .All(missing => states.Exists(state => !state.Visible.Contains(missing)))));
+
+        // An account without a row has its opening balance, and an API call has much in its reply besides values.
+        bool IsHeld(string value, int times) => _log.IsCanary(value)
+            ? times <= states.Max(state => state.Held[value].Count()) + sent.Count(own => own == value)
+            : isModelled || attempt.Invocation is { Function: FunctionName.Read, Value.Count: > 0 }
+                || sent.Contains(value)
+                || states.Exists(state => state.Held.Contains(value))
+                || (attempt.Completion.Value.Items ?? [])
+                    .Any(pair => pair is { Count: 2, Items: [{ Text: { } account }, _] }
+                    && ValuesIn(pair).Contains(value, StringComparer.Ordinal)
+                    && _states[first][account].IsEmpty && !_states[^1][account].IsEmpty);
+    }
+
+    private IEnumerable<OperationValue> StepsOf(Attempt transaction) =>
+        (transaction.Completion.Value.Items ?? []).Where(step => step.Count == 3 && step[1].Text == Key);
+
+    private IEnumerable<OperationValue> RepliesOf(Attempt attempt) => attempt.Invocation.Function == FunctionName.Txn
+        ? StepsOf(attempt).Where(ReadingCalls.IsRead).Select(step => step[2])
+        : [attempt.Completion.Value];
+
+    private IEnumerable<string> ValuesIn(OperationValue value) =>
+        value.Items?.SelectMany(ValuesIn) ?? (value.IsNil ? [] : ValuesIn(value.Text ?? value.ToString()));
+
+    /// <summary>A history has a long value as its canary.</summary>
+    private List<string> ValuesIn(string text) =>
+        _log.MarkedIn(Encoding.Latin1.GetBytes(text)) is [_, ..] canaries ? canaries : [text];
+
+    private Contents Read(int position)
+    {
+        if (_contents.TryGetValue(position, out var known))
+            return known;
+
+        var (state, held, visible, damage) = (_states[position], new List<string>(), new List<string>(), 0L);
+        foreach (var owner in state.Owners)
+        {
+            var rows = state[owner].Select(row => new Mutation(row.Key, row.Value)).ToList();
+            var values = new RedisRows(owner, state[owner]).ReadValues();
+            var numbers = rows.Select(RowValues.NumberIn).OfType<long>().Select(RedisNumbers.Format).ToList();
+            var canaries = rows.SelectMany(row => _log.MarkedIn(RowValues.ContentOf(row))).ToList();
+            held.AddRange([owner, .. numbers, .. canaries, .. rows.Select(row => RowName.Of(row).Part)]);
+            held.AddRange(
+                values.SelectMany(value => value.Strays).Where(stray => !ValuesIn(stray).Exists(_log.IsCanary)));
+            damage += owner == Key ? values.Sum(value => Math.Abs(value.Count - value.Length) + value.Strays.Count) : 0;
+            visible.AddRange(values.FirstOrDefault() switch
+            {
+                { Entry.Type: RedisEntry.List } list => ValuesIn(list.Entry.Items),
+                { Entry.Type: RedisEntry.Set } set => ValuesIn(set.Entry.Items),
+                { Entry.Type: RedisEntry.Text } => numbers,
+                { Entry.Type: RedisEntry.Stream, IsIntact: false } => [],
+                _ => canaries,
+            });
+        }
+
+        return _contents[position] =
+            new Contents(held.ToLookup(one => one, StringComparer.Ordinal), [.. visible], damage);
+    }
+
+    /// <param name="Held">What some row holds.</param>
+    /// <param name="Visible">What a read of the whole key must find.</param>
+    /// <param name="Damage">In how many elements the rows contradict each other.</param>
+    private sealed record Contents(ILookup<string, string> Held, HashSet<string> Visible, long Damage);
+}

@@ -1,0 +1,41 @@
+namespace Elastickv.Jepsen.Checker.Explanations.Replay;
+
+/// <summary>
+/// What the stores of one Raft group show of its requests. A node may refuse any request, so only they can tell. They
+/// tell nothing where replicas disagree, have collected the versions, or hold no row at all.
+/// </summary>
+internal sealed class StoredOutcomes(List<LoggedRequest> requests, GroupStore[] stores)
+{
+    private readonly ILookup<(string, ulong), LoggedRequest> _commits =
+        requests.Where(one => one.Phase == RequestPhase.Commit).ToLookup(one => one.Transaction);
+
+    /// <summary>Whether every replica stored all its rows. Those of a PREPARE are stored by a later COMMIT.</summary>
+    public bool HasAll(LoggedRequest request) =>
+        request.Rows.Count > 0
+        && (request.Phase == RequestPhase.Prepare ? _commits[request.Transaction] : [request]).Any(commit =>
+            commit.Index >= request.Index && HoldsEverywhere(commit, store =>
+                request.Rows.TrueForAll(row => Find(store, commit, row.Key)?.HasValue(row.Value) == true)));
+
+    /// <summary>Whether no replica stored any of its rows.</summary>
+    public bool LacksAll(LoggedRequest request) => request.Rows.Count > 0 && HoldsEverywhere(request, store =>
+        !request.Rows.Exists(row => Find(store, request, row.Key)?.HasValue(row.Value) == true));
+
+    /// <summary>
+    /// Gives the rows of a COMMIT the values that every replica stored, and leaves out those that none did.
+    /// </summary>
+    public List<Mutation> Correct(LoggedRequest commit, List<Mutation> rows) =>
+    [
+        .. from row in rows
+           where !HoldsEverywhere(commit, store => Find(store, commit, row.Key) is null)
+           let stored = Find(stores[0], commit, row.Key) ?? row
+           select HoldsEverywhere(commit, store => Find(store, commit, row.Key)?.HasValue(stored.Value) == true)
+               ? stored : row,
+    ];
+
+    private static Mutation? Find(GroupStore store, LoggedRequest request, string key) =>
+        store.ByVersion.GetValueOrDefault((key, request.Commit));
+
+    private bool HoldsEverywhere(LoggedRequest request, Predicate<GroupStore> holds) =>
+        Array.FindAll(stores, store => store.Index >= request.Index && store.Versions.Count > 0) is [_, ..] passed
+        && Array.TrueForAll(passed, store => request.Commit > store.RetentionMark && holds(store));
+}

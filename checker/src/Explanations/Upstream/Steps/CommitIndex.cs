@@ -1,0 +1,90 @@
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>The commits of a run, by the key that the history has for their rows.</summary>
+internal sealed class CommitIndex
+{
+    private readonly RunEvidence _evidence;
+    private readonly LoggedWrites _log;
+    private readonly Dictionary<string, string> _tables = new(StringComparer.Ordinal);
+    private readonly ILookup<string, LoggedCommit> _commits;
+
+    private CommitIndex(RunEvidence evidence)
+    {
+        (_evidence, _log) = (evidence, LogProofs.Read(evidence));
+        foreach (var sent in evidence.Attempts.Select(attempt => attempt.Invocation).Where(one => one.Key is not null))
+        {
+            foreach (var step in (sent.Value.Items ?? []).Where(step => step.Items is [{ Text: "CreateTable" }, _, _]))
+                _tables[$"{ServiceExchange.Parse(step, isAnswered: false).Request["TableName"]}"] = sent.Key!;
+        }
+
+        All = LoggedCommit.FindAll(Replay);
+        _commits = All
+            .SelectMany(commit => commit.Proposed.Select(KeyOf).Distinct(StringComparer.Ordinal), (commit, key) =>
+                (commit, key))
+            .ToLookup(one => one.key, one => one.commit, StringComparer.Ordinal);
+        HasTables = Replay.Requests.Any(request =>
+            request.Rows.Exists(row => row.Key.StartsWith(StoredItems.TablePrefix, StringComparison.Ordinal)));
+    }
+
+    public LogReplay Replay => _log.Replay;
+
+    /// <summary>Whether the node stores DynamoDB tables in the layout of <see cref="StoredItems"/>.</summary>
+    public bool HasTables { get; }
+
+    public List<LoggedCommit> All { get; }
+
+    private ILookup<long?, LoggedCommit> BySender =>
+        field ??= All.ToLookup(commit => SenderOf(commit)?.Invocation.Index);
+
+    public static CommitIndex Of(RunEvidence evidence) => evidence.Share(() => new CommitIndex(evidence));
+
+    /// <summary>Null unless the logs hold every write of the key, and a store confirms them.</summary>
+    public List<LoggedCommit>? CommitsOf(string key)
+    {
+        var end = Replay.Gaps.Count == 0 ? long.MaxValue
+            : Replay.Groups is [{ Id: null } only] ? _log.SpanOf(only.Requests[^1]).After
+            : -1;
+        var isWhole = Replay.Groups.Count > 0
+            && !_log.OperationsOn(key)
+                .Any(one => one.Invocation.Function != FunctionName.Read && one.Completion.Index > end);
+        return isWhole && _commits[key].SelectMany(commit => commit.Entries)
+            .All(one => Replay.GroupOf(one).IsConfirmed(one, out _))
+            ? [.. _commits[key].Select(commit => commit.Keep(row => KeyOf(row) == key))]
+            : null;
+    }
+
+    /// <summary>When a commit took its last lock or was applied. From then on, no read can pass it by.</summary>
+    public HistorySpan SpanOf(LoggedCommit commit) => new(
+        commit.Checks.Min(entry => _log.SpanOf(entry).After), commit.Checks.Max(entry => _log.SpanOf(entry).Before));
+
+    /// <summary>Null unless it stored a new canary.</summary>
+    public Attempt? SenderOf(LoggedCommit commit) =>
+        commit.Entries.Select(_log.OperationOf).OfType<Attempt>().FirstOrDefault();
+
+    public IEnumerable<LoggedCommit> CommitsBy(Attempt sender) => BySender[sender.Invocation.Index];
+
+    public long TimeOf(long index) => _evidence.Run.History[(int)Math.Min(index, _evidence.Run.History.Count - 1)].Time;
+
+    /// <summary>Whether a transaction can have held a lock on a row of these keys while a call ran.</summary>
+    public bool MayBeLocked(Call call, Func<string, bool> isOwner) =>
+        Replay.Groups.Count > 1 && Replay.Groups.Any(group =>
+        group.Requests.Exists(prepare => prepare is { Phase: RequestPhase.Prepare, Outcome: RequestOutcome.Applied }
+            && _log.SpanOf(prepare).After < call.CompleteIndex
+            && prepare.Rows.Exists(row =>
+                (group.Rules.UnlockerOf(prepare, row.Key) is not { } end || _log.SpanOf(end).Before > call.InvokeIndex)
+                && isOwner(RowName.OwnerOf(row.Key)))));
+
+    /// <summary>A history may have a table, a field of a hash, or all accounts together as one key.</summary>
+    private string KeyOf(Mutation row)
+    {
+        var key = _tables.GetValueOrDefault(RowName.TableOf(row.Key) ?? "\0") ?? _log.KeyOf(RowName.OwnerOf(row.Key));
+        return _log.OperationsOn(key).Any() ? key
+            : RowName.Of(row) is { Family: RowFamily.HashField } name ? name.Part
+            : _log.CanariesIn(row).Select(_log.WriterOf).FirstOrDefault()?.Invocation.Key ?? key;
+    }
+}

@@ -1,0 +1,224 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>
+/// The commits of one group of keys in the order of their timestamps, and how a step fits among them.
+/// </summary>
+internal sealed class KeyCommits
+{
+    /// <summary>A step is tried without each subset of so many concurrent commits.</summary>
+    private const int MaxMissed = 4;
+
+    private readonly CommitIndex _log;
+    private readonly IRowModel _model;
+    private readonly List<LoggedCommit> _commits;
+    private readonly List<RowSet> _states = [RowSet.Empty];
+    private readonly List<HistorySpan> _spans;
+    private readonly List<List<ClientStep>> _senders;
+    private readonly Dictionary<(ClientStep?, int, bool), StepPlacement> _placements = [];
+
+    public KeyCommits(CommitIndex log, IRowModel model, List<LoggedCommit> commits)
+    {
+        (_log, _model, _commits) = (log, model, commits);
+        commits.ForEach(commit => _states.Add(_states[^1].With(commit.Stored)));
+        _spans = commits.ConvertAll(log.SpanOf);
+        _senders =
+        [
+            .. commits.Zip(_spans, (commit, span) => model.Steps
+                .Where(step => !step.IsReadOnly && step.Call.InvokeIndex < span.Before && EndOf(step) > span.After
+                    && commit.Owners.Any(step.Names))
+                .ToList()),
+        ];
+    }
+
+    /// <summary>Whether a known issue accepts the steps of this name.</summary>
+    public required Predicate<string> IsListed { get; init; }
+
+    public int Count => _commits.Count;
+
+    /// <summary>How many commits can have got their timestamps before an event.</summary>
+    public int CountBefore(long index) => _spans.FindLastIndex(span => span.After < index) + 1;
+
+    /// <summary>Supposes that a step saw the commits before a position, and stored nothing.</summary>
+    public StepPlacement PlaceBefore(ClientStep step, int position) =>
+        Remember((step, position, false), () => Place(step, position, commit: null));
+
+    /// <summary>Supposes that a step made a commit; null if it cannot have.</summary>
+    public StepPlacement? PlaceAt(ClientStep step, int position) => _senders[position].Contains(step)
+        ? Remember((step, position, true), () => Place(step, position, _commits[position]))
+        : null;
+
+    /// <summary>Supposes that no step made a commit.</summary>
+    public StepPlacement PlaceUnrequested(int position) => Remember((null, position, true), () =>
+    {
+        var commit = _commits[position];
+        var none = new StepPlacement(null, commit, 0);
+        if (IsInvisible(_states[position], commit.Stored, position))
+            return none;
+        if (commit.IsMixed || (commit.Dropped.Count > 0 && IsInvisible(_states[position], commit.Proposed, position)))
+            return none.Add(StepPlacement.Torn, FindDrops(commit));
+
+        var missed = ListViews(null, position, commit).Find(view => IsInvisible(view.Rows, commit.Proposed, position));
+        return missed.Missed is [_, ..] && missed.Missed.TrueForAll(at => FindReason(null, commit, at) is not null)
+            ? none.Add(StepPlacement.Torn, missed.Missed.Select(at => Miss(null, commit, at)))
+            : none.Add(StepPlacement.Unrequested, new WrongStep(null, StepEffects.Unrequested, () => ""));
+    });
+
+    private static long EndOf(ClientStep step) => step.Call.IsOk ? step.Call.CompleteIndex : long.MaxValue;
+
+    private static IEnumerable<WrongStep> FindDrops(LoggedCommit commit) => commit.IsMixed
+        ? [new WrongStep(null, StepEffects.Of(DropReason.SharedIdentity), () => "")]
+        : commit.Dropped.Where(one => !RowName.IsFence(one.Row.Key)).DistinctBy(one => one.Reason).Select(one =>
+            new WrongStep(null, StepEffects.Of(one.Reason), () =>
+                $"The row {PrintableKey.Of(Encoding.Latin1.GetBytes(one.Row.Key))} was not written."));
+
+    private StepPlacement Remember((ClientStep?, int, bool) key, Func<StepPlacement> create) =>
+        _placements.GetValueOrDefault(key) ?? (_placements[key] = create());
+
+    private bool IsInvisible(RowSet before, IEnumerable<Mutation> rows, int position) =>
+        _model.IsInvisible(before, before.With(rows), _log.TimeOf(_spans[position].Before));
+
+    private StepPlacement Place(ClientStep step, int position, LoggedCommit? commit)
+    {
+        var result = step.Check(_states[position], _states[commit is null ? position : position + 1]);
+        var plain = StepPlacement.Of(step, commit, result);
+        if (result.Fault is null && (commit is null || !result.IsApproximate))
+            return plain;
+
+        var views = ListViews(step, position, commit).ConvertAll(view =>
+            (view.Missed, Result: step.Check(view.Rows, view.Rows.With(commit?.Proposed ?? []))));
+        if (result.Fault is null)
+        {
+            // Almost anything fits damaged rows, which it may never have seen.
+            var exact =
+                views.Find(view => view.Result is { Fault: null, IsApproximate: false } && view.Missed.TrueForAll(at =>
+                _commits[at].Timestamp > commit!.Snapshot && FindReason(step, commit, at) is not null));
+            return plain.Add(0, (exact.Missed ?? []).Select(at => Miss(step, commit, at)));
+        }
+
+        var drops = commit is null ? [] : FindDrops(commit).ToList();
+        if (commit is { IsMixed: true } && views.Exists(view => view.Result.WrongReplies.IsEmpty))
+            return new StepPlacement(step, commit, StepPlacement.Torn, [.. drops]);
+
+        var best = views.Select(view => AddMisses(StepPlacement.Of(step, commit, view.Result), view.Missed, position))
+            .Concat(IsListed(result.Fault.Name) ? [] : FindTorn(step, commit, views))
+            .Select(placement => placement.Add(drops.Count == 0 ? 0 : StepPlacement.Proven, drops))
+            .MinBy(placement => placement.Cost)!;
+        if (commit is null && best.Cost >= StepPlacement.Wrong)
+            best = NameCircumstances(best, position);
+
+        // A known bug of one kind of request is the likeliest reason, however often it shows.
+        return best.Faults is [{ Request: not null } fault, ..] && IsListed(fault.Name)
+            ? best with { Cost = best.Cost - StepPlacement.Wrong + StepPlacement.Approximate }
+            : best;
+    }
+
+    /// <summary>
+    /// The rows that a step may have read: with all earlier commits, and without some concurrent ones.
+    /// </summary>
+    private List<(List<int> Missed, RowSet Rows)> ListViews(ClientStep? step, int position, LoggedCommit? commit)
+    {
+        var open = Enumerable.Range(0, position).Where(at => MayMiss(step, commit, at)).ToList();
+        var latest = open.TakeLast(MaxMissed).ToList();
+        var subsets = Enumerable.Range(0, 1 << latest.Count)
+            .Select(bits => latest.Where((_, bit) => ((bits >> bit) & 1) == 1).ToList())
+            .Concat(open.SkipLast(MaxMissed).Select((_, from) => open[from..]));
+        return [.. subsets.OrderBy(missed => missed.Count).Select(missed => (missed, Without(missed)))];
+
+        RowSet Without(List<int> missed) => missed is [var first, ..]
+            ? Enumerable.Range(first, position - first).Except(missed)
+                .Aggregate(_states[first], (rows, at) => rows.With(_commits[at].Stored))
+            : _states[position];
+    }
+
+    /// <summary>To miss a write that was acknowledged before the step began is a stale read, and no race.</summary>
+    private bool MayMiss(ClientStep? step, LoggedCommit? commit, int position)
+    {
+        var other = _commits[position];
+        var isRival = step is null
+            ? other.Owners.Overlaps(commit!.Owners)
+            : step.Call.InvokeIndex < _spans[position].Before && other.Owners.Any(step.Names)
+                && (_senders[position]
+                    .Exists(sender => sender.Call.Index != step.Call.Index && EndOf(sender) > step.Call.InvokeIndex)
+                    || IsInvisible(_states[position], other.Stored, position));
+        return isRival && (other.Timestamp > commit?.Snapshot || Overtakes(commit, other)
+            || RaceReasons.MayLandBelow(_log.Replay, other, commit));
+    }
+
+    /// <summary>The check for conflicts that failed is that of the write which was applied second.</summary>
+    private RaceReason? FindReason(ClientStep? step, LoggedCommit? commit, int position)
+    {
+        var other = _commits[position];
+        var reversed = commit?.Timestamp > other.Snapshot && Overtakes(commit, other)
+            ? _senders[position].Where(sender => sender != step).Min(sender => Find(sender, other, commit))
+            : null;
+        return commit is null ? RaceReason.LateCommit : reversed ?? Find(step, commit, other);
+
+        RaceReason? Find(ClientStep? sender, LoggedCommit unaware, LoggedCommit missed) => RaceReasons.Find(
+            _log.Replay,
+            unaware,
+            missed,
+            sender?.Call.Function,
+            missed.Owners.Where(key => sender?.Names(key) ?? unaware.Owners.Contains(key)),
+            _states[position]);
+    }
+
+    private bool Overtakes(LoggedCommit? commit, LoggedCommit other) =>
+        commit is { IsTwoPhase: false } && !other.IsTwoPhase && commit.Entries[0].Order < other.Entries[0].Order
+        && _log.Replay.GroupOf(commit.Entries[0]) == _log.Replay.GroupOf(other.Entries[0]);
+
+    private WrongStep Miss(ClientStep? step, LoggedCommit? commit, int missed) => new(
+        null,
+        StepEffects.Of(FindReason(step, commit, missed)),
+        () => $"It did not see the write of {_log.Replay.Describe(_commits[missed].Entries[0])}.");
+
+    /// <summary>
+    /// A write that left no trace may count as just before those that it missed, whatever the reason.
+    /// </summary>
+    private StepPlacement AddMisses(StepPlacement placement, List<int> missed, int position)
+    {
+        var (step, commit) = (placement.Step, placement.Commit);
+        var isTraceless = commit is not null && IsInvisible(_states[position], commit.Stored, position);
+        return missed.Aggregate(
+            placement.Add(missed.Count == 0 ? 0 : StepPlacement.Proven),
+            (sum, at) => FindReason(step, commit, at) is not null ? sum.Add(1, Miss(step, commit, at))
+                : isTraceless ? sum.Add(StepPlacement.Deviating)
+                : sum.Add(StepPlacement.Proven, Miss(step, commit, at)));
+    }
+
+    /// <summary>
+    /// A late commit can land between two reads of one request. Then each reply fits a view of its own, or the rows
+    /// that it wrote fit none.
+    /// </summary>
+    private IEnumerable<StepPlacement> FindTorn(
+        ClientStep step, LoggedCommit? commit, List<(List<int> Missed, StepResult Result)> views)
+    {
+        var results = views.ConvertAll(view => view.Result);
+        var isTorn = commit is not null && results.TrueForAll(one => one.HasWrongRows)
+            ? results.Exists(one => one.Fault?.Effect != StepEffects.Invented)
+            : results.Exists(one => !one.HasWrongRows)
+                && !results[0].WrongReplies.Any(at => results.TrueForAll(one => one.WrongReplies.Contains(at)));
+        return views.SelectMany(view => view.Missed)
+            .Where(at => isTorn && !(_commits[at].Timestamp > commit?.Snapshot))
+            .Take(1)
+            .Select(at => new StepPlacement(step, commit, StepPlacement.Torn, Miss(step, commit, at)));
+    }
+
+    /// <summary>Adds what only the log shows to the name of a wrong reply.</summary>
+    private StepPlacement NameCircumstances(StepPlacement placement, int position)
+    {
+        var (step, fault) = (placement.Step!, placement.Faults[0]);
+        if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
+            step.Call, owner => step.Names(owner) && _states[^1].Owners.Contains(owner, StringComparer.Ordinal)))
+            fault = fault with { Request = $"{fault.Request} that is locked" };
+        else if (fault.Effect is StepEffects.WrongReply or StepEffects.Invented
+            && _states.Take(position).TakeLast(2 * MaxMissed).Any(old => step.Check(old, old) == StepResult.Right))
+            fault = fault with { Request = null, Effect = StepEffects.Stale };
+        return placement with { Faults = placement.Faults.SetItem(0, fault) };
+    }
+}

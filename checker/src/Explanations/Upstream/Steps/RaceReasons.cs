@@ -1,0 +1,89 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>Tells from their log entries why two concurrent writes did not conflict.</summary>
+internal static class RaceReasons
+{
+    /// <summary>
+    /// Whether a commit can have been applied after a snapshot that includes its timestamp was taken.
+    /// </summary>
+    /// <param name="replay">The logs. The order between those of several groups is unknown.</param>
+    /// <param name="commit">The commit.</param>
+    /// <param name="reader">The commit that names the snapshot; null for a request that has no entry.</param>
+    public static bool MayLandBelow(LogReplay replay, LoggedCommit commit, LoggedCommit? reader)
+    {
+        var entry = commit.Entries[0];
+        if (entry.Phase == RequestPhase.Commands || reader?.Snapshot >= reader?.Timestamp)
+            return false;
+        return replay.Groups.Count > 1
+            || (entry.IsLate
+                && (reader?.Entries[0] is not { } own || own.Order < entry.Order || replay.LandedBelow(entry, own)));
+    }
+
+    /// <summary>Null if no known mechanism fits.</summary>
+    /// <param name="replay">The logs.</param>
+    /// <param name="unaware">The commit that missed a write.</param>
+    /// <param name="missed">The write.</param>
+    /// <param name="function">How the first was sent.</param>
+    /// <param name="keys">The keys of the write that the first used.</param>
+    /// <param name="before">The rows before that write.</param>
+    public static RaceReason? Find(
+        LogReplay replay, LoggedCommit unaware, LoggedCommit missed, string? function, IEnumerable<string> keys,
+            RowSet before)
+    {
+        if (missed.Timestamp <= unaware.Snapshot)
+            return RaceReason.LateCommit;
+        if (unaware.Checks.Concat(missed.Checks).Any(entry => entry.OverlookedConflict))
+            return RaceReason.LongerName;
+
+        var shared = (
+            from check in unaware.Checks
+            from entry in missed.Entries
+            where replay.GroupOf(check) == replay.GroupOf(entry)
+                && unaware.Listed.Intersect(entry.Written.Select(one => one.Row.Key), StringComparer.Ordinal).Any()
+            select entry.Order > check.Order
+                && !entry.Written.Exists(one => check.Rows.Exists(row => row.Key == one.Row.Key))).ToList();
+        if (shared.Count == 0)
+        {
+            return keys.Select(key => FindUnlisted(replay, function, unaware, missed, key, before))
+                .FirstOrDefault(reason => reason is not null);
+        }
+
+        // Only a row that was merely read, and written after the check, can get past it.
+        return shared.Contains(false) ? null
+            : unaware.IsTwoPhase || missed.IsTwoPhase ? RaceReason.UnlockedRead
+            : RaceReason.LateCommit;
+    }
+
+    private static RaceReason? FindUnlisted(
+        LogReplay replay, string? function, LoggedCommit unaware, LoggedCommit missed, string key, RowSet before)
+    {
+        var isListed = unaware.Listed.Any(row => RowName.OwnerOf(row) == key);
+        if (!isListed && function is RedisHistory.Script)
+            return RaceReason.ScriptRead;
+        if (function != ServiceHistory.Request && unaware.Owners.Contains(key)
+            && (IgnoresFences(unaware, key) || IgnoresFences(missed, key)))
+            return RaceReason.NoFence;
+
+        var checkedGroups = unaware.Checks.ConvertAll(replay.GroupOf);
+        if (missed.Entries.Exists(entry => !checkedGroups.Contains(replay.GroupOf(entry))
+            && entry.Written.Exists(one => RowName.OwnerOf(one.Row.Key) == key)))
+            return RaceReason.OtherGroup;
+        return function == RedisHistory.Multi && isListed && !unaware.Owners.Contains(key) && before[key].IsEmpty
+            ? RaceReason.AbsentKey
+            : null;
+    }
+
+    /// <summary>What adds to a list, hash, set or sorted set uses the fences. If it does not, that is new.</summary>
+    private static bool IgnoresFences(LoggedCommit commit, string key) =>
+        !commit.Listed.Any(row => RowName.IsFence(row) && RowName.OwnerOf(row) == key)
+        && !commit.Entries.SelectMany(entry => entry.Written).Any(one =>
+            one.Row.Value is not null && !one.Row.HasValue(one.Previous?.Row.Value)
+            && RowName.Of(one.Row)
+                is { Family: RowFamily.ListItem or RowFamily.HashField or RowFamily.SetMember or RowFamily.Score } name
+            && name.Name == key);
+}

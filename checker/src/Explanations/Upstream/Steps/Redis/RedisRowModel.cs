@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>The Redis commands on one group of keys, and what their rows mean.</summary>
+internal sealed class RedisRowModel : IRowModel
+{
+    private const long Millisecond = 1_000_000;
+
+    private readonly Dictionary<object, StoredKey> _keys = new(ReferenceEqualityComparer.Instance);
+    private readonly NodeClock _clock;
+    private readonly long _clocksUntil;
+
+    /// <exception cref="NotSupportedException">The model does not cover a command.</exception>
+    public RedisRowModel(IEnumerable<Call> calls, NodeClock clock, long clocksUntil)
+    {
+        (_clock, _clocksUntil) = (clock, clocksUntil);
+        var parsed = calls.Select(call => RedisCall.Parse(call, clocksUntil)).Where(call => call.Matters).ToList();
+        if (parsed.Exists(
+            call => call.IsMalformed || call.Commands.Any(command => !command.IsCovered || command.IsFlush)))
+            throw new NotSupportedException("the model does not cover a command");
+
+        var scans = new ReverseScans(parsed.SelectMany(call => call.Commands));
+        Steps =
+        [
+            .. from call in parsed
+               from part in (call.IsTransaction ? [call.Steps] : call.Steps.Select(step => ImmutableArray.Create(step)))
+                   .Index()
+               select new Request(this, call with { Steps = part.Item, Scans = scans }, part.Index),
+        ];
+    }
+
+    public IReadOnlyList<ClientStep> Steps { get; }
+
+    public StoredKey Read(RowSet rows, string owner) => _keys.GetValueOrDefault(rows[owner])
+        ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(owner, rows[owner]), _clock.ToRunTime));
+
+    public bool IsInvisible(RowSet before, RowSet after, long time)
+    {
+        var now = time > _clocksUntil ? TimeRange.Any : new TimeRange(0, time / Millisecond);
+        return after.Owners.All(owner => Read(before, owner) is var old && Read(after, owner) is var next
+            && (old.IsLegal
+                ? next.Holds(old.Entry, now) && (old.Entry is not null || next.Entry?.IsEmptied != false)
+                : next.Texts.Order(StringComparer.Ordinal)
+                    .SequenceEqual(old.Texts.Order(StringComparer.Ordinal), StringComparer.Ordinal)
+                    || (next.Entry is null && old.Deadlines.Exists(deadline => now.Latest >= deadline?.Earliest))));
+    }
+
+    private sealed class Request(RedisRowModel model, RedisCall call, int turn) : ClientStep(call.Call, turn)
+    {
+        private readonly HashSet<string> _owners = [.. call.Commands.SelectMany(RedisKeys.Of)];
+
+        public override bool IsReadOnly { get; } = call.IsReadOnly;
+
+        public override bool Names(string owner) => _owners.Contains(owner);
+
+        public override StepResult Check(RowSet before, RowSet after) =>
+            new RedisStepCheck(model, call, before, after).Run();
+
+        public override string ToString() => call.IsTransaction
+            ? $"{(Call.Function == RedisHistory.Script ? "The script" : "MULTI")} [{string.Join("; ", call.Commands)}]"
+            : $"{call.Steps[0].Command}";
+    }
+}

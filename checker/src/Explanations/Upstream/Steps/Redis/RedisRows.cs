@@ -1,0 +1,174 @@
+using System.Buffers.Binary;
+using System.Text;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>Reads the rows of one Redis key, as elastickv and the reference node lay them out.</summary>
+internal sealed class RedisRows
+{
+    public const string DeadlinePrefix = "!redis|ttl|";
+
+    private const int Number = sizeof(long);
+
+    private readonly ILookup<string, (string Name, byte[] Value)> _rows;
+
+    /// <param name="owner">The key, with one character for each byte.</param>
+    /// <param name="rows">Its live rows, in order.</param>
+    public RedisRows(string owner, IEnumerable<KeyValuePair<string, byte[]>> rows) => _rows = (
+        from row in rows
+        let at = row.Key.IndexOf(owner, row.Key.Length - row.Key.Split('|', 3)[^1].Length, StringComparison.Ordinal)
+        select (Prefix: row.Key[..Math.Max(0, at)].Split('\0')[0], Name: row.Key[(at + owner.Length)..], row.Value))
+        .ToLookup(row => row.Prefix, row => (row.Name, row.Value), StringComparer.Ordinal);
+
+    /// <summary>The deadline in the index of TTLs, which counts for a value that has none of its own.</summary>
+    public long IndexedDeadline => Read(Find(DeadlinePrefix), 0) ?? 0;
+
+    /// <summary>A value for each type that has a row. A correct key has at most one.</summary>
+    /// <exception cref="InvalidDataException">A row has an unknown format.</exception>
+    public List<StoredValue> ReadValues() =>
+    [
+        .. new[]
+        {
+            ReadString(), ReadList(),
+            ReadElements(
+                RedisEntry.Hash, "!hs|", "fld|", row => [Decode(row.Name), Encoding.UTF8.GetString(row.Value)]),
+            ReadElements(RedisEntry.Set, "!st|", "mem|", row => [Decode(row.Name)]),
+            ReadSortedSet(),
+            ReadWhole(RedisEntry.Hash, "\0RH\u0001"u8, all =>
+                all.Messages(1).Select(one => new[] { one.Text(1), one.Text(2) })),
+            ReadWhole(RedisEntry.Set, "\0RS\u0001"u8, all => all.Texts(1).Select(member => new[] { member })),
+            ReadWhole(RedisEntry.SortedSet, "\0RZ\u0001"u8, all => all.Messages(1).Select(one =>
+                new[] { one.Text(1), FormatScore(BinaryPrimitives.ReverseEndianness(Read(one.Bytes(2), 0) ?? 0)) })),
+            ReadStream(),
+        }.OfType<StoredValue>(),
+    ];
+
+    public static long? Read(ReadOnlySpan<byte> bytes, int field) =>
+        bytes.Length >= (field + 1) * Number ? BinaryPrimitives.ReadInt64BigEndian(bytes[(field * Number)..]) : null;
+
+    private static long Read(string name, int field) =>
+        Read(Encoding.Latin1.GetBytes(name), field) ?? throw StoredMessage.Unknown();
+
+    private static string Decode(string name) => Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(name));
+
+    private static string FormatScore(long bits) => RedisNumbers.Format(BitConverter.Int64BitsToDouble(bits));
+
+    private static OperationValue FormatId(long? time, long? sequence) =>
+        OperationValue.Of(
+            FormattableString.Invariant($"{unchecked((ulong)(time ?? 0))}-{unchecked((ulong)(sequence ?? 0))}"));
+
+    /// <summary>Puts the elements of a hash, set or sorted set into the order that the model keeps them in.</summary>
+    private static RedisEntry Sort(string type, IEnumerable<string[]> elements)
+    {
+        var sorted = type == RedisEntry.SortedSet
+            ? elements.OrderBy(one => RedisNumbers.ParseScore(one[1]) ?? throw StoredMessage.Unknown())
+                .ThenBy(one => one[0], Utf8Order.Instance)
+            : elements.OrderBy(one => one[0], StringComparer.Ordinal);
+        return new RedisEntry(type, RedisReply.Of(sorted.SelectMany(one => one)).Value);
+    }
+
+    /// <summary>The reference node stores each field of a stream's entry after its length.</summary>
+    private static List<string> SplitFields(ReadOnlySpan<byte> rest)
+    {
+        var fields = new List<string>();
+        while (BinaryPrimitives.TryReadUInt32BigEndian(rest, out var length) && length <= rest.Length - sizeof(int))
+        {
+            fields.Add(Encoding.UTF8.GetString(rest.Slice(sizeof(int), (int)length)));
+            rest = rest[(sizeof(int) + (int)length)..];
+        }
+
+        return fields;
+    }
+
+    private byte[]? Find(string prefix) => _rows[prefix].FirstOrDefault().Value;
+
+    private bool Has(string type, string element) =>
+        _rows.Contains(type + element) || _rows.Contains(type + "meta|") || _rows.Contains(type + "meta|d|");
+
+    private long Sum(string type, int field, int deltaField) => _rows[type + "meta|d|"].Aggregate(
+        Read(Find(type + "meta|"), field) ?? 0, (sum, row) => unchecked(sum + (Read(row.Value, deltaField) ?? 0)));
+
+    private StoredValue? ReadString()
+    {
+        if (Find(RowName.StringPrefix) is not { } body)
+            return null;
+        var hasHeader = StringValue.TryValue(body, out var text);
+        var entry =
+            new RedisEntry(RedisEntry.Text, RedisReply.Of([Encoding.UTF8.GetString(hasHeader ? text : body)]).Value);
+        return new StoredValue(entry, 1,
+            1) { Deadline = hasHeader ? Read(body.AsSpan(3..^text.Length), 0) ?? 0 : null };
+    }
+
+    private StoredValue? ReadList()
+    {
+        if (!Has("!lst|", "itm|"))
+            return null;
+        var (head, length) = (Sum("!lst|", 0, 0), Sum("!lst|", 2, 1));
+        var items = _rows["!lst|itm|"].ToLookup(
+            row => unchecked((Read(row.Name, 0) ^ long.MinValue) - head) is var at && at >= 0 && at < length,
+            row => Encoding.UTF8.GetString(row.Value));
+        return new StoredValue(new RedisEntry(RedisEntry.List, RedisReply.Of(items[true]).Value), items[true].Count(), length)
+        {
+            Deadline = Read(Find("!lst|meta|"), 3),
+            Strays = [.. items[false]],
+        };
+    }
+
+    private StoredValue? ReadElements(
+        string type, string prefix, string element, Func<(string Name, byte[] Value), string[]> read) =>
+            Has(prefix, element)
+        ? new StoredValue(Sort(type, _rows[prefix + element].Select(read)), _rows[prefix + element].Count(), Sum(prefix, 0, 0))
+        {
+            Deadline = Read(Find(prefix + "meta|"), 1),
+        }
+        : null;
+
+    private StoredValue? ReadSortedSet()
+    {
+        var set = ReadElements(
+            RedisEntry.SortedSet, "!zs|", "mem|", row => [Decode(row.Name), FormatScore(Read(row.Value, 0) ?? 0)]);
+        var strays = _rows["!zs|scr|"]
+            .Select(row => (Bits: Read(row.Name, 0), Name: Decode(row.Name[Number..])))
+            .Select(row => (row.Name, Score: FormatScore(row.Bits < 0 ? row.Bits ^ long.MinValue : ~row.Bits)))
+            .ToHashSet();
+        strays.SymmetricExceptWith(
+            (set?.Entry.Items.Items ?? []).Chunk(2).Select(pair => (pair[0].Text!, pair[1].Text!)));
+        return strays.Count == 0 ? set : (set ?? new StoredValue(Sort(RedisEntry.SortedSet, []), 0, 0)) with
+        {
+            Strays = [.. strays.SelectMany(one => new[] { one.Name, one.Score })],
+        };
+    }
+
+    /// <summary>Some commands store a whole collection in one row.</summary>
+    private StoredValue? ReadWhole(
+        string type, ReadOnlySpan<byte> mark, Func<StoredMessage, IEnumerable<string[]>> read) =>
+        Find($"!redis|{type}|") is { } body && read(new StoredMessage(body, mark)).ToList() is var elements
+            ? new StoredValue(Sort(type, elements), elements.Count, elements.Count)
+            : null;
+
+    private StoredValue? ReadStream()
+    {
+        var entries = _rows["!stream|entry|"]
+            .Select(row => (row.Name, Fields: new StoredMessage(row.Value, "\0RXE\u0001"u8).Texts(2).ToList()))
+            .Concat(_rows["!stream|ent|"].Select(row => (row.Name, Fields: SplitFields(row.Value))))
+            .Select(row =>
+                OperationValue.Of(FormatId(Read(row.Name, 0), Read(row.Name, 1)), RedisReply.Of(row.Fields).Value))
+            .ToList();
+        var header = Find("!stream|meta|");
+        if (header is null && entries.Count == 0)
+            return null;
+
+        // The reference node's header is shorter, and has the length last.
+        var (length, id) = header?.Length == 3 * Number ? (2, 0) : (0, 1);
+        var items = OperationValue.Of([FormatId(Read(header, id), Read(header, id + 1)), .. entries]);
+        return new StoredValue(new RedisEntry(RedisEntry.Stream, items), entries.Count, Read(header, length) ?? 0)
+        {
+            Deadline = Read(header, 3),
+        };
+    }
+}

@@ -1,0 +1,178 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>
+/// Runs one command, transaction or script on stored rows, and compares its replies and the rows that it left. On a
+/// key whose rows form no legal value, it may only show and store what those rows hold.
+/// </summary>
+internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet before, RowSet after)
+{
+    private const int MaxPaths = 64;
+
+    private readonly List<string> _keys =
+        [.. call.Commands.SelectMany(command => command.Keys).Distinct(StringComparer.Ordinal)];
+
+    /// <summary>The damaged keys, and those that a command has changed together with one.</summary>
+    private readonly HashSet<string> _uncertain = new(StringComparer.Ordinal);
+    private readonly List<int> _wrong = [];
+
+    private HeldValues Held => field ??= new HeldValues(call, _keys.ConvertAll(Old));
+
+    public StepResult Run()
+    {
+        _uncertain.UnionWith(_keys.Where(key => !Old(key).IsLegal));
+        List<Path> paths = [new([_keys.Aggregate(Keyspace.Empty, (all, key) => all.With(key, Old(key).Entry))], [])];
+        for (var at = 0; at < call.Steps.Length; at++)
+            paths = RunCommand(paths, at);
+
+        // The paths on which a key has expired come last. A deviation that the replies prove may leave any rows.
+        var path = paths.Find(one => _keys.TrueForAll(key => IsStored(one, key)))
+            ?? paths.FindLast(one => one.Deviations.Length == paths[0].Deviations.Length)!;
+        var wrongKey = _keys.Find(key => !IsStored(path, key) && (path.Deviations.IsEmpty || StoresUnknown(key)));
+        var changesOther = after.Owners.Except(_keys.Select(RedisKeys.ToOwner), StringComparer.Ordinal)
+            .Any(owner => after[owner] != before[owner]);
+        return new StepResult
+        {
+            Fault = changesOther
+                ? new WrongStep(null, StepEffects.Unrequested, () => "It changed a key that it does not name.")
+                : _wrong.FindAll(at => !Held.Allows(call.Steps[at])) is [var invented, ..] ? BlameReply(path, invented)
+                : wrongKey is not null && (_wrong.Count == 0 || after != before) ? BlameRows(path, wrongKey)
+                : _wrong is [var first, ..] ? BlameReply(path, first)
+                : null,
+            WrongReplies = [.. _wrong],
+            HasWrongRows = changesOther || wrongKey is not null,
+            LeavesOtherRows = wrongKey is null && !_keys.TrueForAll(key => IsStored(path, key)),
+            IsApproximate = _uncertain.Count > 0,
+            Deviations = path.Deviations,
+        };
+    }
+
+    private StoredKey Old(string key) => model.Read(before, RedisKeys.ToOwner(key));
+
+    private StoredKey New(string key) => model.Read(after, RedisKeys.ToOwner(key));
+
+    private bool StoresUnknown(string key) => !New(key).Texts.All(Held.Includes);
+
+    private bool IsStored(Path path, string key) =>
+        _uncertain.Contains(key) ? !StoresUnknown(key) : New(key).Holds(path.States[^1][key], call.Time);
+
+    private List<Path> RunCommand(List<Path> paths, int at)
+    {
+        var step = new CommandStep(call, at) { IsShared = true };
+        if (step.Command.Keys.Any(_uncertain.Contains))
+        {
+            if (call.Call.IsOk && !FitsDamagedKey(step, at))
+                _wrong.Add(at);
+            _uncertain.UnionWith(step.IsReadOnly ? [] : step.Command.Keys);
+            return paths.ConvertAll(path => path with { States = path.States.Add(path.States[^1]) });
+        }
+
+        if (Follow(call.Call.IsOk) is [_, ..] right)
+            return right;
+        _wrong.Add(at);
+        return Follow(isAnswered: false);
+
+        List<Path> Follow(bool isAnswered) =>
+        [
+            .. paths
+                .SelectMany(
+                    path => step.Run(path.States[^1], isAnswered, _ => true),
+                    (path, next) => new Path(path.States.Add(next.Contents), path.Deviations.AddRange(next.Deviations)))
+                .OrderBy(path => path.Deviations.Length)
+                .DistinctBy(path => path.States[^1])
+                .Take(MaxPaths),
+        ];
+    }
+
+    /// <summary>A single read of intact rows must show one of the key's values, under one of its deadlines.</summary>
+    private bool FitsDamagedKey(CommandStep step, int at)
+    {
+        if (call.IsTransaction || !step.IsReadOnly || step.Command.Keys is not [var name])
+            return Held.Allows(call.Steps[at]);
+        var key = Old(name);
+        if (key.Values.Count == 0 || key.Values.Exists(IsAmbiguous))
+            return Held.Allows(call.Steps[at]);
+        return key.Values.SelectMany(_ => key.Deadlines, (value, deadline) => value.Entry with { Expiry = deadline })
+            .Any(entry => step.Run(Keyspace.Empty.With(name, entry), isAnswered: true, _ => true).Any());
+
+        // A list or stream is read through its header. Elsewhere a wrong length only spoils what is counted.
+        bool IsAmbiguous(StoredValue value) => !value.IsIntact
+            && (value.Strays.Count > 0 || value.Length <= 0 || call.Steps[at].Reply.IsNumber
+                || value.Entry.Type is RedisEntry.List or RedisEntry.Stream);
+    }
+
+    private WrongStep BlameReply(Path path, int at)
+    {
+        var step = new CommandStep(call, at) { IsShared = true };
+        var key = step.Command.Keys.FirstOrDefault() ?? "";
+        var effect = !Held.Allows(call.Steps[at]) ? StepEffects.Invented
+            : after == before && step.Expect(Keyspace.Empty).Reply.Matches(call.Steps[at].Reply) ? StepEffects.NotFound
+            : StepEffects.WrongReply;
+        return new WrongStep(NameRequest(path, at, key), effect, () => (_uncertain.Contains(key)
+            ? $"{step.Command} returned {RedisReply.Describe(call.Steps[at].Reply)}."
+            : step.Describe(path.States[at]).Message) + $" The store held {Old(key)}.");
+    }
+
+    /// <summary>Blames the last command that replaced the key's value, or else the last that changed it.</summary>
+    private WrongStep BlameRows(Path path, string key)
+    {
+        var (expected, stored, owner) = (path.States[^1][key], New(key), RedisKeys.ToOwner(key));
+        var at = Enumerable.Range(0, call.Steps.Length).Where(one => call.Steps[one].Command.Keys.Contains(key))
+            .MaxBy(one => (Replaces(one), Changes(one), !call.Steps[one].Command.IsReadOnly, one));
+        var keepsOld = Replaces(at)
+            && (before[owner].Any(row => after[owner].GetValueOrDefault(row.Key) == row.Value)
+                || stored.Deadlines.Intersect(Old(key).Deadlines).Any(deadline => deadline is not null))
+            && (expected is null || stored.Values.Exists(value => value.Entry.Type == expected.Type));
+        var effect = StoresUnknown(key) ? StepEffects.Invented
+            : after[owner] == before[owner] ? StepEffects.NothingStored
+            : keepsOld ? StepEffects.OldRows
+            : stored.Values is not [{ Strays.Count: 0 }] || !stored.HasContentsOf(expected) ? StepEffects.WrongValue
+            : stored.IsLegal ? StepEffects.WrongTtl
+            : StepEffects.WrongLength;
+        return new WrongStep(NameRequest(path, at, key), effect, () =>
+            $"{PrintableText.Of(key)} held {Old(key)}. It now holds {stored}, but in Redis "
+            + $"{CallText.Shorten(PrintableText.Of(expected?.ToString() ?? "nothing"))}.");
+
+        bool Changes(int one) =>
+            !call.Steps[one].Command.IsReadOnly && path.States[one][key] != path.States[one + 1][key];
+
+        bool Replaces(int one) => Changes(one) && (path.States[one][key]?.Type != path.States[one + 1][key]?.Type
+            || (MayHaveExpired(path.States[one][key], key) && path.States[one + 1][key]?.Expiry is null));
+    }
+
+    private bool MayHaveExpired(RedisEntry? seen, string key) =>
+        (seen is null || seen == Old(key).Entry) && call.Time.Latest >= Old(key).Entry?.Expiry?.Earliest;
+
+    /// <summary>
+    /// Names a command by the state that its key was stored in, since that decides which rows it meets.
+    /// </summary>
+    private string NameRequest(Path path, int at, string key)
+    {
+        var old = call.Steps[at].Command is { Name: "RENAME", Keys: [var source, _] }
+            && Old(source).Entry is { IsEmptied: true } moved
+            ? moved
+            : Old(key).Entry;
+        var type = old?.Type == RedisEntry.SortedSet ? "sorted set" : old?.Type;
+        var state = _uncertain.Contains(key) ? "a damaged key"
+            : old is null ? "an absent key"
+            : path.States.Take(at + 1).Any(one => one[key] is null && one.GetAside(CommandStep.Expired, key) is null)
+                && !old.IsEmptied
+                ? $"a deleted {type}"
+            : call.Time.Latest >= old.Expiry?.Earliest && (!old.IsEmptied || call.Steps[at].Command.Type is not null)
+                ? "an expired key"
+            : $"{(old.IsEmptied ? "an emptied" : "a")} {type}";
+        var context = !call.IsTransaction ? "" : call.Call.Function == RedisHistory.Script
+            ? " in a script" : " in MULTI";
+        return $"{call.Steps[at].Command.Name}{context} on {state}";
+    }
+
+    /// <summary>One way through the commands, with the contents before the first and after each.</summary>
+    private sealed record Path(ImmutableArray<Keyspace> States, ImmutableArray<Deviation> Deviations);
+}

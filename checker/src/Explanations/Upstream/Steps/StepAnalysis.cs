@@ -1,0 +1,166 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>
+/// Checks the keys that a model rejects step by step against their stored rows, and reports each wrong step in place
+/// of the key. It removes no request. A key in which it finds no wrong step keeps its finding.
+/// </summary>
+internal sealed class StepAnalysis(RunEvidence evidence)
+{
+    /// <summary>
+    /// More kinds of request than this with one effect are one bug that does not depend on the request.
+    /// </summary>
+    private const int MaxKinds = 3;
+
+    private readonly long _clocksUntil = TouchedClocks.Since(evidence.Run.Timeline);
+    private readonly Dictionary<string, List<StepPlacement>?> _ofFailures = new(StringComparer.Ordinal);
+    private (int? Edits, ILookup<string?, Call>? ByKey) _calls;
+
+    private CommitIndex Log => CommitIndex.Of(evidence);
+
+    private ILookup<string?, Call> Calls => (_calls = _calls.Edits == evidence.History.Edits ? _calls : (
+        evidence.History.Edits,
+        CallTable.Pair(evidence.History.ApplyTo(evidence.Run).History)
+            .ToLookup(call => call.Key, StringComparer.Ordinal))).ByKey!;
+
+    private NodeClock Clock => field ??= new NodeClock(LogProofs.Read(evidence), _clocksUntil);
+
+    public static StepAnalysis Of(RunEvidence evidence) => evidence.Share(() => new StepAnalysis(evidence));
+
+    /// <summary>Whether the rows behind a checker's keys can be read.</summary>
+    public static bool Covers(CheckResult result) =>
+        result.Model is RedisHistory.ModelName or ServiceHistory.DynamoModel;
+
+    /// <param name="result">The result of a checker.</param>
+    /// <param name="isExcused">Whether a known issue accepts a finding.</param>
+    public CheckResult Apply(CheckResult result, Predicate<Finding> isExcused)
+    {
+        if (!result.HasIndependentKeys || result.Unexplained.IsEmpty)
+            return result;
+
+        var found = result.Unexplained.Select(finding => finding with { Checker = result.Checker })
+            .GroupBy(finding => finding.Key, StringComparer.Ordinal)
+            .SelectMany(same => Explain(result.Model!, [.. same], isExcused))
+            .ToList();
+        var findings = MergeKinds(found, isExcused).Concat(result.Findings.Except(result.Unexplained))
+            .DistinctBy(
+                one => one.Variant is null && !one.IsDoubt ? (object)one : (one.Kind, one.Subject ?? one.Message))
+            .ToImmutableArray();
+        return result with { Findings = findings, Verdict = findings.All(one => one.IsDoubt) ? result.Verdict : Verdict.Invalid };
+    }
+
+    /// <summary>Whether a Redis request used a key whose rows formed no legal value since one of these steps.</summary>
+    public bool MetDamage(Attempt attempt, Predicate<string> accepts)
+    {
+        if (!RedisKeys.AreNamedBy(attempt) || attempt.Invocation.Key is not { } key)
+            return false;
+        if (!_ofFailures.TryGetValue(key, out var placements))
+            _ofFailures[key] = placements = FindWrongSteps(RedisHistory.ModelName, key, _ => false);
+        return (
+            from place in placements ?? []
+            where place.Commit is { } commit && Log.SpanOf(commit).After < attempt.Completion.Index
+                && place.Faults.Any(fault => accepts(fault.Name))
+            let rows = Log.CommitsOf(key)!
+                .Where(one =>
+                    one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
+                .Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored))
+            from owner in RedisKeys.Of(attempt).Where(place.Commit!.Owners.Contains)
+            select new StoredKey(new RedisRows(owner, rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
+    }
+
+    private static IEnumerable<Finding> MergeKinds(List<Finding> findings, Predicate<Finding> isExcused)
+    {
+        var widespread = findings.Where(finding => finding.Step is not null && !isExcused(finding))
+            .GroupBy(finding => WrongStepsExplanation.Generalize(finding.Step!), StringComparer.Ordinal)
+            .Where(same => same.DistinctBy(finding => finding.Step, StringComparer.Ordinal).Count() > MaxKinds)
+            .SelectMany(same => same, (same, finding) => (finding, same.Key))
+            .ToLookup(one => one.finding, one => one.Key);
+        return findings.Select(finding => widespread[finding].FirstOrDefault() is { } name
+            ? finding with { Step = name, Diagnosis = name }
+            : finding);
+    }
+
+    private List<Finding> Explain(string model, List<Finding> rejections, Predicate<Finding> isExcused)
+    {
+        var first = rejections[0];
+        if (rejections.TrueForAll(isExcused) || FindWrongSteps(
+            model, first.Key!, name => isExcused(new Finding(first.Kind, "") { Step = name })) is not { } placements)
+            return rejections;
+
+        var steps = placements.SelectMany(one => one.Faults, (one, fault) => Report(first, one, fault)).ToList();
+        var deviations =
+            placements.SelectMany(one => one.Deviations, (one, deviation) => Report(model, first, one, deviation));
+        if (steps.Exists(isExcused) || (steps.Count == 0 && placements.Exists(one => one.LeavesOtherRows)))
+            return [.. steps, .. deviations];
+
+        // One client's wrong reply has a name already, unless it only reveals what an earlier step left behind.
+        if (steps.Count == 0 || first.IsDoubt || (first.Variant is not null && !placements.Exists(one =>
+            one.Faults.Any(fault => fault.Effect == StepEffects.OldRows))))
+            return rejections;
+        return [steps[0] with { Message = $"{steps[0].Message} {first.Message}" }, .. steps.Skip(1), .. deviations];
+    }
+
+    /// <summary>Null if the log and the stores do not show all that happened to the key.</summary>
+    private List<StepPlacement>? FindWrongSteps(string model, string key, Predicate<string> isListed)
+    {
+        if (Log.CommitsOf(key) is not { } commits)
+            return null;
+        try
+        {
+            IRowModel rows = model == RedisHistory.ModelName
+                ? new RedisRowModel(Calls[key], Clock, _clocksUntil)
+                : Log.HasTables
+                    ? new DynamoRowModel(Calls[key], Log.Replay.Groups.Count > 1)
+                    : throw StoredMessage.Unknown();
+            var search = new StepSearch(new KeyCommits(Log, rows, commits) { IsListed = isListed }, rows.Steps);
+            return [.. search.Run(evidence.CancellationToken)];
+        }
+        catch (Exception exception) when (exception is InvalidDataException or NotSupportedException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    private static Finding Report(string model, Finding rejection, StepPlacement place, Deviation deviation) =>
+        new($"{model}-incompatible", $"{deviation.Summary} {place.Step} (#{place.Step!.Call.Index}) shows it.")
+        {
+            Key = rejection.Key,
+            Node = place.Step.Call.Node,
+            Operations = [place.Step.Call.Index],
+            Subject = deviation.Variant,
+            Variant = deviation.Variant,
+        };
+
+    private Finding Report(Finding rejection, StepPlacement place, WrongStep fault)
+    {
+        var entry = place.Commit is { } commit ? Log.Replay.Describe(commit.Entries[0]) : "no log entry";
+        var request = place.Step is { } step
+            ? $"{step} (#{step.Call.Index}, {entry})"
+            : $"{PrintableText.Of(rejection.Key!)} ({entry})";
+
+        // Users' lists know this step by the signature that it had in earlier releases.
+        var former = fault.Name == $"SETEX on a sorted set: {StepEffects.OldRows}" ? "SETEX leaves a sorted set" : null;
+        return rejection with
+        {
+            Kind = former is not null ? RedisHistory.Incompatible : rejection.IsDoubt
+                ? HistoryKinds.NotLinearizable : rejection.Kind,
+            IsDoubt = false,
+            Message = $"{request}: {fault.Effect}. {fault.Describe()}".TrimEnd(),
+            Operations = place.Step is null ? rejection.Operations : [place.Step.Call.Index],
+            Node = place.Step?.Call.Node,
+            Subject = fault.Name,
+            Variant = former ?? (rejection.Variant is null ? null : fault.Name),
+            Step = fault.Name,
+            Diagnosis = fault.Name,
+        };
+    }
+}

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Consistency.Specifications;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>What it implies that a step took effect at some place among the commits of its keys.</summary>
+/// <param name="Step">Null for a commit that no step made.</param>
+/// <param name="Commit">Null for a step that stored nothing.</param>
+/// <param name="Cost">How much it assumes to be wrong. The search finds the order that assumes the least.</param>
+/// <param name="Faults">What is wrong then.</param>
+internal sealed record StepPlacement(
+    ClientStep? Step, LoggedCommit? Commit, int Cost, params ImmutableArray<WrongStep> Faults)
+{
+    public const int Approximate = 1, Deviating = 3, Proven = 10, Torn = 16, Wrong = 24, Unrequested = 30, Invented =
+        40;
+
+    public ImmutableArray<Deviation> Deviations { get; init; } = [];
+
+    /// <inheritdoc cref="StepResult.LeavesOtherRows"/>
+    public bool LeavesOtherRows { get; init; }
+
+    public static StepPlacement Of(ClientStep step, LoggedCommit? commit, StepResult result)
+    {
+        var cost = (result.IsApproximate ? Approximate : 0) + (result.LeavesOtherRows ? Proven : 0)
+            + (result.Deviations.IsEmpty ? 0 : Deviating);
+        var placement = new StepPlacement(step, commit, cost)
+        {
+            Deviations = result.Deviations,
+            LeavesOtherRows = result.LeavesOtherRows,
+        };
+        return result.Fault is { } fault
+            ? placement.Add(
+                (fault.Effect == StepEffects.Invented ? Invented : Wrong)
+                    + (commit is not null && result is { HasWrongRows: true, WrongReplies.IsEmpty: false }
+                        ? Deviating : 0),
+                fault)
+            : placement;
+    }
+
+    public StepPlacement Add(int cost, params IEnumerable<WrongStep> faults) =>
+        this with { Cost = Cost + cost, Faults = Faults.AddRange(faults) };
+}
