@@ -24,7 +24,9 @@ internal static class JudgeCommand
 
     public static Command Create(ImmutableArray<Fault> faults)
     {
-        var directory = new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown.");
+        var directory =
+            new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown. Runs in tar "
+            + "archives, or anywhere below a folder, get one line each and are left unchanged.");
         var (archive, known, verbose) = (new ArchiveOption(), new KnownIssueOptions(), RunEnding.CreateVerboseOption());
         var command = new Command("judge", Summary) { directory, archive, verbose };
         foreach (var option in known.All)
@@ -37,6 +39,15 @@ internal static class JudgeCommand
                 return known.All.FirstOrDefault(option => ProjectOptions.IsTyped(parsed, option)) is { } given
                     ? throw new BadInputException($"{given.Name} is for a run, not a campaign: {Remedy(folder)}")
                     : ShowCampaign(folder, parsed.InvocationConfiguration.Output);
+            }
+
+            if (Recordings.Find(folder.Root) is [_, ..] recordings)
+            {
+                var all = new Recordings(faults, run => known.Read(parsed, run), parsed.InvocationConfiguration.Output)
+                {
+                    IsVerbose = parsed.GetValue(verbose),
+                };
+                return await all.JudgeAsync(folder.Root, recordings, cancel);
             }
 
             var issues = known.Read(parsed, folder);
