@@ -17,13 +17,16 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
     {
         using var keys = new DiskKeys(run);
         var committed = CommittedLog.Of(run);
+        var refused = new RefusedKeyChanges(run, keys);
         var log = new SortedDictionary<ulong, EncryptionEntry?>();
         foreach (var image in run.Disks)
         {
             DiskWalk.Entries(image, new AuditNotes(), entry =>
             {
                 if (!log.ContainsKey(entry.Index) && committed.IsCommitted(entry))
-                    log[entry.Index] = OpenedEntries.EncryptionOf(entry, keys);
+                    log[entry.Index] =
+                        OpenedEntries.EncryptionOf(entry, keys) is { } change
+                        && (change.Kind == EncryptionEntryKind.Registration || !refused.Contains(change)) ? change : null;
             });
         }
 

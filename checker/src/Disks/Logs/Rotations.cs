@@ -21,6 +21,7 @@ internal sealed class Rotations(CommittedLog committed)
         // What cannot be read here is reported by the checkers that judge it.
         var ignored = new AuditNotes();
         var rotations = new Rotations(committed);
+        var refused = new RefusedKeyChanges(run, keys);
         var found = new SortedDictionary<ulong, (ulong Term, KeyPurpose Purpose, uint Key)>();
         foreach (var image in run.Disks)
         {
@@ -30,7 +31,8 @@ internal sealed class Rotations(CommittedLog committed)
                     rotations._firstUnknown = entry.Index;
 
                 // Of several entries at an index that may yet be committed that of the highest term is the likeliest.
-                if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation && !(found.TryGetValue(entry.Index, out var known) && known.Term >= entry.Term))
+                if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation
+                    && !refused.Contains(rotation) && !(found.TryGetValue(entry.Index, out var known) && known.Term >= entry.Term))
                     found[entry.Index] = (entry.Term, rotation.Purpose, rotation.KeyId);
             });
         }

@@ -48,6 +48,8 @@ public sealed class RegistryChecker : IChecker
         var rules = new RegistryRules(keys, new EndedKeys(run, keys, states), notes)
         {
             AnnouncedKeys = [.. WorkaroundUsed.In(run.Timeline).SelectMany(used => used.Keys)],
+            HasRefusedStaleCall = run.Timeline.Any(
+                entry => entry is { Name: "halting-call", Data: ProbeAnswered { Result: ProbeResult.Refused } }),
         };
         foreach (var state in states)
             rules.JudgeRows(state);
@@ -55,7 +57,7 @@ public sealed class RegistryChecker : IChecker
         foreach (var node in states.GroupBy(state => state.Image.Node, StringComparer.Ordinal))
             rules.JudgeOverTime([.. node]);
         var writers = KnownWriters.Of(run, keys);
-        rules.JudgeAgainstLog(states, Registered(run, keys));
+        rules.JudgeAgainstLog(states, Registered(run, keys, writers));
         rules.JudgeUnlogged(states, writers, LoggedVersions.Of(run, keys, CommittedLog.Of(run)));
         foreach (var image in run.Disks)
             rules.JudgeLog(image);
@@ -68,20 +70,30 @@ public sealed class RegistryChecker : IChecker
         return notes.Result();
     }
 
-    /// <summary>The writers that committed entries register, each with its first index.</summary>
-    private static List<(ulong Index, Registration Writer)> Registered(RunRecord run, DiskKeys keys)
+    /// <summary>
+    /// The writers that committed entries register, each with its first index. A node may refuse a writer under a key
+    /// that does not exist yet, and an entry that brings a key again.
+    /// </summary>
+    private static List<(ulong Index, Registration Writer)> Registered(
+        RunRecord run, DiskKeys keys, KnownWriters writers)
     {
         // What cannot be read here is reported when the logs are judged.
         var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
+        var refused = new RefusedKeyChanges(run, keys);
         var first = new Dictionary<(uint KeyId, ulong FullNode), (ulong Index, Registration Writer)>();
         foreach (var image in run.Disks)
         {
             DiskWalk.Entries(image, ignored, entry =>
             {
-                if (!committed.IsCommitted(entry))
+                if (!committed.IsCommitted(entry) || OpenedEntries.EncryptionOf(entry, keys) is not { } change)
                     return;
-                foreach (var writer in OpenedEntries.EncryptionOf(entry, keys)?.Registrations ?? [])
+                var (brought, bringsKey) = (
+                    writers.BroughtAt(change.KeyId),
+                    change.Kind is EncryptionEntryKind.Bootstrap or EncryptionEntryKind.Rotation);
+                if (refused.Contains(change) || (bringsKey ? brought < entry.Index : brought > entry.Index))
+                    return;
+                foreach (var writer in change.Registrations)
                 {
                     if (!(first.TryGetValue((writer.KeyId, writer.FullNode), out var known) && known.Index <= entry.Index))
                         first[(writer.KeyId, writer.FullNode)] = (entry.Index, writer);

@@ -17,6 +17,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// <summary>The keys under which the suite registered writers in epoch 0 before those keys existed.</summary>
     public HashSet<uint> AnnouncedKeys { get; init; } = [];
 
+    /// <summary>Whether the suite may itself have put an epoch 0 into the log, which the nodes then refused.</summary>
+    public bool HasRefusedStaleCall { get; init; }
+
     /// <summary>Each row for itself: ids fit together, epochs are in order, the key exists.</summary>
     public void JudgeRows(RegistryState state)
     {
@@ -111,11 +114,17 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 writers.BroughtAt(row.KeyId) is { } brought
                 && brought <= state.Index
                 && log.HasAll(brought, reach)
-                && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)))
+                && !writers.IsLogged(row.KeyId, row.Node, row.LastSeen)
+                && !IsCarriedOver(row, brought)))
                 Found(state, row, KeyStateKinds.RegistryNotLogged,
                     $"lists {Describe(row)} in epoch {row.LastSeen}, which no log entry registers, although the log is "
                         + "complete since that key was introduced");
         }
+
+        // Applying a rotation may register the writers of earlier keys under the new one, if every replica does so.
+        bool IsCarriedOver(RegistryRow row, ulong brought) => row.LastSeen == 0
+            && states.Where(state => state.Index >= brought).All(state => state.Rows.ContainsKey((row.KeyId, row.Node))
+                && state.Rows.Keys.Any(old => old.Node == row.Node && !(writers.BroughtAt(old.KeyId) >= brought)));
     }
 
     /// <summary>Registrations in the order of the log: no lower epoch after a higher one, unless that was what a leader left there which was cut off.</summary>
@@ -127,6 +136,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var registration in OpenedEntries.EncryptionOf(entry, keys)?.Registrations ?? [])
             {
                 notes.Count("registrations");
+                if (HasRefusedStaleCall && registration.Epoch == 0)
+                    continue;
                 var key = (registration.KeyId, registration.FullNode);
                 if (!before.TryGetValue(key, out var standing))
                     before[key] = standing = [];

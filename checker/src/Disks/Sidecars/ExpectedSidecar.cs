@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
@@ -20,6 +21,7 @@ internal sealed class ExpectedSidecar
     /// <summary>The first entry that brings each key.</summary>
     private readonly Dictionary<uint, (ulong Index, KeyPurpose Purpose)> _keys = [];
 
+    private readonly HashSet<(EncryptionEntryKind, uint)> _seen = [];
     private (ulong Index, uint Key)? _storage;
     private (ulong Index, uint Key)? _raft;
     private ulong _applied;
@@ -39,7 +41,8 @@ internal sealed class ExpectedSidecar
             {
                 // The keys may have changed at an entry of an unknown format, and at one that may not be what was committed there.
                 var isCommitted = committed.IsCommitted(entry);
-                if (OpenedEntries.IsOfUnknownFormat(entry, keys) || (!isCommitted && entry.Index <= lastCommitted))
+                if (OpenedEntries.IsOfUnknownFormat(entry, keys)
+                    || (!isCommitted && (entry.Index <= lastCommitted || MayBeApplied(entry))))
                     expected._held.BeginLog();
                 else
                     expected._held.Take(log, entry);
@@ -48,9 +51,15 @@ internal sealed class ExpectedSidecar
             });
         }
 
-        foreach (var (index, entry) in entries)
+        var refused = new RefusedKeyChanges(run, keys);
+        foreach (var (index, entry) in entries.Where(one => !refused.Contains(one.Value)))
             expected.Apply(index, entry);
         return expected;
+
+        // A change of keys writes no row, so after a kill neither the log nor the store need show that it was applied.
+        bool MayBeApplied(WalEntry entry) => !committed.IsLost(entry)
+            && OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration }
+            && run.Disks.Any(image => keys.SidecarOf(image)?.RaftAppliedIndex >= entry.Index);
     }
 
     /// <summary>What a sidecar says otherwise, each with the path of the field.</summary>
@@ -117,7 +126,9 @@ internal sealed class ExpectedSidecar
         // A rotation may stand where no log reaches.
         _storage = _storage is { } storage && _held.Hold(storage.Index, index) ? storage : null;
         _raft = _raft is { } raft && _held.Hold(raft.Index, index) ? raft : null;
-        _applied = index;
+        // A node may refuse an entry that repeats an earlier one, and need not note its index then.
+        if (_seen.Add((entry.Kind, entry.KeyId)))
+            _applied = index;
         if (entry.Kind == EncryptionEntryKind.Rotation)
             _keys.TryAdd(entry.KeyId, (index, entry.Purpose));
         foreach (var writer in entry.Kind == EncryptionEntryKind.Bootstrap ? entry.Registrations : [])

@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Sidecars;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 
@@ -67,6 +69,32 @@ public sealed class ExpectedSidecarTests
         using var keys = new DiskKeys(run);
 
         Assert.That(ExpectedSidecar.Of(run, keys).Differences(keys.SidecarOf(run.Disks[0])! with { RaftAppliedIndex = 6 }), Is.Empty);
+    }
+
+    [Test]
+    public void A_sidecar_may_hold_a_rotation_whose_commit_no_log_recorded()
+    {
+        var killed = Sketch.Node("n1", Sketch.Rotate(5, 1), Sketch.Rotate(6, 3));
+        killed.Commit = 5;
+        var run = Sketch.Run(killed);
+        using var keys = new DiskKeys(run);
+
+        Assert.That(ExpectedSidecar.Of(run, keys).DifferencesAt(6, keys.SidecarOf(run.Disks[0])!, false), Is.Empty);
+    }
+
+    [TestCase(9U, 3U, ExpectedResult = 0)]
+    [TestCase(9U, 9U, ExpectedResult = 2)]
+    [TestCase(3U, 3U, ExpectedResult = 0)]
+    public int Every_node_may_refuse_a_rotation_unless_it_was_acknowledged(uint key, uint acknowledged)
+    {
+        var node = Sketch.Node("n1", Sketch.Rotate(5, 3));
+        node.Log.Add(new ForgedEntry(2, 6, Sealer.Proposal(1, ForgedCluster.Rotation(1, key, 1, new byte[60], node))));
+        var reply = new RolloutEnded(RolloutResult.Done) { StorageKey = acknowledged };
+        var run = Sketch.Run(node) with { Timeline = [RunEvent.Of(1, RunEventKind.RolloutEnd, "rotate", [], reply)] };
+        using var keys = new DiskKeys(run);
+        var sidecar = keys.SidecarOf(run.Disks[0])! with { RaftAppliedIndex = 5 };
+
+        return ExpectedSidecar.Of(run, keys).Differences(sidecar).Count();
     }
 
     private static string[] Differences(Func<Sidecar, Sidecar> change, params ForgedEntry[] log)
