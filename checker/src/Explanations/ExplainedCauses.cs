@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -17,12 +18,28 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
     {
         var unexplained = remaining.Any(result => result.Verdict == Verdict.Invalid)
             ? CauseFinder.Find(evidence.Run, remaining, nameOf, halt => !showed.Exists(issue => issue.Excuses(halt)))
-            : [];
+            : FindHiddenHalts(showed);
         return [.. showed.Select(Describe).Concat(unexplained).OrderBy(cause => cause.Time ?? long.MaxValue)];
     }
 
     private static ImmutableArray<string> Sort(IEnumerable<string> names) =>
         [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+
+    /// <summary>
+    /// An issue that explains why a node did not serve explains only a part, if the node's log has a halt of its own.
+    /// Where it explains one stop of the node, other layers may log that stop in other words.
+    /// </summary>
+    private ImmutableArray<Cause> FindHiddenHalts(List<ExplanationContext> showed)
+    {
+        var stops = evidence.Stops.ToLookup(stop => showed.Exists(issue => issue.Excuses(stop)));
+        ImmutableArray<Finding> halts =
+        [
+            .. stops[false].Where(halt => halt.Is(RunKinds.Halted)
+                && (DecryptionFailures.IsCorruption(halt.Message) || stops[true].All(known => known.Node != halt.Node))),
+        ];
+        var logs = new CheckResult("refusals", Verdict.Invalid, halts, ImmutableSortedDictionary<string, long>.Empty);
+        return halts.IsEmpty ? [] : CauseFinder.Find(evidence.Run, [logs], nameOf, _ => false);
+    }
 
     private Cause Describe(ExplanationContext context)
     {

@@ -13,6 +13,12 @@ internal static partial class DecryptionFailures
 
     public static bool IsOne(string? error) => error is not null && Failure().IsMatch(error) && !Other().IsMatch(error);
 
+    /// <summary>Whether the node had the key, and the data did not fit it. A missing key does not explain that.</summary>
+    public static bool IsCorruption(string error) => Corruption().IsMatch(error);
+
+    [GeneratedRegex("message authentication|integrity check|tag mismatch", Options, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Corruption();
+
     [GeneratedRegex(
         @"\bdecrypt|message authentication|integrity check|tag mismatch|unknown key_id|envelope (shorter|version)",
         Options,

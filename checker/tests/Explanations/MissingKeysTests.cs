@@ -48,6 +48,12 @@ public sealed class MissingKeysTests
         return Explain(hasCutover: true, snapshot, "rotated-key-used", "n2", Store, away: away, when: when);
     }
 
+    [TestCase("unknown key_id", ExpectedResult = "known")]
+    [TestCase("cipher: message authentication failed", ExpectedResult = "known new")]
+    [TestCase("disk quota: record too long", ExpectedResult = "known new")]
+    public string A_missed_key_does_not_hide_another_halt(string error) =>
+        Explain(hasCutover: true, snapshot: 10, "not-live", "n2", file: null, halt: $"open envelope 1: {error}");
+
     private static string Explain(
         bool hasCutover,
         double snapshot,
@@ -57,7 +63,8 @@ public sealed class MissingKeysTests
         string missed = "rotate-storage",
         string? variant = null,
         string? away = null,
-        IssueTrigger? when = null)
+        IssueTrigger? when = null,
+        string? halt = null)
     {
         var wrapped = Convert.ToBase64String(new byte[60]);
         var sidecar = $$$"""
@@ -81,6 +88,12 @@ public sealed class MissingKeysTests
 
         var disk = new DiskImage(
             "n2", CaptureLabel.Final, [DiskFile.Of("encryption/keys.json", Encoding.UTF8.GetBytes(sidecar))]);
+        if (halt is not null)
+        {
+            var log = $"2026/12/25 18:13:00 start\n2026/12/25 18:13:15 ERROR shutting down due to error err=\"{halt}\"\n";
+            disk = disk with { Files = disk.Files.Add(DiskFile.Of("node.log", Encoding.UTF8.GetBytes(log))) };
+        }
+
         var issue =
             new ExplainedIssue("K-1", "K-1", [new MissingKeysExplanation(when ?? new(TriggerEvent.Snapshot))]);
         var found = new Reporting(

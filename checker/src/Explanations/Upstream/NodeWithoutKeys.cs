@@ -66,7 +66,7 @@ internal sealed partial class NodeWithoutKeys(
     /// It halts at an entry that needs a key. The others halt at the entries that it proposes in cleartext.
     /// </summary>
     public bool ExplainsStop(Finding stop) => stop.Frames.IsEmpty && (stop.Node == node
-        ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop)
+        ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop) && !DecryptionFailures.IsCorruption(stop.Variant!)
         : Lacks(MissedChanges.RaftCutover) && evidence.TimeOf(stop) >= _led && IsAboutKeys(stop));
 
     /// <summary>
