@@ -15,6 +15,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// </summary>
     public bool MayBePreempted { get; internal init; }
 
+    /// <summary>The words of a refusal that comes only after this guard, and so proves that it let the probe pass.</summary>
+    internal string? LaterRefusal { get; init; }
+
     /// <summary>Ends the signature, so that a known bug in this probe does not excuse the promise's others.</summary>
     internal string? Topic { get; init; }
 
@@ -25,6 +28,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     internal bool IsExtra { get; init; }
 
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
+
+    internal bool WasPassed(string refusal) =>
+        LaterRefusal is not null && refusal.Contains(LaterRefusal, StringComparison.Ordinal);
 
     internal bool IsOwnReason(string refusal) =>
         Regex.IsMatch(

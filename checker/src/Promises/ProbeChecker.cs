@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <summary>
 /// Checks the answer to every probe. It counts the right ones under the probe's name, which is the evidence in the
 /// table of promises. A feature that the build lacks does not affect the verdict. A refusal for another reason is no
-/// evidence for a guard, and no violation.
+/// evidence for a guard, and no violation unless only a later guard gives it.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProbeChecker : IChecker
@@ -21,7 +21,7 @@ public sealed class ProbeChecker : IChecker
     /// <summary>The mechanism of a wrong outcome. The promise's id completes the signature.</summary>
     public const string Broken = "promise-broken";
 
-    /// <summary>The doubt about a guard that never refused with its own reason.</summary>
+    /// <summary>The mechanism of a refusal for another reason than the guard's own.</summary>
     public const string WrongReason = "wrong-refusal";
 
     public string Name => Title;
@@ -85,7 +85,8 @@ public sealed class ProbeChecker : IChecker
     }
 
     private static bool IsPreempted(Probe probe, ProbeAnswered answer) =>
-        probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer);
+        probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer)
+        && !probe.WasPassed(answer.Answer);
 
     /// <summary>A later guard can hide one that is missing, so a promise that needs the probe stays untested.</summary>
     private static IEnumerable<Finding> FindHiddenGuards(IEnumerable<(RunEvent Entry, ProbeAnswered Answer)> answers) =>
@@ -93,8 +94,7 @@ public sealed class ProbeChecker : IChecker
         let probe = Probes.Find(one.Answer.Probe)
         where probe is { MayBePreempted: false, IsExtra: false, IsIncidental: false } && IsPreempted(probe, one.Answer)
         let node = one.Entry.Nodes.FirstOrDefault()
-        let reason = $"its reason does not match \"{probe.Reason}\": {one.Answer.Answer}"
-        select new Finding(WrongReason, $"{node} refused {probe.Name}, but {reason}")
+        select new Finding(WrongReason, Describe(probe, one.Answer, node))
         {
             Node = node,
             Time = one.Entry.Time,
@@ -103,6 +103,9 @@ public sealed class ProbeChecker : IChecker
             IsDoubt = true,
         };
 
+    private static string Describe(Probe probe, ProbeAnswered refusal, string? node) =>
+        $"{node} refused {probe.Name}, but its reason does not match \"{probe.Reason}\": {refusal.Answer}";
+
     private static Finding? FindViolation(Probe probe, ProbeAnswered answer, string? node) =>
         (probe.Reason, answer.Result) switch
         {
@@ -110,6 +113,8 @@ public sealed class ProbeChecker : IChecker
             (null, _) when answer.Expected is { } expected && expected != answer.Answer =>
                 new(Broken, $"On {node}, {probe.Name} gave \"{answer.Answer}\" instead of \"{expected}\"."),
             (not null, ProbeResult.Accepted) => new(Broken, $"{node} did not refuse {probe.Name}: {answer.Answer}"),
+            (not null, _) when !probe.IsOwnReason(answer.Answer) =>
+                new(WrongReason, Describe(probe, answer, node)),
             _ => null,
         };
 

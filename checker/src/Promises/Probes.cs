@@ -30,7 +30,10 @@ public static class Probes
     public static readonly Probe Capability = new("capability-true", "GetCapability without --encryption-enabled");
 
     public static readonly Probe PartialFlags =
-        new("mutations-need-all-flags", "a mutating call without --encryption-enabled", "not configured");
+        new("mutations-need-all-flags", "a mutating call without --encryption-enabled", "not configured")
+        {
+            LaterRefusal = "not bootstrapped",
+        };
 
     public static readonly Probe CollidingMembers =
         new("no-keys-for-colliding-members", "a bootstrap that omits one of two colliding members", Collision)
@@ -41,7 +44,8 @@ public static class Probes
     public static readonly Probe EqualIds = new(Malformed, "a bootstrap with equal key ids", "must differ|both");
     public static readonly Probe ZeroId = new(Malformed, "a bootstrap with key id 0", "reserved|non-zero");
     public static readonly Probe CollidingWriters = new(Malformed, "a bootstrap with colliding writers", Collision);
-    public static readonly Probe WideEpoch = new(Malformed, "a registration with epoch 65536", "16-bit");
+    public static readonly Probe WideEpoch =
+        new(Malformed, "a registration with epoch 65536", "16-bit") { LaterRefusal = "not bootstrapped" };
 
     public static readonly Probe StaleEpoch = new(Halts, "a registration with a stale epoch", "epoch");
     public static readonly Probe CollidingWriter = new(Halts, "a colliding registration", Collision + "|member");
@@ -63,7 +67,10 @@ public static class Probes
 
     public static readonly Probe CutoverUnlikeSnapshot =
         new("cutover-matches-snapshot",
-            "a start with another raft cutover than the snapshot's", "cutover index differs");
+            "a start with another raft cutover than the snapshot's", "cutover index differs")
+        {
+            LaterRefusal = "contradicts the cutover at log entry",
+        };
 
     public static readonly Probe CollidingStart = new("colliding-id-refused", "a start with a colliding id", Collision);
 

@@ -68,7 +68,10 @@ internal static class RunKinds
     public static readonly FindingKind WrongRefusal = new(
         "wrong-refusal",
         "a refusal has the wrong reason, so its guard may be missing",
-        "each guard refuses with its own reason");
+        "each guard refuses with its own reason")
+    {
+        Advice = "Check that the guard still exists. If its error was reworded, keep the words that are quoted here.",
+    };
 
     public static readonly FindingKind StepRefused = new(
         "step-refused",
