@@ -15,6 +15,9 @@ internal sealed class LeftoverChecker : IChecker
 {
     public const string Title = "leftovers";
 
+    /// <summary>Begins the count of a temporary file that is no copy of data. It is shown, but is no violation.</summary>
+    public const string Scratch = "left behind: ";
+
     public string Name => Title;
 
     public static bool AppliesTo(RunRecord run) =>
@@ -24,7 +27,10 @@ internal sealed class LeftoverChecker : IChecker
     {
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("kills", run.Timeline.Count(entry => entry.Data is KilledAtPoint))
-            .Add("files", FinalDisks(run).Sum(disk => disk.Files.Length));
+            .Add("files", FinalDisks(run).Sum(disk => disk.Files.Length))
+            .AddRange(FinalDisks(run).SelectMany(disk => disk.Files)
+                .Select(file => TemporaryPath.FindScratch(file.Path)).OfType<string>()
+                .AggregateBy(name => Scratch + name, 0L, (count, _) => count + 1, StringComparer.Ordinal));
         if (!FinalDisks(run).Any())
         {
             var doubt = new Finding(EvidenceKinds.NoDisk, "no disk was captured") { IsDoubt = true };

@@ -26,6 +26,17 @@ internal sealed record TemporaryPath(string Path, string Kind)
         return null;
     }
 
+    /// <summary>
+    /// The name of any other temporary file, without its random digits; otherwise null. The log and the store keep
+    /// such files while they run.
+    /// </summary>
+    public static string? FindScratch(string file) => file.Split('/') is [.., not ("wal" or StoreFolder), var name]
+        && name.Contains(".tmp", StringComparison.Ordinal) && !name.Contains(" (deleted", StringComparison.Ordinal)
+        && Find(file) is null
+        ? string.Join(
+            '*', $"/{name}/".Split("0123456789".ToCharArray(), StringSplitOptions.RemoveEmptyEntries)).Trim('/')
+        : null;
+
     private static string? FindKind(string folder, string name) => (folder, System.IO.Path.GetExtension(name)) switch
     {
         _ when name is StoreFolder or SidecarReader.FileName => null,

@@ -13,16 +13,18 @@ namespace Elastickv.Jepsen.Cli.Points;
 
 /// <summary>
 /// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the trigger of
-/// each disk call. Kills then share runs. One that is missed is tried once more, and one whose run has a violation
-/// is repeated alone. Where a node survives the kill, a power loss and a second kill follow.
+/// each disk call. Kills then share runs. One that is missed is tried once more. Where a run does not show which
+/// of its kills caused a violation, each is repeated alone. Where a node survives the kill, a power loss and a
+/// second kill follow.
 /// </summary>
 /// <param name="places">The disk calls to sweep, in order.</param>
 /// <param name="finished">In the order in which they ended.</param>
 internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
 {
-    private const string Survey = "survey";
+    private const string Survey = "survey", SstSurvey = "sst-survey";
 
     private readonly SweepRun? _survey = finished.FirstOrDefault(run => run.Trigger == Survey);
+    private readonly SweepRun? _sstSurvey = finished.FirstOrDefault(run => run.Trigger == SstSurvey);
 
     private readonly ILookup<(string?, CrashMode), SweepRun> _attempts = finished
         .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill))))
@@ -33,6 +35,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
 
     /// <summary>How many places may be unfinished at a time, so that a short budget finishes some.</summary>
     public int MaxOpen { get; init; } = int.MaxValue;
+
+    /// <summary>Whether a second survey, with snapshots as Pebble tables, looks for the calls that the first missed.</summary>
+    public bool TriesSstSnapshots { get; init; }
 
     /// <summary>Tells the surveys of shards apart.</summary>
     public ulong SurveySeed { get; init; } = 1;
@@ -50,19 +55,22 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
             return places.IsEmpty ? [] : [(SweepRun.Prefix + Survey, plans.CreateSurvey(SurveySeed))];
         var attempts = places.Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
             .Where(open => open.Count > 0).Take(MaxOpen).SelectMany(open => open);
-        return
+        var runs =
             from attempt in attempts
             group attempt.Kill by (attempt.Trigger, attempt.Number, attempt.IsAlone, attempt.Kill.PowerLoss) into same
             from kills in same.Chunk(same.Key.IsAlone ? 1 : same.Key.Trigger.PerRun)
             let content = string.Join(' ', kills.Select(kill => $"{kill.At} {kill.Then} {kill.PowerLoss}"))
             let seed = Hash($"{content} {same.Key.Number}")
             select (SweepRun.Prefix + same.Key.Trigger.Name, plans.CreateKills(seed, same.Key.Trigger, kills));
+        var needsSurvey = TriesSstSnapshots && _sstSurvey is null && _survey.Outcome.Verdict != Verdict.Invalid
+            && plans.Triggers.Any(one => one.NeedsSstSnapshots) && places.Any(place => FindTriggers(place).IsEmpty);
+        return needsSurvey ? runs.Append((SweepRun.Prefix + SstSurvey, plans.CreateSstSurvey(SurveySeed))) : runs;
     }
 
     private List<State> Assess(Point place)
     {
         var name = place.Site.Name;
-        var triggers = plans.Triggers.RemoveAll(one => _survey?.ListDiskCalls(one.Name).Contains(name) != true);
+        var triggers = FindTriggers(place);
         var obstacle = _survey?.Outcome.Verdict switch
         {
             null => "no time was left for the survey",
@@ -99,28 +107,63 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         if (attempts is not [.., var run])
             return new(open, new Attempt(kill, triggers[0], Number: 0, IsAlone: false));
         var result = open with { Trigger = run.Trigger, Run = run.Outcome.Run.Id };
+        var trigger = plans.Triggers.First(one => one.Name == run.Trigger);
+        var causes = ListCauses(run);
+        var own = causes.FindAll(cause => run.Kills.Length == 1 || run.Blame(cause).Contains(name));
+        if (own.Count > 0 && (run.HasFired(name, mode) || IsBlamed(run, name)))
+            return new(Break(run, own));
+        // The other kills share a run again, without the one that broke this run.
+        if (IsBlamed(run, point: null))
+        {
+            var again = new Attempt(kill, trigger, attempts.Count, IsAlone: false);
+            return new(result with { Detail = "another kill broke its run" }, again);
+        }
+
         if (!run.HasFired(name, mode))
         {
             // The survey may have seen a call by chance, so the next trigger gets the second try.
-            var misses = attempts.Count(attempt => !attempt.HasFired(name, mode));
+            var misses = attempts.Count(attempt => !attempt.HasFired(name, mode) && !IsBlamed(attempt, point: null));
             var next = new Attempt(kill, triggers.ElementAtOrDefault(1) ?? triggers[0], attempts.Count, IsAlone: false);
-            return new(result with { Detail = run.ExplainMiss(name) }, misses == 1 ? next : null);
+            return new(Suspect() ?? result with { Detail = run.ExplainMiss(name) }, misses == 1 ? next : null);
         }
 
-        // A known issue that needs no such kill says nothing about this one.
-        var causes = run.Causes
-            .Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))
-            .Select(
-                cause => cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What)
-            .ToList();
         if (causes.Count == 0 && run.Outcome.Verdict == Verdict.Valid)
-            return new(result with { Status = CrashStatus.Survived, Detail = null });
-        if (causes.Count > 0 && run.Kills.Length == 1)
-            return new(result with { Status = CrashStatus.Broken, Detail = string.Join("; ", causes) });
-        var trigger = plans.Triggers.First(one => one.Name == run.Trigger);
-        var alone = new Attempt(kill, trigger, attempts.Count, IsAlone: true);
-        return new(result with { Detail = "its run did not decide it" }, run.Kills.Length > 1 ? alone : null);
+            return new(result with { Status = CrashStatus.Survived, Detail = run.DescribeScratch() });
+        var alone = run.Kills.Length > 1 ? new Attempt(kill, trigger, attempts.Count, IsAlone: true) : null;
+        return new(Suspect() ?? result with { Detail = "its run did not decide it" }, alone);
+
+        CrashResult Break(SweepRun shown, List<Cause> found) => result with
+        {
+            Status = CrashStatus.Broken,
+            Run = shown.Outcome.Run.Id,
+            Detail = string.Join("; ", found.Select(Describe)),
+        };
+
+        // The last kill before a violation is broken until a run of its own clears it.
+        CrashResult? Suspect() => (
+            from attempt in attempts
+            let after = ListCauses(attempt).FindAll(cause => cause.Points.FirstOrDefault() == name)
+            where after.Count > 0
+            select Break(attempt, after)).FirstOrDefault();
     }
+
+    private static string Describe(Cause cause) =>
+        cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What;
+
+    /// <summary>A known issue that needs no kill at a point says nothing about one.</summary>
+    private List<Cause> ListCauses(SweepRun run) =>
+        [.. run.Causes.Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))];
+
+    /// <param name="point">Null for any of its kills.</param>
+    private bool IsBlamed(SweepRun run, string? point) =>
+        ListCauses(run).SelectMany(run.Blame).Any(blamed => (point ?? blamed) == blamed);
+
+    private SweepRun? SurveyOf(CrashTrigger trigger) => !trigger.NeedsSstSnapshots ? _survey
+        : _sstSurvey?.Outcome.Verdict == Verdict.Invalid ? null
+        : _sstSurvey;
+
+    private ImmutableArray<CrashTrigger> FindTriggers(Point place) =>
+        plans.Triggers.RemoveAll(one => SurveyOf(one)?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
 
     /// <summary>Prefers a call that only a recovery makes, and then one that does not depend on clients.</summary>
     private string? ChooseSecondKill(string first) => _attempts[(first, CrashMode.Kill)].Last().ListRecoveryCalls(first)

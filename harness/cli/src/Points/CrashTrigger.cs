@@ -53,6 +53,8 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
             Fits = settings => settings.GroupCount == 1,
             PerRun = 1,
         },
+        Writes with { Name = "sst-writes", NeedsSstSnapshots = true },
+        new("sst-install", ForceSnapshot) { NeedsSstSnapshots = true },
     ];
 
     public string Target { get; init; } = FaultTarget.Follower(1);
@@ -62,6 +64,9 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
 
     /// <summary>For how many more log entries the survey watches the node.</summary>
     public int SurveyEntries { get; init; } = 10;
+
+    /// <summary>Whether the nodes must write their snapshots as Pebble tables, which is off by default.</summary>
+    public bool NeedsSstSnapshots { get; init; }
 
     public Predicate<PlanSettings> Fits { get; init; } = _ => true;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Nemesis.Faults;
 using Elastickv.Jepsen.Nemesis.Points;
 using Elastickv.Jepsen.Nemesis.Scenarios;
@@ -19,17 +20,28 @@ internal sealed class SweepPlans(PlanSettings usual)
     /// <summary>Enough for the kills of one run on a node that elects and restarts slowly.</summary>
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(180);
 
-    public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger => !trigger.Fits(usual));
+    public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger =>
+        !trigger.Fits(usual) || (trigger.NeedsSstSnapshots && usual.NodeEnv.ContainsKey(ClusterShape.SstSnapshots)));
 
     /// <summary>Records the disk calls of each trigger. Those of the first start are recorded in any run.</summary>
-    public Plan CreateSurvey(ulong seed) => Create(seed, script =>
+    public Plan CreateSurvey(ulong seed) => Create(seed, hasSstSnapshots: false, script =>
     {
         var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
-        foreach (var trigger in triggers)
+        foreach (var trigger in triggers.Where(trigger => !trigger.NeedsSstSnapshots))
             Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
     });
 
-    public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills) => Create(seed, script =>
+    public Plan CreateSstSurvey(ulong seed) => Create(seed, hasSstSnapshots: true, script =>
+    {
+        script.RollOut();
+        foreach (var trigger in Triggers.Where(trigger => trigger.NeedsSstSnapshots))
+            Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+    });
+
+    public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills) =>
+        Create(seed, trigger.NeedsSstSnapshots, script => WriteKills(script, trigger, kills));
+
+    private static void WriteKills(Script script, CrashTrigger trigger, IEnumerable<KillAtPoint> kills)
     {
         if (trigger == CrashTrigger.FirstStart)
         {
@@ -46,7 +58,7 @@ internal sealed class SweepPlans(PlanSettings usual)
 
         // What a recovery has written must also survive the next start.
         script.Do(new Kill(), 0, FaultTarget.Follower(1));
-    });
+    }
 
     private static Script Surround(Script script, Fault fault, CrashTrigger trigger, int entries)
     {
@@ -58,9 +70,10 @@ internal sealed class SweepPlans(PlanSettings usual)
     /// <summary>
     /// Not a scenario, which would be unknown if a kill is not reached: the sweep reports that itself.
     /// </summary>
-    private Plan Create(ulong seed, Action<Script> write)
+    private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
     {
-        var plan = new Steps(write).PlanOf(seed, usual);
+        var variables = hasSstSnapshots ? usual.NodeEnv.SetItem(ClusterShape.SstSnapshots, "true") : usual.NodeEnv;
+        var plan = new Steps(write).PlanOf(seed, usual with { NodeEnv = variables });
         return plan with { Scenario = null, Settings = plan.Settings with { Faults = [] } };
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Leftovers;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -45,6 +46,30 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
         [var first, ..] when mode == CrashMode.PowerLoss => first.PowerLost,
         var kills => mode == CrashMode.Kill || kills is [_, { InRecovery: true }, ..],
     };
+
+    /// <summary>
+    /// The kills that a cause proves broken: after each, its node stopped or kept a temporary copy. Other findings may
+    /// come from any earlier kill.
+    /// </summary>
+    public IEnumerable<string> Blame(Cause cause) =>
+        from finding in outcome.Judgement!.Results.SelectMany(result => result.Violations)
+        where (finding.Kind, finding.Variant) == (cause.First.Kind, cause.First.Variant)
+        where finding.Is(RunKinds.Leftover) || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Node
+        // The sidecar's folder is not listed at a kill.
+        where finding.Variant != TemporaryPath.Sidecar
+        let kill = timeline.LastOrDefault(entry => entry.Data is KilledAtPoint { InRecovery: false }
+            && entry.Time <= finding.Time && entry.Nodes[0] == finding.Node)
+        where kill is not null
+        select ((KilledAtPoint)kill.Data!).Point.Name;
+
+    /// <summary>Names the small temporary files that stayed on its disks; null if none did.</summary>
+    public string? DescribeScratch()
+    {
+        var names = outcome.Judgement!.Results.SelectMany(result => result.Looked.Keys)
+            .Where(name => name.StartsWith(LeftoverChecker.Scratch, StringComparison.Ordinal))
+            .Select(name => name[LeftoverChecker.Scratch.Length..]).ToList();
+        return names.Count == 0 ? null : $"its run left {string.Join(", ", names)} behind";
+    }
 
     /// <summary>Why the fault of a kill did not count.</summary>
     public string ExplainMiss(string point)

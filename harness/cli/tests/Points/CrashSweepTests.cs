@@ -17,6 +17,8 @@ namespace Elastickv.Jepsen.Cli.Tests.Points;
 [TestFixture]
 internal sealed class CrashSweepTests
 {
+    private const string Fatal = "a.go:f:os.Fatal";
+
     private static readonly PointTable Table = PointSample.Create(
         "os.Fine()", "os.Fatal()", "os.Unsynced()", "os.Once()", "os.Never()", "os.Start()", "os.First()");
 
@@ -61,6 +63,32 @@ internal sealed class CrashSweepTests
         Assert.That(runs[1..4].Select(run => run.Kills.Single().At), Is.All.EqualTo("a.go:f:os.Fine"));
     }
 
+    [Test]
+    public void A_kill_after_which_its_node_stops_is_broken_without_a_run_of_its_own()
+    {
+        Sweep(ScenarioOptions.Usual, out var runs);
+        var early = new CrashSweep(new SweepPlans(ScenarioOptions.Usual), Table.DiskCalls, runs[..2]);
+
+        Assert.That(early.ListResults().Single(crash => crash.Status == CrashStatus.Broken).Point.Name, Is.EqualTo(Fatal));
+        Assert.That(runs.SelectMany(run => run.Kills).Count(kill => kill.At == Fatal), Is.EqualTo(1));
+    }
+
+    [Test]
+    public void A_call_that_needs_SST_snapshots_is_swept_with_them()
+    {
+        Sweep(ScenarioOptions.Usual, out var runs);
+        var survey = PlanNext();
+        runs.Add(Simulate(survey.Name, survey.Plan));
+        var kill = PlanNext();
+
+        Assert.That(kill.Name, Is.EqualTo("crash-sst-install"));
+        Assert.That(kill.Plan.Settings.NodeEnv, Does.ContainKey("ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT"));
+
+        (string Name, Plan Plan) PlanNext() =>
+            new CrashSweep(new SweepPlans(ScenarioOptions.Usual), Table.DiskCalls, runs) { TriesSstSnapshots = true }
+                .PlanNext().Single();
+    }
+
     private static ImmutableArray<CrashResult> Sweep(PlanSettings settings, out List<SweepRun> runs, int maxOpen = 99)
     {
         runs = [];
@@ -83,6 +111,7 @@ internal sealed class CrashSweepTests
         List<EventData> events =
         [
             Executed("writes", "Fine", "Fatal", "Unsynced", "Once"),
+            Executed("sst-install", "Never"),
             Executed("restart", "Fine", "Start"),
             Executed(DiskCallsExecuted.FirstStart, "Start", "First"),
         ];
@@ -95,15 +124,16 @@ internal sealed class CrashSweepTests
         }
 
         var isBroken = plan.Settings.Defect is not null
-            || fired.Any(kill => kill is { At: "a.go:f:os.Fatal" } or { At: "a.go:f:os.Unsynced", PowerLoss: true });
-        ImmutableArray<Finding> findings = isBroken ? [new Finding("died", "")] : [];
+            || fired.Any(kill => kill is { At: Fatal } or { At: "a.go:f:os.Unsynced", PowerLoss: true });
+        var time = events.FindIndex(data => data is KilledAtPoint { Point.Name: Fatal });
+        ImmutableArray<Finding> findings = isBroken ? [new Finding("died", "") { Node = "n2", Time = time }] : [];
         var looked = ImmutableSortedDictionary<string, long>.Empty;
         var check = new CheckResult("refusals", isBroken ? Verdict.Invalid : Verdict.Valid, findings, looked);
         var verdict =
             new RunVerdict([check]) { Causes = [.. findings.Select(one => new Cause("node-died", "died", one, 1))] };
         return new SweepRun(
             outcome with { Judgement = verdict },
-            [.. events.Select(data => RunEvent.Of(0, RunEventKind.Note, "", ["n2"], data))]);
+            [.. events.Select((data, at) => RunEvent.Of(at, RunEventKind.Note, "", ["n2"], data))]);
     }
 
     private static DiskCallsExecuted Executed(string during, params string[] calls) =>

@@ -27,6 +27,12 @@ internal sealed class LeftoverTests
     public string? A_temporary_copy_that_a_kill_left_is_a_finding(string file) =>
         Check(file, [], Killed(file["data/".Length..]), Started).SingleOrDefault()?.Variant;
 
+    [TestCase("data/n2/etcd-raft-peers.bin.tmp-123", ExpectedResult = "etcd-raft-peers.bin.tmp-*")]
+    [TestCase("encryption/.encryption-probe-45.tmp", ExpectedResult = ".encryption-probe-*.tmp")]
+    [TestCase("encryption/keys.json.tmp", ExpectedResult = null)]
+    [TestCase("data/n2/wal/0.tmp", ExpectedResult = null)]
+    public string? Other_temporary_files_are_named(string file) => TemporaryPath.FindScratch(file);
+
     [Test]
     public void A_snapshot_that_the_last_process_was_writing_is_none() =>
         Assert.That(

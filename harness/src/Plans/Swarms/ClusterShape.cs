@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// <summary>Draws the cluster of a swarm plan: its size, Raft groups, key service and the node's own modes.</summary>
 internal static class ClusterShape
 {
-    private const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
+    public const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
     private const string SyncMode = "ELASTICKV_FSM_SYNC_MODE";
     private const int FiveNodesOneIn = 8, GroupsOneIn = 5, ServiceOneIn = 8, ModeOneIn = 4;
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Harness.Records.Points;
 
 /// <summary>One entry of the crash sweep.</summary>
 /// <param name="Trigger">What was done to reach the point; null if nothing reaches it.</param>
-/// <param name="Detail">The causes if it is broken, or why it was not reached.</param>
+/// <param name="Detail">The causes if it is broken, why it was not reached, or what a survivor left.</param>
 internal sealed record CrashResult(
     PointSite Point, CrashMode Mode, CrashStatus Status, string? Trigger = null, string? Detail = null)
 {
@@ -20,7 +20,7 @@ internal sealed record CrashResult(
 
     public string DescribeStatus() => Status switch
     {
-        CrashStatus.Survived => "survived",
+        CrashStatus.Survived => Detail is null ? "survived" : $"survived ({Detail})",
         CrashStatus.Broken => $"broken in {Run}: {Detail}",
         _ => $"not reached ({Detail})",
     };

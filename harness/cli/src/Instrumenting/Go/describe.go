@@ -11,9 +11,40 @@ import (
 // There are no types, so a call that writes to disk is recognized by its name.
 var diskCall = regexp.MustCompile(`^(` +
 	`os\.(Rename|Remove|RemoveAll|WriteFile|Create|CreateTemp|OpenFile|Link|Mkdir|MkdirAll|MkdirTemp|Truncate)|` +
-	`(.*\.)?(Sync|[fF]?[sS]ync(Dir|File)\w*|WriteAt|Truncate|Ingest|Checkpoint|Save|SaveSnap|SaveSnapshot)|` +
+	`(.*\.)?(Sync|\w*[sS]ync(Dir|File)\w*|WriteAt|Truncate|Ingest|Checkpoint|Save|SaveSnap|SaveSnapshot)|` +
+	`wal\.(Create|Repair)|pebble\.Open|vfs\.\w+\.(Create|Link|Remove|RemoveAll|Rename)|(.*\.)?persist\.Release|` +
 	`.*[bB](atch)?\.Commit|` +
-	`.*\bdb\.(Set|Delete|DeleteRange|Apply|Flush|Compact))$`)
+	fileName + `\.(Write|WriteString|Flush)|` +
+	`.*(\bdb|DB)\.(Set|Delete|DeleteRange|Apply|Flush|Compact|Close))$`)
+
+// fileName matches the usual names of an open file, and of a buffer in front of one.
+const fileName = `(\w+\.)*(f|file|\w+File|tmp|bw|writer)`
+
+// These write to their first argument.
+var (
+	copyCall   = regexp.MustCompile(`^(io\.(Copy|CopyN|CopyBuffer|WriteString)|binary\.Write)$`)
+	fileTarget = regexp.MustCompile(`^(io\.MultiWriter\()?` + fileName + `(,|$)`)
+)
+
+func writesToDisk(call *ast.CallExpr) bool {
+	callee := types.ExprString(call.Fun)
+	argument := func(at int) string {
+		if at >= len(call.Args) {
+			return ""
+		}
+		return types.ExprString(call.Args[at])
+	}
+	switch {
+	case callee == "os.OpenFile":
+		return !strings.Contains(argument(1), "O_RDONLY") || strings.Contains(argument(1), "O_CREATE")
+	case strings.HasSuffix(callee, ".Save"):
+		// One with a context goes through the node's store, whose own disk calls have points.
+		return argument(0) != "ctx"
+	case copyCall.MatchString(callee):
+		return fileTarget.MatchString(argument(0))
+	}
+	return diskCall.MatchString(callee)
+}
 
 type description struct {
 	// label is the statement's disk call, or else its first call, or else its keyword.
@@ -36,7 +67,7 @@ func inspect(parts []ast.Node, keyword string, end token.Pos) description {
 				deferred = n.Call
 			case *ast.CallExpr:
 				name := shortName(n.Fun)
-				if found.tags == nil && name != "" && n != deferred && diskCall.MatchString(types.ExprString(n.Fun)) {
+				if found.tags == nil && name != "" && n != deferred && writesToDisk(n) {
 					found.label, found.tags = name, []string{"disk"}
 				} else if found.label == keyword && name != "" {
 					found.label = name
