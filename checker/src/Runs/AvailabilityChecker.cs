@@ -16,6 +16,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
 {
     private const int MinQuietSeconds = 5;
 
+    /// <summary>Lawful refusals leave too little to check if there are so many, and so many for each answer.</summary>
+    private const int ManyRefusals = 20, RefusalsPerAnswer = 4;
+
     public string Name => "availability";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -25,7 +28,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
         var attempts = account.Attempts.FindAll(quiet.Contains);
         ImmutableArray<Finding> found = [.. FindViolations(account)];
         if (found.IsEmpty)
-            found = [.. FindDoubts(account)];
+            found = [.. FindDoubts(account), .. FindMostlyRefused(account)];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("attempts", attempts.Count)
             .Add("failures", attempts.Count(attempt => attempt.HasFailed))
@@ -63,6 +66,18 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
         if (Tolerance.AreMany(starved, account) || starved.Exists(entry => entry.IsBlocked))
             yield return Doubt(RunKinds.Starved, starved, $"failed on a starved machine ({starved[0].Detail})");
     }
+
+    private static IEnumerable<Finding> FindMostlyRefused(RequestAccount account) =>
+        from entry in account.Entries
+        where entry is { Reason: Reason.Lawful, Meaning: ErrorMeaning.Conflict or ErrorMeaning.Busy }
+            or { Reason: Reason.Lawful, Attempt.Completion.Failure: Failure.GivenUp }
+        group entry by (entry.Attempt.Request.Workload, entry.Attempt.Request.Writes) into refused
+        where refused.Skip(ManyRefusals - 1).Any()
+        let answered = account.Attempts.Count(
+            one => !one.HasFailed && (one.Request.Workload, one.Request.Writes) == refused.Key)
+        where refused.Skip(answered * RefusalsPerAnswer).Any()
+        let what = $"were refused, and only {answered} like them answered"
+        select Doubt(CoverageKinds.MostlyRefused, [.. refused], what) with { Subject = refused.Key.Workload };
 
     private static Finding Doubt(FindingKind kind, List<AccountEntry> entries, string what) =>
         Describe(kind, entries, what) with { IsDoubt = true };

@@ -73,6 +73,19 @@ internal static class CoverageKinds
         Advice = Remedies.ReadClientErrors,
     };
 
+    public static readonly FindingKind MostlyRefused = new("mostly-refused")
+    {
+        Lack = Lack.NotServed,
+        Advice = Remedies.ReadRequests,
+        IsAboutSubject = true,
+    };
+
+    public static readonly FindingKind FewPairs = new("few-pairs")
+    {
+        Lack = Lack.DidNotHappen,
+        Advice = "Run it for longer, without a low --rate, or on a machine with less load.",
+    };
+
     public static readonly FindingKind NoKeys = new("no-keys") { Lack = Lack.NotServed };
 
     public static readonly FindingKind FaultNotReached = new("fault-not-reached")

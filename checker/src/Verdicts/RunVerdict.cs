@@ -42,6 +42,9 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     /// <summary>Why requests failed or were slow. Empty in old verdicts.</summary>
     internal ImmutableArray<RequestCount> Requests { get; init; } = [];
 
+    /// <summary>How many requests of each workload were decided. Empty in old verdicts.</summary>
+    internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
+
     /// <summary>Asks every checker. One that breaks down answers <see cref="Verdict.Unknown"/>, so that the others are still heard.</summary>
     /// <exception cref="OperationCanceledException">The judgement was cancelled.</exception>
     public static RunVerdict Judge(RunRecord run, IEnumerable<IChecker> checkers, CancellationToken cancellationToken)

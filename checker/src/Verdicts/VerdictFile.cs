@@ -36,6 +36,7 @@ public static class VerdictFile
         JsonFields.WriteRecordsIfAny(json, "workarounds", verdict.Workarounds);
         JsonFields.WriteRecordsIfAny(json, "recoveries", verdict.Recoveries);
         JsonFields.WriteRecordsIfAny(json, "requests", verdict.Requests);
+        JsonFields.WriteRecordsIfAny(json, "shares", verdict.Shares);
         SituationJson.Write(json, verdict.Situations);
         json.WriteEndObject();
     }

@@ -16,6 +16,7 @@ internal static class VerdictParser
         Issues = JsonFields.Records<IssueOutcome>(root, "issues"),
         Recoveries = JsonFields.Records<RecoveryTime>(root, "recoveries"),
         Requests = JsonFields.Records<RequestCount>(root, "requests"),
+        Shares = JsonFields.Records<DecidedShare>(root, "shares"),
         Situations = SituationJson.Parse(root),
     };
 

@@ -82,8 +82,14 @@ internal sealed class Observations
         return new CheckResult(name, verdict, [.. _violations, .. doubts], _counts.ToImmutableSortedDictionary(StringComparer.Ordinal))
         {
             Explanation = _proof.Length == 0 ? null : ViolationExplanation.Of(_violations[0], _proof),
+            NotTested = _counts.TryGetValue(DecidedShare.SkippedReads, out var skipped)
+                ? [new(UntestedReason.NotApplicable, $"{name} after a clock fault", DescribeSkipped(skipped))]
+                : [],
         };
     }
+
+    private string DescribeSkipped(long skipped) =>
+        FormattableString.Invariant($"deadlines were not checked in {skipped:N0} of {skipped + Reads:N0} reads");
 
     private static ImmutableArray<long> IndicesOf(ReadOnlySpan<Call> calls)
     {

@@ -247,6 +247,20 @@ public sealed class RequestAccountTests
         return sketch.Explain(new FailuresExplanation("internal error") { Commands = ["send"] }).Labels();
     }
 
+    [TestCase(2, ExpectedResult = Verdict.Valid)]
+    [TestCase(9, ExpectedResult = Verdict.Unknown)]
+    public Verdict Lawful_refusals_must_leave_enough_to_check(int losers)
+    {
+        var sketch = new RunSketch();
+        for (var call = 0; call < 20 * (losers + 1); call++)
+        {
+            var (round, turn) = Math.DivRem(call, losers + 1);
+            sketch.Call(round, "n1", "write", "k", turn == 0 ? null : Conflict, "1");
+        }
+
+        return Judge(sketch.Run).Verdict;
+    }
+
     private static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(
         run with { RequestOf = ClientRequest.Of },
         [new AvailabilityChecker(ClientRequest.Of), new PersistentErrorChecker()],

@@ -36,6 +36,7 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         [
             .. FindLostScenarios(outcomes),
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
+                .Concat(FindPrevented(outcomes))
                 .Where(item => item.Reason != UntestedReason.NotApplicable)
                 .DistinctBy(item => (item.Name, item.Reason))
                 .OrderBy(item => item.Reason).ThenBy(item => item.Name, StringComparer.Ordinal)
@@ -51,6 +52,14 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
                     or { Reason: OutcomeReason.NotTested }
                 && other.NotTested.All(missed => missed.Name != item.Name));
     }
+
+    /// <summary>The checks that known bugs prevented in every run on a kind of cluster.</summary>
+    private static IEnumerable<Untested> FindPrevented(IEnumerable<CampaignOutcome> outcomes) =>
+        from outcome in outcomes
+        where outcome.Outcome.IsCutShort
+        from name in outcome.Outcome.Undecided.SelectMany(outcome.Elsewhere.FindMissing)
+        select new Untested(
+            UntestedReason.Avoided, name, $"a known issue prevented it in {outcome.Run.Name}, with {outcome.Cluster}");
 
     /// <summary>Such a run has these outcomes only if the faults that it lost are waived.</summary>
     private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>

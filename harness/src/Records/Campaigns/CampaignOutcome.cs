@@ -27,8 +27,11 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>How the violations of this run compare with a base build.</summary>
     public BuildComparison? Comparison { get; init; }
 
-    /// <summary>What the runs of its campaign decided.</summary>
+    /// <summary>What the runs of its campaign decided on its kind of cluster.</summary>
     internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
+
+    /// <summary>Its kind of cluster. Transactions take other code with several groups than with one.</summary>
+    internal string Cluster => Run.Plan.Settings.GroupCount > 1 ? "several Raft groups" : "one Raft group";
 
     /// <summary>The verdict that counts, with its reason.</summary>
     public RunOutcome Outcome => Policy.Decide(Judgement, Comparison?.Result ?? default);
@@ -53,6 +56,7 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>
     /// Whether another attempt could decide more. It cannot where the node or the machine lacks a feature, where a
     /// check is quarantined, or where the run is meant to show the bug that cut it short. Nor can it prove a stop.
+    /// A run that a known bug cut short is repeated only while the verdict needs what that prevented.
     /// </summary>
     internal bool IsWorthRepeating
     {
@@ -63,13 +67,15 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
             if (outcome.HasUnprovenStop)
                 return false;
             return outcome.IsPrevented
-                ? !outcome.KnownCauses.Any(cause => Policy.Provoked.Contains(cause.Known!))
+                ? outcome.Reason == OutcomeReason.PreventedByKnownIssue
+                    && !outcome.KnownCauses.Any(cause => Policy.Provoked.Contains(cause.Known!))
                 : outcome.Reason is OutcomeReason.Inconclusive or OutcomeReason.NotCarriedOut;
         }
     }
 
     /// <summary>Whether the campaign would pass a run of this plan if all its causes were accepted.</summary>
-    public bool IsTestedBy(RunVerdict run) => Policy.Decide(run, ComparisonResult.NoWorseButUntested)
+    public bool IsTestedBy(RunVerdict run) => (Policy with { Elsewhere = Elsewhere with { AllowsGaps = false } })
+        .Decide(run, ComparisonResult.NoWorseButUntested)
         is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
 
     private bool Waives(RunVerdict run, string name) => Waivers.Cover(name)

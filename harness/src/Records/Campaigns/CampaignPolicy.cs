@@ -22,14 +22,23 @@ internal static class CampaignPolicy
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
     ];
 
-    /// <summary>Tells the attempts with violations what the others decided.</summary>
-    public static ImmutableArray<CampaignOutcome> Relate(ImmutableArray<CampaignOutcome> attempts)
+    /// <summary>Tells the attempts with violations what the others decided on the same kind of cluster.</summary>
+    public static ImmutableArray<CampaignOutcome> Relate(Campaign campaign, ImmutableArray<CampaignOutcome> attempts)
     {
-        var judged = attempts.RemoveAll(attempt => attempt.Judgement is null);
-        var decided = new DecidedChecks(
+        var decided = attempts.Where(attempt => attempt.Judgement is not null)
+            .GroupBy(attempt => attempt.Cluster, StringComparer.Ordinal)
+            .ToDictionary(same => same.Key, Collect, StringComparer.Ordinal);
+        return [.. attempts.Select(one => one.HasViolations ? one with { Elsewhere = decided[one.Cluster] } : one)];
+
+        DecidedChecks Collect(IEnumerable<CampaignOutcome> judged) => new(
             [.. judged.SelectMany(attempt => DecidedChecks.ListCheckers(attempt.Judgement!, attempt.Outcome))],
-            [.. judged.SelectMany(CampaignGap.Tested)]);
-        return [.. attempts.Select(attempt => attempt.HasViolations ? attempt with { Elsewhere = decided } : attempt)];
+            [
+                .. judged.SelectMany(CampaignGap.Tested),
+                .. CampaignShare.Sum(judged).Where(share => share.IsEnough).Select(share => share.Workload),
+            ])
+        {
+            AllowsGaps = !campaign.IsComplete,
+        };
     }
 
     /// <summary>The attempt that counts for each run: the last, unless one had, or may have had, a new bug.</summary>

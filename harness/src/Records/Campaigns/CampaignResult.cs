@@ -19,10 +19,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
-    public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Outcomes);
+    public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Campaign, Outcomes);
 
     /// <summary>The attempt that counts, for each run that was carried out.</summary>
-    public ImmutableArray<CampaignOutcome> Final { get; } = CampaignPolicy.SelectFinal(CampaignPolicy.Relate(Outcomes));
+    public ImmutableArray<CampaignOutcome> Final { get; } =
+        CampaignPolicy.SelectFinal(CampaignPolicy.Relate(Campaign, Outcomes));
 
     /// <summary>Why a merged campaign is not whole, such as a missing shard. Any of it makes the verdict unknown.</summary>
     internal ImmutableArray<string> Incomplete { get; init; } = [];
@@ -48,9 +49,19 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The causes of the campaign that it is compared with; null if there is none.</summary>
     public Baseline? Baseline { get; init; }
 
-    /// <summary>A scenario that lost its faults is not among these, but among the <see cref="Gaps"/>.</summary>
-    internal IEnumerable<CampaignOutcome> Undecided =>
-        Final.Where(run => run.Outcome is { Verdict: Verdict.Unknown, Reason: not OutcomeReason.NotTested });
+    /// <summary>
+    /// A scenario that lost its faults is not among these, but among the <see cref="Gaps"/>. So is a run that a known
+    /// bug cut short, unless most runs were.
+    /// </summary>
+    internal IEnumerable<CampaignOutcome> Undecided
+    {
+        get
+        {
+            var areMostCutShort = Final.Count(run => run.Outcome.IsCutShort) * 2 > Final.Length;
+            return Final.Where(run => run.Outcome is { Verdict: Verdict.Unknown } outcome
+                && (outcome.Reason != OutcomeReason.NotTested || (areMostCutShort && outcome.IsCutShort)));
+        }
+    }
 
     /// <summary>The runs that were not carried out.</summary>
     public ImmutableArray<CampaignRun> Left => [.. Campaign.Runs.Where(run => !Final.Any(outcome => outcome.Run.Id == run.Id))];

@@ -102,7 +102,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left,
         TimeSpan grace)
     {
-        var attempts = outcomes.ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
+        var attempts = CampaignPolicy.Relate(campaign, [.. outcomes])
+            .ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
         var missed = CampaignGap.Of(campaign, outcomes)
             .Where(gap => campaign.IsComplete && gap is { IsWaived: false, Item.Reason: UntestedReason.NotReached })
             .Select(gap => gap.Item.Name)

@@ -3,12 +3,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>What at least one run of a campaign decided.</summary>
+/// <summary>What at least one run of a campaign decided, on one kind of cluster.</summary>
 /// <param name="Checkers">The checkers that came to a result.</param>
 /// <param name="Subjects">The rollout steps and workloads that were tested.</param>
 internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, ImmutableHashSet<string> Subjects)
 {
     public static DecidedChecks None { get; } = new([], []);
+
+    /// <summary>Whether the campaign may list as not tested what a known bug prevented in every run.</summary>
+    public bool AllowsGaps { get; init; }
 
     /// <summary>The checkers that came to a result in one run.</summary>
     public static IEnumerable<string> ListCheckers(RunVerdict verdict, RunOutcome outcome) =>

@@ -42,7 +42,12 @@ public sealed record OutcomePolicy
         };
         var reason = CheckViolations(verdict, outcome, comparison)
             ?? CheckCoverage(verdict, outcome, comparison, prevented);
-        return outcome with { Reason = reason };
+        return outcome with
+        {
+            Reason = reason,
+            IsCutShort = reason == OutcomeReason.NotTested && !outcome.Undecided.IsEmpty
+                && outcome.Undecided.All(prevented.Contains),
+        };
     }
 
     /// <summary>The results without what known issues explain.</summary>
@@ -75,7 +80,7 @@ public sealed record OutcomePolicy
         if (verdict.Results.IsDefaultOrEmpty || found.HasUnprovenStop || !open.All(prevented.Contains))
             return OutcomeReason.Inconclusive;
         if (open.SelectMany(Elsewhere.FindMissing).Any())
-            return OutcomeReason.PreventedByKnownIssue;
+            return MayStayUntested(found) ? OutcomeReason.NotTested : OutcomeReason.PreventedByKnownIssue;
         if (!found.Undecided.IsEmpty && found.Undecided.All(prevented.Contains))
             return OutcomeReason.DecidedElsewhere;
         if (HasLostFaults(verdict))
@@ -84,6 +89,11 @@ public sealed record OutcomePolicy
             : found.KnownCauses.IsEmpty ? OutcomeReason.NoViolation
             : OutcomeReason.OnlyKnownIssues;
     }
+
+    /// <summary>A quarantine proves nothing about the violations that it takes, so it always needs another run.</summary>
+    private bool MayStayUntested(RunOutcome found) => Elsewhere.AllowsGaps && found.NewCauses.IsEmpty
+        && !found.Undecided.Any(check =>
+            check.Findings.Any(doubt => doubt.Is(CoverageKinds.Quarantined)) && Elsewhere.FindMissing(check).Any());
 
     private bool IsProven(Cause cause) => cause.Explained is not null || Provoked.Contains(cause.Known ?? "");
 

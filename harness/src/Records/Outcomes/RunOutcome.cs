@@ -40,5 +40,9 @@ public sealed record RunOutcome(OutcomeReason Reason)
     internal bool HasUnprovenStop => Undecided.Any(check => check.Findings.Any(PreventedChecks.IsUnprovenStop));
 
     /// <summary>Whether accepted bugs account for every check that this run did not decide.</summary>
-    internal bool IsPrevented => Reason is OutcomeReason.PreventedByKnownIssue or OutcomeReason.DecidedElsewhere;
+    internal bool IsPrevented =>
+        IsCutShort || Reason is OutcomeReason.PreventedByKnownIssue or OutcomeReason.DecidedElsewhere;
+
+    /// <summary>Whether a known bug prevented checks that its campaign lists as not tested.</summary>
+    internal bool IsCutShort { get; init; }
 }

@@ -34,6 +34,7 @@ public static class Summary
         Append(text, "Checkers", CheckerSection.Lines(verdict));
         Append(text, "Findings", FindingSection.Lines(run, verdict));
         Append(text, "Rollout", RolloutSection.Lines(run.Timeline));
+        Append(text, ShareSection.Title, ShareSection.Lines(verdict));
         Append(text, RequestSection.Title, RequestSection.Lines(verdict));
         Append(text, "Longest gap in writes", WriteGapSection.Lines(run, verdict));
         Append(text, "Faults", FaultSection.Lines(run.Timeline, verdict));

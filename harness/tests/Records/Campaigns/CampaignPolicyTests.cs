@@ -82,6 +82,50 @@ internal sealed class CampaignPolicyTests
         return !gate.WaiveLacks([new Untested(why, name, "why")]).Waivers.Names.IsEmpty;
     }
 
+    [TestCase("not-read", true, 1, ExpectedResult = Verdict.Unknown)]
+    [TestCase("not-read", true, 3, ExpectedResult = Verdict.Valid)]
+    [TestCase("not-read", false, 1, ExpectedResult = Verdict.Valid)]
+    [TestCase("quarantined durable", false, 1, ExpectedResult = Verdict.Unknown)]
+    [TestCase("quarantined durable", false, 3, ExpectedResult = Verdict.Valid)]
+    public Verdict One_group_does_not_decide_for_several(string doubt, bool isGate, int groups)
+    {
+        var gate = Gate(WithGroups(Attempt("any", "proven node-died", doubt), 3), WithGroups(Attempt("clean"), groups));
+
+        return new CampaignResult(gate.Campaign with { IsComplete = isGate }, gate.Outcomes).Verdict;
+    }
+
+    [TestCase(1, ExpectedResult = Verdict.Valid)]
+    [TestCase(2, ExpectedResult = Verdict.Unknown)]
+    public Verdict Outside_the_gate_a_stopped_run_is_finished_and_listed(int count)
+    {
+        var stopped = Enumerable.Range(0, count).Select(at => Attempt($"run{at}", "proven node-died", "not-read"));
+        var gate = Gate([.. stopped, WithGroups(Attempt("clean"), 3)]);
+        var night = new CampaignResult(gate.Campaign with { IsComplete = false }, gate.Outcomes);
+
+        Assert.That((night.Final[0].IsWorthRepeating, night.Gaps.Single().Item.Name), Is.EqualTo((false, "durable")));
+        return night.Verdict;
+    }
+
+    [Test]
+    public void A_stopped_run_is_not_repeated_once_another_has_decided_its_checks() => Assert.That(
+        Gate(Attempt("any", "proven node-died", "not-read"), Attempt("clean")).Final[0].IsWorthRepeating, Is.False);
+
+    [TestCase(5, ExpectedResult = Verdict.Unknown)]
+    [TestCase(30, ExpectedResult = Verdict.Valid)]
+    public Verdict The_gate_needs_a_share_of_a_workload_that_was_mostly_excused(int decided)
+    {
+        var run = Attempt("own", "proven stale-read", "mostly-excused bank");
+        var share = new DecidedShare("bank", "reads", decided, Failed: 0, Excused: 100 - decided, Skipped: 0);
+
+        return Gate(run with { Judgement = run.Judgement! with { Shares = [share] } }).Verdict;
+    }
+
+    private static CampaignOutcome WithGroups(CampaignOutcome attempt, int groups)
+    {
+        var plan = attempt.Run.Plan with { Settings = attempt.Run.Plan.Settings with { Groups = groups } };
+        return attempt with { Run = attempt.Run with { Plan = plan } };
+    }
+
     private static CampaignOutcome Attempt(string name, string cause = "", string doubt = "") =>
         CampaignSample.Outcome(CampaignSample.Scenario(name), Verdict.Valid) with
         {

@@ -16,6 +16,9 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
 {
     private const int MostNamed = 5;
 
+    /// <summary>A dense run needs one in so many of its pairs, and so many at least. Two cores reach a quarter.</summary>
+    private const int PairsPerNeeded = 25, FewestPairs = 20;
+
     public string Name => PairCounts.Checker;
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -57,8 +60,21 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
             untested.Add(new Untested(UntestedReason.NotApplicable, "concurrent-writes", why));
         }
 
+        if (doubts.Count == 0 && FindTooFew(counts) is { } few)
+            doubts.Add(few);
         var verdict = doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. doubts], counts.ToImmutable()) { NotTested = [.. untested] };
+    }
+
+    private Finding? FindTooFew(ImmutableSortedDictionary<string, long>.Builder counts)
+    {
+        var (met, planned) = (Sum(PairCounts.Met), Sum(PairCounts.Pairs));
+        var needed = Math.Max(planned / PairsPerNeeded, Math.Min(planned / 2, FewestPairs));
+        var message = FormattableString.Invariant(
+            $"Only {met} of {planned} pairs of requests overlapped, and a dense run needs {needed}.");
+        return met < needed ? new Finding(CoverageKinds.FewPairs, message) { IsDoubt = true } : null;
+
+        long Sum(Func<string, string> nameOf) => parts.Sum(part => counts.GetValueOrDefault(nameOf(part.Kind.Name)));
     }
 
     private static string Describe(List<PairName> missed, int wanted) => FormattableString.Invariant(

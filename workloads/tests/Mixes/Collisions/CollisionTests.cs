@@ -30,6 +30,15 @@ public class CollisionTests
     }
 
     [Test]
+    public void A_dense_run_with_a_handful_of_pairs_is_unknown()
+    {
+        using var driver = new RoundDriver(Redis);
+        driver.Run(60, Acknowledge);
+
+        Assert.That(driver.CountCollisions().Findings.Single().Kind, Is.EqualTo("few-pairs"));
+    }
+
+    [Test]
     public void A_dense_run_whose_requests_never_overlap_is_unknown()
     {
         using var driver = new RoundDriver(Redis) { Overlaps = false };

@@ -5,7 +5,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
 /// <summary>
 /// Asks whether values that were written for a time (<c>write [v milliseconds]</c>) were served no longer than that, no shorter, and not after others had
-/// replaced them. When a life began is known as well as its write was short, and the clocks of nodes may differ a little. From the first fault of a clock on nothing is judged.
+/// replaced them. When a life began is known as well as its write was short, and the clocks of nodes may differ a little.
+/// After a clock fault a value may end at any time, but a read must still see the last one or none.
 /// </summary>
 /// <param name="clocksUntil">Until when nobody set a clock, in nanoseconds of the run; null where nobody says.</param>
 internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
@@ -20,13 +21,19 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
             foreach (var read in key.Where(call => call is { IsRead: true, IsOk: true }))
             {
                 if (!clocks.Hold(read))
+                {
+                    clocks.Skip(observations);
+                    if (!read.Value.IsNil)
+                        JudgeSeen(read, lives, observations, isTimed: false);
                     continue;
+                }
+
                 observations.Reads++;
                 observations.Count(read.Value.IsNil ? "seen-ended" : "seen-alive");
                 if (read.Value.IsNil)
                     JudgeGone(read, lives, observations);
                 else
-                    JudgeSeen(read, lives, observations);
+                    JudgeSeen(read, lives, observations, isTimed: true);
             }
         }
 
@@ -40,7 +47,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         return !call.IsRead;
     }
 
-    private static void JudgeSeen(in Call read, List<ValueLife> lives, Observations observations)
+    private static void JudgeSeen(in Call read, List<ValueLife> lives, Observations observations, bool isTimed)
     {
         var value = read.Value;
         var end = read.End;
@@ -52,7 +59,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)}, although {CallText.Of(last.Write)} "
                     + "had replaced it.",
                 seen.Write, last.Write, read);
-        else if (seen.IsOverFor(read))
+        else if (isTimed && seen.IsOverFor(read))
             Report(HistoryKinds.ServedAfterEnd,
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)} after its TTL of {seen.Milliseconds} "
                     + "ms had expired.",

@@ -17,7 +17,11 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         foreach (var call in table.Where(call => call is { Function: FunctionName.Receive or FunctionName.Drain, IsOk: true }))
         {
             if (!clocks.Hold(call))
+            {
+                clocks.Skip(observations);
                 continue;
+            }
+
             observations.Reads++;
             if (call.Function is FunctionName.Drain || call.Value.IsNil)
                 continue;

@@ -13,6 +13,13 @@ internal sealed class NodeClocks(CallTable table, long? until)
     /// <summary>Whether it is known when a call ended, and that it was before somebody set a clock.</summary>
     public bool Hold(in Call call) => _hasTimes && call.CompleteTime < (until ?? long.MaxValue);
 
+    /// <summary>Counts a call whose timing is not checked because a clock had been set.</summary>
+    public void Skip(Observations observations)
+    {
+        if (_hasTimes)
+            observations.Count(DecidedShare.SkippedReads);
+    }
+
     /// <summary>Says what could not be judged, or was taken for granted.</summary>
     public void Doubt(Observations observations)
     {

@@ -19,4 +19,14 @@ public sealed class NodeClocksTests
     [TestCase("", "no-reads")]
     [TestCase("write 1 @1-2", "no-reads")]
     public void Clocks_are_not_blamed_where_nobody_read(string history, string expected) => Assert.That(CallScript.Found("expiry", history), Is.EqualTo(expected));
+
+    [TestCase("read 7 @5-6", ExpectedResult = "garbage-read")]
+    [TestCase("read @5-6", ExpectedResult = "clocks-set")]
+    public string A_clock_fault_excuses_no_value_that_was_never_written(string history)
+    {
+        var result = CallScript.Check("expiry", history, new CheckRequest { ClocksUntil = CallScript.Millisecond });
+
+        Assert.That(result.NotTested, Has.Length.EqualTo(1));
+        return result.Findings[0].Kind;
+    }
 }

@@ -21,11 +21,13 @@ public static class OutcomeText
         {
             OutcomeReason.NoViolation => "",
             OutcomeReason.NotCarriedOut => $"the suite failed: {ShortText.Of(outcome.Entry.Error ?? "")}",
+            OutcomeReason.NotTested when decided.IsCutShort => $"{causes}; not tested because of that: {open}",
             OutcomeReason.NotTested => Join(["known issues removed faults of this scenario", causes]),
             OutcomeReason.HungStart => "a node hung when it was started, which a repeat cannot lift; see its node.log",
             OutcomeReason.Inconclusive => Quote(decided.Undecided.FirstOrDefault()),
             OutcomeReason.DecidedElsewhere => $"{causes}; other runs decided what that prevented: {checks}",
-            OutcomeReason.PreventedByKnownIssue => $"{causes}; another run must decide what that prevented: {open}",
+            OutcomeReason.PreventedByKnownIssue =>
+                $"{causes}; another run with {outcome.Cluster} must decide what that prevented: {open}",
             _ when outcome.Comparison is { } comparison => Join(comparison.Causes
                 .Where(cause => cause.Verdict == comparison.Verdict)
                 .Select(cause => $"{cause}")

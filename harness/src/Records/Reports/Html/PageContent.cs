@@ -41,6 +41,9 @@ internal sealed record PageContent
     /// <summary>See <see cref="RequestSection.Rows"/>.</summary>
     public IEnumerable<IEnumerable<string>> Requests { get; init; } = [];
 
+    /// <summary>See <see cref="ShareSection.Rows"/>.</summary>
+    public IEnumerable<IEnumerable<string>> Shares { get; init; } = [];
+
     public required ImmutableArray<string> Nodes { get; init; }
 
     /// <summary>The number of operations in the block <c>calls</c>.</summary>
@@ -96,6 +99,7 @@ internal sealed record PageContent
             Replay = ReplaySection.Lines(run),
             Readable = ReadableSection.Rows(verdict).Select(row => row.AsEnumerable()),
             Requests = RequestSection.Rows(verdict),
+            Shares = ShareSection.Rows(verdict),
             Nodes = NodeIds.All(run.Plan.Settings.Nodes),
             Calls = calls.Count,
             Omitted = calls.Omitted,

@@ -43,6 +43,7 @@ internal sealed class CampaignDocument(CampaignResult result)
             },
             new("waived", CampaignHeadline.Plural(waived.Length, "waived item"), waived) { IsFolded = true },
             LoadSection.Describe(result),
+            LoadSection.DescribeShares(result),
             PromiseSections.Unchecked with { IsFolded = true },
             .. SummarySections.ListMissing(result, isPortable: true).Select(Describe),
             .. SummarySections.ListNotes(result).Select(list => Describe(list) with { IsFolded = true }),

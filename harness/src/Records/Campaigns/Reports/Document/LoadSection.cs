@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -19,5 +20,18 @@ internal static class LoadSection
             select new ReportItem(
                 runs.Key, best.Pairs > 0 ? text + pairs : text, overlapping == 0 ? Tone.Warning : Tone.Plain);
         return new ReportSection("load", "Writes and collisions", [.. items]) { IsFolded = true };
+    }
+
+    /// <summary>How many requests were decided, by workload and kind of cluster.</summary>
+    public static ReportSection DescribeShares(CampaignResult result)
+    {
+        var items = CampaignShare.Sum(result.Outcomes).Select(share => new ReportItem(
+            $"{share.Workload}, {share.Cluster}",
+            $"{share}, in {CampaignHeadline.Plural(share.Runs, "run")}.",
+            share.IsEnough ? Tone.Plain : Tone.Warning));
+        return new ReportSection("shares", ShareSection.Title, [.. items.OrderBy(one => one.Label, StringComparer.Ordinal)])
+        {
+            IsFolded = true,
+        };
     }
 }

@@ -6,12 +6,13 @@ const Keys = { "← →": "earlier, later", "+ −": "zoom in, zoom out", 0: "th
 
 /** What kind of run it was, what was looked at, how to do it again, and the keys of this page. */
 export function runFacts() {
-  const { about, replay, omitted, readable, requests } = app.content;
+  const { about, replay, omitted, readable, requests, shares } = app.content;
   const recoveries = app.content.events.filter(event => event.recovery)
     .map(event => [moment(event.at), `${event.name} ${event.nodes.join(", ")}`, event.recovery]);
   return [
     section("Run", about.map(line => element("p", null, line)), omitted > 0 && element("p", null, `${plural(omitted, "operation")} are left out to keep this page small; the run's history file has them all.`)),
     ...readable.length > 0 ? [section("Readable on a stolen disk", textTable(readable))] : [],
+    ...shares.length > 0 ? [section("Requests checked", textTable(shares))] : [],
     ...requests.length > 0 ? [section("Failed and slow requests", textTable(requests))] : [],
     recoveries.length > 0 && section("Recovery times", textTable([["Began", "Fault", "After healing"], ...recoveries])),
     section("Checkers", checkerTable()),

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>Counts the requests that the checkers decided, against those that each workload sent.</summary>
+internal static class DecidedShares
+{
+    /// <summary>To be called once every known issue has been applied.</summary>
+    public static ImmutableArray<DecidedShare> Count(
+        RunEvidence evidence, ImmutableArray<KeyValuePair<string, History>> workloads) =>
+        [.. workloads.SelectMany(workload => Count(evidence, workload.Key, workload.Value))];
+
+    private static IEnumerable<DecidedShare> Count(RunEvidence evidence, string name, History history)
+    {
+        var own = history.Select(operation => operation.Index).ToHashSet();
+        // A workload that had no violation has passed on the evidence as it was recorded.
+        var checkers = evidence.Violations.Where(one => one.Capture is null && one.Operations.Any(own.Contains))
+            .Select(one => one.Checker).ToHashSet(StringComparer.Ordinal);
+        var isQuarantined = Array.Exists(evidence.Current, result => checkers.Contains(result.Checker)
+            && result.NotTested.Any(gap => gap.Reason == UntestedReason.Quarantined));
+        var skippedReads = evidence.Current.Where(result => result.Checker == name)
+            .Sum(result => result.Looked.GetValueOrDefault(DecidedShare.SkippedReads));
+        return
+            from attempt in evidence.Attempts
+            where own.Contains(attempt.Completion.Index)
+            group attempt by attempt.Request.Writes into sent
+            orderby sent.Key
+            let rest = sent.Where(one => checkers.Count == 0 || !evidence.History.Weakened.Contains(one.Completion.Index))
+                .ToList()
+            let answered = rest.Count(one => !one.HasFailed)
+            let skipped = isQuarantined ? answered : Math.Min(answered, sent.Key ? 0 : skippedReads)
+            select new DecidedShare(
+                name,
+                sent.Key ? "writes" : "reads",
+                Decided: answered - skipped,
+                Failed: rest.Count - answered,
+                Excused: sent.Count() - rest.Count,
+                skipped);
+    }
+}
