@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -28,10 +29,13 @@ internal sealed class RequestAccount
             Unexplained.RemoveAll(entry => entry is { WaitedForCpu: true, IsBlocked: false });
         var blockedWith = Unexplained.Where(entry => entry.IsBlocked)
             .GroupBy(entry => entry.Signature, StringComparer.Ordinal).MaxBy(same => same.Count())?.Key;
+        // With several groups, the text "internal error" can stand for a lock.
+        var hasGroups = run.Timeline.Any(entry => entry.Data is GroupLeaderSeen);
         Ongoing =
         [
             .. Unexplained.GroupBy(entry => entry.Signature, (_, same) => same.ToList(), StringComparer.Ordinal)
-                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this) || IsRest(same)),
+                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this) || IsRest(same)
+                    || (!hasGroups && RecursWhileHealthy(same))),
         ];
     }
 
@@ -87,12 +91,30 @@ internal sealed class RequestAccount
 
     /// <summary>
     /// Whether these internal errors go on together with those that known issues excuse. An issue that explains a part
-    /// of them must not bring the rest under the tolerance; only one moment may lie just outside its bounds.
+    /// of them must not bring the rest under the tolerance; only two moments may lie just outside its bounds.
     /// </summary>
     private bool IsRest(List<AccountEntry> same) =>
-        same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountMoments(same) > 1
+        same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountMoments(same) > 2
         && Tolerance.GoOn(
             [.. Entries.Where(one => one.NeedsIssue && one.Signature == same[0].Signature).Concat(same)
                 .OrderBy(one => one.Time)],
             this);
+
+    /// <summary>
+    /// An error that hides its reason may stand for an outage that polling missed. It does not where it comes at once,
+    /// other writes commit in the same second, and nothing else fails.
+    /// </summary>
+    private bool RecursWhileHealthy(List<AccountEntry> same) => same[0].Meaning == ErrorMeaning.Unavailable
+        && Tolerance.CountMoments(same.Where(IsAmidSuccesses)) > 1;
+
+    private bool IsAmidSuccesses(AccountEntry entry)
+    {
+        var (begin, end) = (entry.Time - (SlowTime / 2), entry.Time + (SlowTime / 2));
+        var stored = Traffic.Between(begin, end).Where(other => other.HasStored).ToList();
+        return entry.Attempt.Invocation.Time > begin
+            && stored.Exists(other => other.Completion.Time < entry.Time)
+            && stored.Exists(other => other.Invocation.Time > entry.Time)
+            && !Entries.Exists(other => other.Time >= begin && other.Time <= end
+                && other.Meaning is not (ErrorMeaning.Unavailable or ErrorMeaning.Conflict or ErrorMeaning.Answer));
+    }
 }

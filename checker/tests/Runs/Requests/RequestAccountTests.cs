@@ -261,6 +261,12 @@ public sealed class RequestAccountTests
         return Judge(sketch.Run).Verdict;
     }
 
+    [TestCase(1, ExpectedResult = Verdict.Valid)]
+    [TestCase(2, ExpectedResult = Verdict.Invalid)]
+    public Verdict An_internal_error_must_not_recur_while_other_writes_commit(int times) => Judge(
+        Fail(CreateRun(), "InternalFailure: internal error", one => one.Index == 4001 || one.Index == 3801 + (200 * times)))
+        .Verdict;
+
     private static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(
         run with { RequestOf = ClientRequest.Of },
         [new AvailabilityChecker(ClientRequest.Of), new PersistentErrorChecker()],
