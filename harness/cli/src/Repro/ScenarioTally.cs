@@ -47,8 +47,8 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 
         (_clean, _tries) = (_clean + 1, _tries + own.Triggers);
         var (done, needed, unit) = _neededRuns is { } count ? (_clean, count, "run") : (_tries, issue.Tries, "trigger");
-        Progress = $"no sign of it after {done} of {TextLayout.Count(needed, unit)}";
-        return done < needed ? null : new(Verdict.Valid, $"no sign of it after {TextLayout.Count(done, unit)}");
+        Progress = $"no sign of it after {TextLayout.Count(done, unit)} ({needed} needed)";
+        return done < needed ? null : new(Verdict.Valid, Progress);
     }
 
     /// <summary>A cause that no entry explains may be this bug in another form.</summary>

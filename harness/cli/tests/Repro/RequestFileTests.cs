@@ -27,7 +27,7 @@ internal sealed class RequestFileTests
     [Test]
     public void Separators_in_quotes_are_text_and_deeper_lines_continue_a_row()
     {
-        var file = RequestFile.Parse("  rounds 2\r\n  SET k \"a ; \\\" || b\" ; GET k\r\n    || DEL k => 1\r\n", "file");
+        var file = RequestFile.Parse("  rounds 2\r\n  SET k \"a ; \\\" || b\" ; GET k\r\n    || DEL k => 1\r\n", "f");
 
         Assert.That(file.Rounds, Is.EqualTo(2));
         Assert.That(file.Rows.Single().Sides.Select(side => side.Count), Is.EqualTo([2, 1]));
