@@ -55,6 +55,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             results[place] = QuarantinedChecks.Apply(
                 contexts, AttributeMissingKeys(contexts, Excuse(evidence, contexts, place, steps)));
         }
+
+        verdict = verdict with { Shares = DecidedShares.Count(evidence, Workloads) };
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)

@@ -267,6 +267,19 @@ public sealed class RequestAccountTests
         Fail(CreateRun(), "InternalFailure: internal error", one => one.Index == 4001 || one.Index == 3801 + (200 * times)))
         .Verdict;
 
+    [Test]
+    public void Failed_and_excused_requests_are_not_decided()
+    {
+        var sketch = new RunSketch();
+        sketch.Call(1, "n1", "read", "k");
+        sketch.Call(2, "n1", "read", "k", "EOF");
+        sketch.Call(3, "n1", "read", "k", "invalid request");
+
+        Assert.That(
+            sketch.Explain(new FailuresExplanation("invalid")).Shares,
+            Is.EqualTo([new DecidedShare("registers", "reads", Decided: 1, Failed: 1, Excused: 1, Skipped: 0)]));
+    }
+
     private static RunVerdict Judge(RunRecord run) => RunVerdict.Judge(
         run with { RequestOf = ClientRequest.Of },
         [new AvailabilityChecker(ClientRequest.Of), new PersistentErrorChecker()],

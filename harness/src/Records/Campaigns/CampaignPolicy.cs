@@ -30,15 +30,17 @@ internal static class CampaignPolicy
             .ToDictionary(same => same.Key, Collect, StringComparer.Ordinal);
         return [.. attempts.Select(one => one.HasViolations ? one with { Elsewhere = decided[one.Cluster] } : one)];
 
-        DecidedChecks Collect(IEnumerable<CampaignOutcome> judged) => new(
-            [.. judged.SelectMany(attempt => DecidedChecks.ListCheckers(attempt.Judgement!, attempt.Outcome))],
-            [
-                .. judged.SelectMany(CampaignGap.Tested),
-                .. CampaignShare.Sum(judged).Where(share => share.IsEnough).Select(share => share.Workload),
-            ])
+        DecidedChecks Collect(IEnumerable<CampaignOutcome> judged)
         {
-            AllowsGaps = !campaign.IsComplete,
-        };
+            // A workload's own checker has its name.
+            var workloads = CampaignShare.Sum(judged).Where(one => one.IsEnough).Select(one => one.Workload).ToList();
+            return new(
+                [.. workloads, .. judged.SelectMany(one => DecidedChecks.ListCheckers(one.Judgement!, one.Outcome))],
+                [.. workloads, .. judged.SelectMany(CampaignGap.Tested)])
+            {
+                AllowsGaps = !campaign.IsComplete,
+            };
+        }
     }
 
     /// <summary>The attempt that counts for each run: the last, unless one had, or may have had, a new bug.</summary>
