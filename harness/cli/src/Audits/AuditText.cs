@@ -17,7 +17,7 @@ internal static class AuditText
         var gaps = report.Verdict.NotTested.ToLookup(untested => untested.Reason == UntestedReason.Unsupported, Describe);
         Section(output, "Not protected", gaps[true]);
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
-        Section(output, "Inconclusive", report.Doubts.SelectMany(Group));
+        Section(output, "Unknown", report.Doubts.SelectMany(Group));
         Section(output, "Not checked for lack of input", report.NotAsked);
         Section(output, "Not tested", gaps[false]);
         if (report.Captures.IsEmpty)
@@ -34,7 +34,7 @@ internal static class AuditText
     {
         Verdict.Valid => "VALID: every check ran and found no violation.",
         Verdict.Invalid => Invariant($"INVALID: {Kinds(report.Violations.Length)} on {Nodes(report)}."),
-        _ => "UNKNOWN: no violation was found, but some checks were inconclusive.",
+        _ => "UNKNOWN: no violation was found, but some checks have no result.",
     };
 
     private static string Kinds(int count) => count == 1 ? "one kind of violation" : Invariant($"{count} kinds of violations");

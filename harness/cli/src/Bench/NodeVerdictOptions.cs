@@ -15,7 +15,7 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
     private readonly Option<bool> _verdict = new("--verdict")
     {
         Description = $"Compares encrypted with clear, by default with {CostRequest.DefaultClients} clients. Every "
-            + "option below implies it. Exit codes: 0 all budgets kept, 1 one exceeded, 2 unresolved.",
+            + "option below implies it. Exit codes: 0 all budgets kept, 1 one exceeded, 2 unknown.",
     };
 
     private readonly Option<string?> _against = new(DriverRequest.AgainstOption)

@@ -14,7 +14,7 @@ internal sealed class RequiredPromisesOption : Option<string[]>
         HelpName = "ids";
         Arity = ArgumentArity.OneOrMore;
         Description = "Comma-separated promises that must be kept, or all; all,-ID leaves one out. The verdict is "
-            + "invalid if one is broken, even by a known issue, and unknown if one is untested or unsupported.";
+            + "invalid if one is broken, even by a known issue, and unknown if one is not tested.";
     }
 
     /// <exception cref="BadInputException">An id is unknown, or the option selects no promise.</exception>

@@ -19,7 +19,7 @@ internal static class BenchCommand
     public static Command Create() =>
         new(
             "bench",
-            "Run a benchmark. Results are given as ratios to a baseline measured in the same run.")
+            "Run a benchmark. Results are given as ratios to a reference measured in the same run.")
             { CreateNode(), CreateCheckers(), ScanCommand(), CreateJudge(), CreateSecondCheck(), CreateAudit() };
 
     private static Command CreateNode()

@@ -23,10 +23,10 @@ internal static class CampaignCommand
         crash-sweep   Kills an instrumented node at each disk call that it executes. A nightly does a part of this.
 
         The gate, a nightly of 20m or more, and pull-request --against then measure cost for 2 more minutes.
-        They also compare answers for 30 seconds, as the command twins does; a nightly from 10m on.
+        They also compare answers as twins does: the gate for 25 s, a pull request for 3m, a nightly for up to 10m.
         A pull-request or gate is unknown if the budget leaves out a run.
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
-        "allow-skip" in the file names it. An undecided run is repeated once. The disks of valid runs are removed.
+        "allow-skip" in the file names it. The disks of valid runs are removed.
         With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
         Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
 

@@ -64,7 +64,7 @@ internal static class ExplainCommand
         }
 
         return reports.Count == 0
-            ? "There is nothing to explain: the campaign has no new cause. Its summary.txt says what it left undecided."
+            ? "There is nothing to explain: the campaign has no new cause. Its summary.txt says what is unknown."
             : string.Join("\n\n---\n\n", reports);
     }
 }

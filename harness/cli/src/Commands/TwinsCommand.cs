@@ -22,7 +22,7 @@ internal sealed class TwinsCommand
         Each difference is shrunk to a few requests, and confirmed on two new clusters. Encryption may change no answer.
         A candidate may, unless it stops answering, has a server error, or a model or redis-server sides with the base.
         A request that ends both nodes fails too, unless it is a known issue.
-        Exit codes: 0 no difference fails, 1 one does, 2 undecided.
+        Exit codes: 0 no difference fails, 1 one does, 2 unknown.
         """;
 
     private readonly Option<string?> _binary = new("--node-binary")

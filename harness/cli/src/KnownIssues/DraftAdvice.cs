@@ -16,10 +16,10 @@ internal static class DraftAdvice
     public static IEnumerable<string> ExplainUndecided(StoredRun run, RunOutcome outcome, IEnumerable<Cause> drafted)
     {
         foreach (var reason in UnknownReason.FindAll(outcome))
-            yield return $"Undecided: {reason.Text}.";
+            yield return $"Unknown: {reason.Text}.";
         var triggers = drafted.Select(cause => FindTrigger(run, cause)).OfType<string>().Distinct(StringComparer.Ordinal);
         var faults = string.Join(", ", triggers.Select(name => $$"""{"fault": "{{name}}"}"""));
-        yield return "An entry excuses violations, but no undecided check. If the bug causes this, keep it out of runs"
+        yield return "An entry excuses violations, but no unknown result. If the bug causes this, keep it out of runs"
             + (faults.Length > 0
                 ? $$""" by avoiding what came before it. Add to its entry: "avoid": {"faults": [{{faults}}]}"""
                 : ": add \"avoid\" to its entry, with the \"commands\", \"faults\" or \"node-args\" that get past it.");

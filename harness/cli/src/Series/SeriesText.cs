@@ -43,7 +43,7 @@ internal static class SeriesText
             .ToList();
         if (uncounted is [var first, ..])
         {
-            var why = sought is null ? "were undecided" : $"missed the trigger ({sought.FindMissing(first).First()})";
+            var why = sought is null ? "were unknown" : $"missed the trigger ({sought.FindMissing(first).First()})";
             yield return $"Not counted: {uncounted.Count} of {runs.Count} runs {why}.";
         }
 

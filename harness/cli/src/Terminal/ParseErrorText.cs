@@ -48,7 +48,8 @@ internal static class ParseErrorText
     {
         if (unmatched is [var typed, ..] && NameHint.Suggest(typed, command.Subcommands.Select(one => one.Name)) is { } hint)
             return ErrorLine.Of($"{typed} is not a command of {NameOf(command)}: {hint}");
-        var known = string.Join(", ", command.Subcommands.Select(subcommand => subcommand.Name));
+        var known = string.Join(", ", command.Subcommands.Select(subcommand => subcommand.Name)
+            .Where(name => command is not RootCommand || EverydayHelp.Options.ContainsKey(name)));
         return unmatched is [var first, ..] ? $"{first} is not a command of {NameOf(command)}: use {known}." : $"{NameOf(command)} needs a command: use {known}.";
     }
 

@@ -11,6 +11,7 @@ internal static class RootHelp
         "rollout",
         "campaign pull-request --against ./elastickv-base",
         "campaign gate",
+        "repro U-70",
         "explain > bug.md",
     ];
 

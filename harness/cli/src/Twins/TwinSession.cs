@@ -63,7 +63,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             await Task.WhenAll(comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, stop));
         return parts[0].Merge(parts[1]).Merge(empty with
         {
-            NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the baseline does not have it")],
+            NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
             Notes = [.. _added.Describe()],
         });
     }

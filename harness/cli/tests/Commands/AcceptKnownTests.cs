@@ -97,7 +97,7 @@ public sealed class AcceptKnownTests : IDisposable
 
         Assert.That((drafted.Code, await File.ReadAllTextAsync(path)), Is.EqualTo((0, verdict)), drafted.Error);
         Assert.That(JsonNode.Parse(await File.ReadAllTextAsync(file))!.AsArray(), Has.Count.EqualTo(2));
-        Assert.That(drafted.Error, Does.Match("(?s)Undecided: .*checker .*\"avoid\""));
+        Assert.That(drafted.Error, Does.Match("(?s)Unknown: .*checker .*\"avoid\""));
         Assert.That((await JudgeAsync(file)).Code, Is.EqualTo(2));
     }
 

@@ -188,7 +188,7 @@ public sealed class AuditCommandTests : AuditFixture
         Assert.Multiple(() =>
         {
             Assert.That(run.Code, Is.EqualTo(2));
-            Assert.That(run.Output, Does.StartWith("UNKNOWN").And.Contain("Inconclusive").And.Contain("00000000000001e1.fsm"));
+            Assert.That(run.Output, Does.StartWith("UNKNOWN").And.Contain("Unknown").And.Contain("00000000000001e1.fsm"));
         });
     }
 

@@ -26,7 +26,7 @@ public sealed class ScenarioCommandTests : IDisposable
         var checkers = Regex.Matches(output, "(?m)^  (valid|unknown|invalid) +(?<checker>[a-z-]+)", RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(5)).Select(match => match.Groups["checker"].Value).ToList();
         Assert.Multiple(() =>
         {
-            Assert.That(output, Does.Contain("Scenario\n  rollout-quiet (").And.Contain("  not reached "));
+            Assert.That(output, Does.Contain("Scenario\n  rollout-quiet (").And.Contain("  not tested "));
             Assert.That(checkers, Has.Count.GreaterThan(10).And.SubsetOf(Expectation.Always.SelectMany(expected => expected.Checkers)));
         });
     }

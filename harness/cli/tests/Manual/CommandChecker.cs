@@ -69,17 +69,20 @@ internal sealed class CommandChecker : IDisposable
         return errors;
     }
 
-    /// <summary>Running text may leave out required arguments, but not invent any.</summary>
+    /// <summary>Running text may leave out what is required, unless it gives an argument and so looks whole.</summary>
     private IEnumerable<string> CheckSuite(ShellCommand command, bool isInline)
     {
         var parsed = _root.Parse(command.Arguments);
+
+        var isFragment = isInline && (IsFlag(command.Words[^1])
+            || !parsed.CommandResult.Children.OfType<ArgumentResult>().Any(argument => argument.Tokens.Count > 0));
 
         // The parser takes an unknown flag for a file name where a command has files as arguments.
         var misread = parsed.CommandResult.Children.OfType<ArgumentResult>()
             .SelectMany(argument => argument.Tokens).Select(token => token.Value).Where(IsFlag)
             .Except(command.Arguments.SkipWhile(word => word != "--"), StringComparer.Ordinal);
         return parsed.UnmatchedTokens.Concat(misread).Select(word => $"{word} is unknown")
-            .Concat(isInline ? [] : parsed.Errors.Select(error => error.Message))
+            .Concat(isFragment ? [] : parsed.Errors.Select(error => error.Message))
             .Select(error => $"{command}: {error}");
     }
 

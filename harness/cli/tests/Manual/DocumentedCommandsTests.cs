@@ -28,6 +28,7 @@ internal sealed class DocumentedCommandsTests
     [TestCase("    elastickv-jepsen scenario", "scenario")]
     [TestCase("Use `elastickv-jepsen made-up`.", "made-up")]
     [TestCase("| a |\n|---|\n| `judge --made-up` |", "--made-up")]
+    [TestCase("Use `merge CAMPAIGN --known-issues elastickv`.", "--out")]
     [TestCase("Use `make made-up`.", "made-up")]
     [TestCase("    make rollout MADE_UP=1", "MADE_UP has no effect")]
     [TestCase("    make rollout SEED=seven", "seven")]

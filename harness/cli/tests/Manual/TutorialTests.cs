@@ -7,12 +7,13 @@ namespace Elastickv.Jepsen.Cli.Tests.Manual;
 internal sealed class TutorialTests
 {
     /// <summary>The reference node takes the place of the reader's own build.</summary>
-    [Test]
+    [TestCase("docs/tutorial.md", 3)]
+    [TestCase("docs/practice.md", 6)]
     [NonParallelizable]
-    public async Task The_commands_end_with_the_verdicts_that_the_page_shows()
+    public async Task The_commands_end_with_the_verdicts_that_the_page_shows(string page, int commands)
     {
-        var examples = ManualPage.Read("docs/tutorial.md").Examples.ToList();
-        Assert.That(examples, Has.Count.GreaterThanOrEqualTo(6));
+        var examples = ManualPage.Read(page).Examples.ToList();
+        Assert.That(examples, Has.Count.GreaterThanOrEqualTo(commands));
         var folder = Directory.CreateTempSubdirectory("jepsen-tutorial-").FullName;
         try
         {
@@ -55,7 +56,7 @@ internal sealed class TutorialTests
     private static Task<(int Code, string Output)> RunAsync(string folder, ShellCommand command)
     {
         // Without this, the choice of the node would depend on the machine's Docker images.
-        string[] node = command.Arguments is ["scenario", ..] && !command.Arguments.Contains("--node-binary")
+        string[] node = command.Arguments is ["scenario", ..] && !File.Exists(Path.Combine(folder, "jepsen.json"))
             ? ["--node-binary", BuiltPrograms.Node]
             : [];
         return Checkout.RunAsync("env", ["--chdir", folder, BuiltPrograms.Suite, .. command.Arguments, .. node]);

@@ -60,6 +60,11 @@ public sealed class ProjectFileTests : IDisposable
     }
 
     [Test]
+    public void Every_key_is_an_option_of_campaign() => Assert.That(
+        ProjectKey.All.Select(key => key.Option),
+        Is.SubsetOf(CreateRoot().Subcommands.Single(one => one.Name == "campaign").Options.Select(one => one.Name)));
+
+    [Test]
     public void The_search_goes_upwards_but_not_into_a_shared_folder()
     {
         var below = Directory.CreateDirectory(Path.Combine(_folder, "a/b")).FullName;

@@ -32,7 +32,7 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
         CauseStatus.Shared => "also in the base",
         CauseStatus.SharedElsewhere => "in the base under another plan",
         CauseStatus.Accepted => "known, and not shown to be worse",
-        _ => "undecided",
+        _ => "unknown",
     };
 
     /// <summary>The status and the counts, as in <c>new, 4 of 4 against 0 of 4</c>.</summary>

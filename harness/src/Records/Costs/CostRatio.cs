@@ -52,8 +52,8 @@ public sealed record CostRatio(string Name, string Unit, double Baseline, double
         (null, _) => "",
         (BudgetStatus.Kept, _) => "kept",
         (BudgetStatus.Exceeded, _) => "exceeded",
-        (_, { } seconds) => $"unresolved, needs about {(int)Math.Ceiling(seconds / 60)} min",
-        _ => "unresolved, too close to decide",
+        (_, { } seconds) => $"unknown, needs about {(int)Math.Ceiling(seconds / 60)} min",
+        _ => "unknown, too close to decide",
     };
 
     public override string ToString() =>

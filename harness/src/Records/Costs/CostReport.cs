@@ -69,7 +69,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
         BudgetStatus.Exceeded => Describe(),
         BudgetStatus.Kept => "cost within budget",
         _ when Suspect => Describe(),
-        _ => Failure is null ? "cost unresolved" : "cost not measured",
+        _ => Failure is null ? "cost unknown" : "cost not measured",
     };
 
     internal List<string> ListLines() => [Describe(), .. Ratios.Select(ratio => ratio.ToString())];
@@ -83,7 +83,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
         {
             BudgetStatus.Exceeded => $"{subject} slows the node down beyond the budget: ",
             BudgetStatus.Kept => $"{subject} keeps every budget: ",
-            _ => $"{subject} is not shown to exceed a budget; unresolved: ",
+            _ => $"{subject} is not shown to exceed a budget; unknown: ",
         } + string.Join(", ", deciding);
     }
 

@@ -22,6 +22,6 @@ internal sealed record CrashResult(
     {
         CrashStatus.Survived => Detail is null ? "survived" : $"survived ({Detail})",
         CrashStatus.Broken => $"broken in {Run}: {Detail}",
-        _ => $"not reached ({Detail})",
+        _ => $"not tested ({Detail})",
     };
 }

@@ -57,7 +57,7 @@ internal sealed record PointReport
         if (worst.Count == 0)
             yield break;
         yield return $"{worst.Count} disk calls: {Count(CrashStatus.Survived)} survived, "
-            + $"{Count(CrashStatus.Broken)} broken, {Count(CrashStatus.NotReached)} not reached";
+            + $"{Count(CrashStatus.Broken)} broken, {Count(CrashStatus.NotReached)} not tested";
         foreach (var mode in Crashes.GroupBy(crash => crash.DescribeMode(), StringComparer.Ordinal))
             yield return $"{mode.Key}: at {mode.Count(crash => crash.Status != CrashStatus.NotReached)} of them";
         foreach (var crash in Crashes.Where(crash => crash.Status == CrashStatus.Broken))

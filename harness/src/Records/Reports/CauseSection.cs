@@ -23,7 +23,7 @@ internal static class CauseSection
         for (var i = 0; i < shown.Count; i++)
         {
             var cause = shown[i];
-            var count = cause.Violations > 0 ? TextLayout.Count(cause.Violations, "violation") : "inconclusive";
+            var count = cause.Violations > 0 ? TextLayout.Count(cause.Violations, "violation") : "unknown";
             yield return PrintableText.Of(
                 string.Create(
                     CultureInfo.InvariantCulture,

@@ -39,7 +39,7 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         : Idle.IsEmpty ? ExpectationStatus.Held
         : ExpectationStatus.NotExercised;
 
-    /// <summary>The status as reports spell it.</summary>
+    /// <summary>The status as JUnit files spell it.</summary>
     public string StatusName => Status switch
     {
         ExpectationStatus.Held => "held",
@@ -47,6 +47,24 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         ExpectationStatus.Unsupported => "unsupported",
         ExpectationStatus.NotExercised => "not exercised",
         _ => "not reached",
+    };
+
+    /// <summary>The status on a screen.</summary>
+    internal string Label => Status switch
+    {
+        ExpectationStatus.Held or ExpectationStatus.Violated => StatusName,
+        ExpectationStatus.NotReached when NotTested.IsEmpty => "unknown",
+        _ => "not tested",
+    };
+
+    /// <summary>The reason that goes with <see cref="Label"/>; empty if it held.</summary>
+    internal string Why => Status switch
+    {
+        ExpectationStatus.NotExercised => $"nothing to check: {string.Join(", ", Reasons)}",
+        not ExpectationStatus.Violated when !NotTested.IsEmpty => string.Join(
+            ", ",
+            NotTested.Select(item => $"{item.Name}: {UntestedSection.Word(item.Reason)}").Distinct(StringComparer.Ordinal)),
+        _ => string.Join(", ", Reasons),
     };
 
     /// <summary>The checkers that refuted it, or else what was not tested or could not be checked.</summary>

@@ -40,7 +40,7 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
         OutcomeReason.KnownNotAccepted => "Only known issues, not accepted",
         OutcomeReason.WorseThanBase => "Worse than the base build",
         OutcomeReason.SameAsBase => "No worse than the base build",
-        _ when outcome.Verdict == Verdict.Unknown => "Inconclusive",
+        _ when outcome.Verdict == Verdict.Unknown => "Unknown",
         _ when outcome.Verdict == Verdict.Valid => "No new cause",
         _ when outcome.NewCauses.IsEmpty => "Violations found",
         _ => TextLayout.Count(outcome.NewCauses.Length, "new cause"),
@@ -65,19 +65,19 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
     private string Explain()
     {
         var known = outcome.KnownCauses.DistinctBy(cause => cause.Known, StringComparer.Ordinal).Count();
-        var checks = outcome.Undecided.Length > 1 ? $"{outcome.Undecided.Length} checks were" : "a check was";
+        var checks = outcome.Undecided.Length > 1 ? $"{outcome.Undecided.Length} checks have" : "a check has";
         return outcome.Reason switch
         {
             OutcomeReason.NoViolation => "no violation was found",
             OutcomeReason.OnlyKnownIssues => "only known issues were found, and --accept-known accepts them",
             OutcomeReason.KnownNotAccepted => "only known issues were found; add --accept-known to accept them",
             OutcomeReason.SameAsBase or OutcomeReason.WorseThanBase => Heading.ToLowerInvariant(),
-            OutcomeReason.ComparisonUndecided => "the comparison with the base build is undecided",
+            OutcomeReason.ComparisonUndecided => "the comparison with the base build has no result",
             OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue when !outcome.NewCauses.IsEmpty =>
-                $"no worse than the base build, but {checks} inconclusive",
+                $"no worse than the base build, but {checks} no result",
             OutcomeReason.HungStart => "a node hung while it was starting",
             OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue =>
-                $"{(known > 0 ? "only known issues were" : "no violation was")} found, but {checks} inconclusive",
+                $"{(known > 0 ? "only known issues were" : "no violation was")} found, but {checks} no result",
             _ => Heading.ToLowerInvariant() + (known > 0 ? $" and {TextLayout.Count(known, "known issue")}" : ""),
         };
     }

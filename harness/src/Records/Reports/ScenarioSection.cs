@@ -15,8 +15,8 @@ public static class ScenarioSection
         yield return scenario.Ids.IsEmpty ? scenario.Name : $"{scenario.Name} ({string.Join(", ", scenario.Ids)})";
         foreach (var outcome in ExpectationOutcome.Of(scenario, verdict))
         {
-            var reasons = outcome.Reasons.IsEmpty ? "" : $" ({string.Join(", ", outcome.Reasons)})";
-            yield return $"{outcome.StatusName,-13} {outcome.Expectation.Text}{reasons}";
+            var reasons = outcome.Reasons.IsEmpty ? "" : $" ({outcome.Why})";
+            yield return $"{outcome.Label,-13} {outcome.Expectation.Text}{reasons}";
         }
     }
 }

@@ -20,7 +20,7 @@ public static class Summary
             text.AppendLine(PrintableText.Of($"Warning: {warning}"));
         text.AppendLine();
         var reasons = overview.Reasons.SelectMany(reason => (string[])[reason.Text, $"  next: {reason.Next}"]);
-        Append(text, "Why it is inconclusive", reasons);
+        Append(text, "Why it is unknown", reasons);
         if (ComparisonFile.Read(run.Folder) is { } compared)
             Append(text, "Against the base", [compared.Reason, .. compared.Causes.Select(cause => $"{cause}")]);
         var causes = verdict.Verdict == Verdict.Invalid ? verdict.Causes : overview.Hints;

@@ -34,7 +34,7 @@ internal sealed record UnknownReason(string Text, string Next)
         return outcome.Reason switch
         {
             OutcomeReason.ComparisonUndecided =>
-                [new("The comparison with the base build is undecided", "Compare again with more runs or time.")],
+                [new("The comparison with the base build has no result", "Compare again with more runs or time.")],
             OutcomeReason.NotCarriedOut =>
                 [new("The suite could not carry out the run", "Run the doctor command, then replay the run.")],
             _ when reasons.IsEmpty =>

@@ -8,17 +8,17 @@ namespace Elastickv.Jepsen.Harness.Records.Reports;
 public static class UntestedSection
 {
     public static IEnumerable<string> Lines(RunVerdict verdict) =>
-        InOrder(verdict).Select(untested => $"{Word(untested.Reason),-14} {untested.Name}: {untested.Why.ReplaceLineEndings(" ")}");
+        InOrder(verdict).Select(untested => $"{Word(untested.Reason),-21} {untested.Name}: {untested.Why.ReplaceLineEndings(" ")}");
 
     internal static IEnumerable<Untested> InOrder(RunVerdict verdict) => verdict.NotTested.OrderBy(untested => untested.Reason);
 
     internal static string Word(UntestedReason reason) => reason switch
     {
-        UntestedReason.NotReached => "not reached",
-        UntestedReason.Unsupported => "unsupported",
-        UntestedReason.Unavailable => "unavailable",
-        UntestedReason.Avoided => "avoided",
-        UntestedReason.Quarantined => "quarantined",
-        _ => "not applicable",
+        UntestedReason.NotReached => "did not happen",
+        UntestedReason.Unsupported => "not in this build",
+        UntestedReason.Unavailable => "not possible here",
+        UntestedReason.Avoided => "would hit a known bug",
+        UntestedReason.Quarantined => "hidden by a known bug",
+        _ => "nothing to check",
     };
 }

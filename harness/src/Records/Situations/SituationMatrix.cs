@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Situations;
 /// </summary>
 internal sealed class SituationMatrix
 {
-    public const string Legend = "L: a fault had hit the leader; F: only followers; x: no fault was active; .: not reached";
+    public const string Legend = "L: a fault had hit the leader; F: only followers; x: no fault was active; .: not tested";
 
     private const string NoFault = "none";
 
@@ -35,7 +35,7 @@ internal sealed class SituationMatrix
         get
         {
             var cells = Keys.SelectMany(_ => Streams, (row, stream) => _roles.Contains((row.Phase, row.Event, stream))).ToList();
-            return $"{Count} distinct situations; {cells.Count(isReached => !isReached)} of {cells.Count} cells were not reached";
+            return $"{Count} distinct situations; {cells.Count(isReached => !isReached)} of {cells.Count} cells were not tested";
         }
     }
 

@@ -105,7 +105,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",
             _ => $"{subject} changes answers, which no model shows to be wrong: {first.Cause}{more}",
         };
-        var doubts = $"the comparison of answers is undecided: {string.Join("; ", ListDoubts())}";
+        var doubts = $"the comparison of answers has no result: {string.Join("; ", ListDoubts())}";
         return PrintableText.Of(Verdict != Verdict.Unknown ? found : first is null ? doubts : $"{found}; {doubts}");
     }
 

@@ -36,13 +36,13 @@ internal sealed record PromiseRow(
 
     public bool IsBroken => Status is PromiseStatus.Broken or PromiseStatus.Known;
 
-    public string Label => IsUnresolved && !IsBroken ? "unresolved" : Describe(Status);
+    public string Label => IsUnresolved && !IsBroken ? "unknown" : Describe(Status);
 
     public static string Describe(PromiseStatus status) => status switch
     {
         PromiseStatus.Broken => "broken",
         PromiseStatus.Known => "known to be broken",
-        PromiseStatus.Unsupported => "unsupported",
+        PromiseStatus.Unsupported => "not tested (not in this build)",
         PromiseStatus.Limited => "kept with a limit",
         PromiseStatus.Kept => "kept",
         _ => "not tested",
@@ -109,7 +109,7 @@ internal sealed record PromiseRow(
             if (item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported && promise.IsMeantBy(item))
                 yield return $"with {item.Name} restricted: {item.Why}";
             if (item.Reason == UntestedReason.Quarantined && promise.AllEvidence.Any(one => one.Checker == item.Name))
-                yield return $"with the checker {item.Name} quarantined";
+                yield return $"with the checker {item.Name} hidden by a known bug";
         }
 
         if (promise.IsHelpedByRepair && Count(run, CommonEvidence.TamperedStarts) > 0)

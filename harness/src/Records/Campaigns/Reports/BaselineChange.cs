@@ -14,14 +14,14 @@ internal sealed record BaselineChange(
     ImmutableArray<CauseRecord> NotRetested)
 {
     public string Counts =>
-        $"{New.Length} new, {StillThere.Length} still there, {Gone.Length} gone, {NotRetested.Length} not retested";
+        $"{New.Length} new, {StillThere.Length} still there, {Gone.Length} gone, {NotRetested.Length} not tested";
 
     /// <summary>Each cause after its status.</summary>
     public IEnumerable<string> Lines =>
         [.. Label("new", New), .. Label("still there", StillThere), .. Absent];
 
     /// <summary>The lines of the causes that only the baseline has.</summary>
-    public IEnumerable<string> Absent => [.. Label("gone", Gone), .. Label("not retested", NotRetested)];
+    public IEnumerable<string> Absent => [.. Label("gone", Gone), .. Label("not tested", NotRetested)];
 
     /// <summary>Null if the campaign has no baseline.</summary>
     public static BaselineChange? Of(CampaignResult result)

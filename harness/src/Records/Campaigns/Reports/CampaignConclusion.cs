@@ -31,7 +31,7 @@ public static class CampaignConclusion
                 [.. OutcomeText.Comparisons(result, Verdict.Invalid).Select(line => $"Regression: {line}")],
                 MaxListLines),
             .. Changes(result),
-            .. Shorten([.. result.Undecided.Select(outcome => $"Undecided: {OutcomeText.Describe(outcome)}")], MaxListLines),
+            .. Shorten([.. result.Undecided.Select(outcome => $"Unknown: {OutcomeText.Describe(outcome)}")], MaxListLines),
             .. result.Undecided.SelectMany(run => UnknownReason.FindAll(run.Outcome)).Take(1)
                 .Select(reason => $"Next: {reason.Next}"),
             .. result.Cost?.Status == BudgetStatus.Exceeded

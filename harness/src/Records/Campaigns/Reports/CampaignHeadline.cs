@@ -40,7 +40,7 @@ internal static class CampaignHeadline
             (ofCost, result.Cost?.FormatBriefly()),
             (Verdict.Valid, gaps.Length == open.Count
                 ? null
-                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} waived)"),
+                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} with a waiver)"),
         ];
         var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
         return $"{VerdictName.Of(verdict).ToUpperInvariant()}: {string.Join("; ", texts)}.";
@@ -78,7 +78,7 @@ internal static class CampaignHeadline
         [
             (Count(Verdict.Invalid), "invalid"),
             (Count(Verdict.Valid), "valid"),
-            (result.Undecided.Count(), "undecided"),
+            (result.Undecided.Count(), "unknown"),
             (Count(Verdict.Unknown) - result.Undecided.Count(), "not tested"),
             (result.Left.Length, "not run"),
         ];

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -7,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 public static class GapText
 {
     public static string Describe(CampaignGap gap) =>
-        $"{gap.Item.Name}: {Reason(gap.Item.Reason)}{(gap.IsWaived ? ", waived" : "")}: {ShortText.Of(gap.Item.Why)}";
+        $"{gap.Item.Name}: {Explain(gap)}: {ShortText.Of(gap.Item.Why)}";
 
     /// <summary>The option that waives the open gaps of a complete campaign; null if there are none.</summary>
     public static string? Remedy(Campaign campaign, IEnumerable<CampaignGap> gaps)
@@ -25,7 +26,7 @@ public static class GapText
         : null;
 
     internal static string Name(CampaignGap gap) =>
-        $"{gap.Item.Name} ({Reason(gap.Item.Reason)}{(gap.IsWaived ? ", waived" : "")})";
+        $"{gap.Item.Name} ({Explain(gap)})";
 
     internal static IEnumerable<string> Lines(CampaignResult result)
     {
@@ -33,6 +34,10 @@ public static class GapText
         return [.. gaps.Select(Describe), .. Remedy(result.Campaign, gaps) is { } remedy ? (string[])[remedy] : []];
     }
 
+    private static string Explain(CampaignGap gap) =>
+        UntestedSection.Word(gap.Item.Reason) + (gap.IsWaived ? ", with a waiver" : "");
+
+    /// <summary>Part of a JUnit case's name, by which CI servers follow its history.</summary>
     internal static string Reason(UntestedReason reason) => reason switch
     {
         UntestedReason.NotReached => "not reached",

@@ -60,7 +60,7 @@ internal static class SummarySections
         return
         [
             ("Incomplete", [.. result.Incomplete]),
-            ("Undecided", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; {Replay(run)}")]),
+            ("Unknown", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; {Replay(run)}")]),
             ("Next steps", [.. nextSteps]),
             ("Not run", [.. result.Left.Select(run => run.Id)]),
             ("Not possible on this machine", [.. result.Campaign.Impossible]),

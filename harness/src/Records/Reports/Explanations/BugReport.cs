@@ -30,7 +30,7 @@ public static class BugReport
         }
         else
         {
-            text.Paragraph("# Inconclusive run");
+            text.Paragraph("# Unknown result");
             text.Paragraph("No violation was proven, so this is not a bug report. These checks could not be completed.");
         }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -41,7 +42,7 @@ internal sealed class CampaignDocument(CampaignResult result)
             {
                 Lead = GapText.Remedy(Campaign, gaps) ?? "The verdict says nothing about the following.",
             },
-            new("waived", CampaignHeadline.Plural(waived.Length, "waived item"), waived) { IsFolded = true },
+            new("waived", $"Not tested, with a waiver ({waived.Length})", waived) { IsFolded = true },
             LoadSection.Describe(result),
             LoadSection.DescribeShares(result),
             PromiseSections.Unchecked with { IsFolded = true },
@@ -75,7 +76,7 @@ internal sealed class CampaignDocument(CampaignResult result)
         [.. list.Lines.Select(line => new ReportItem("", line))]);
 
     private static ReportItem Describe(CampaignGap gap) => new(
-        GapText.Reason(gap.Item.Reason),
+        UntestedSection.Word(gap.Item.Reason),
         $"{gap.Item.Name}: {ShortText.Of(gap.Item.Why)}",
         gap.IsWaived ? Tone.Plain : Tone.Warning);
 
@@ -87,7 +88,7 @@ internal sealed class CampaignDocument(CampaignResult result)
             select ratio.Status switch
             {
                 BudgetStatus.Exceeded => new ReportItem("over budget", $"{ratio}", Tone.Bad),
-                BudgetStatus.Unresolved => new ReportItem("unresolved", $"{ratio}", Tone.Warning),
+                BudgetStatus.Unresolved => new ReportItem("unknown", $"{ratio}", Tone.Warning),
                 BudgetStatus.Kept => new ReportItem("within budget", $"{ratio}", Tone.Good),
                 _ => new ReportItem("no budget", $"{ratio}"),
             };
@@ -95,7 +96,7 @@ internal sealed class CampaignDocument(CampaignResult result)
         return new ReportSection("cost", "Cost", [.. items])
         {
             Lead = cost is { Failure: null }
-                ? $"Ratios of {compared}, with 95% confidence intervals. One that includes its budget is unresolved."
+                ? $"Ratios of {compared}, with 95% confidence intervals. One that includes its budget is unknown."
                 : $"Not measured: {cost?.Failure ?? "this campaign has no measurement"}.",
         };
     }

@@ -32,7 +32,7 @@ export function outcomeSections(outcome, openProof) {
     newCauses.length > 0 && element("section", { class: "group", id: "new-causes" },
       element("h2", null, newCauses.length === 1 ? "New cause" : "New causes"), listOf(newCauses)),
     reasons.length > 0 && element("section", { class: "group", id: "reasons" },
-      element("h2", null, "Why it is inconclusive"),
+      element("h2", null, "Why it is unknown"),
       steps.map(next => [
         element("ul", { class: "causes" },
           reasons.filter(reason => reason.next === next).map(reason => element("li", null, reason.text))),

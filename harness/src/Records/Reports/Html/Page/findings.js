@@ -33,7 +33,7 @@ function group(members) {
   const more = members.slice(ShownAtOnce);
   const rest = more.length > 0 && element("button", { type: "button", class: "link", onclick: event => event.target.replaceWith(...more.map(entry)) }, `${plural(more.length, "more", "more")}`);
   return element("details", { class: "group", open: true },
-    element("summary", null, `${kind.replaceAll("-", " ")} `, element("span", { class: "soft" }, `${members.length} listed, ${checker}${doubt ? ", inconclusive" : known ? ", known" : ""}`)),
+    element("summary", null, `${kind.replaceAll("-", " ")} `, element("span", { class: "soft" }, `${members.length} listed, ${checker}${doubt ? ", unknown" : known ? ", known" : ""}`)),
     members.slice(0, ShownAtOnce).map(entry), rest || null);
 }
 
