@@ -47,7 +47,8 @@ internal static class TrendsText
     private static IEnumerable<string> Describe(CauseTrend cause)
     {
         var since = cause.Since == 0 ? "" : $"; runs of that kind since: {Text(cause.Since)}";
-        yield return TextLayout.Clip($"{Text(cause.Runs),4}  [{(cause.Status == "inconclusive" ? "unknown" : cause.Status)}] {cause.What}");
+        yield return TextLayout.Clip(
+            $"{Text(cause.Runs),4}  [{(cause.Status == "inconclusive" ? "unknown" : cause.Status)}] {cause.What}");
         if (cause.KnownIssueLink is { } link)
             yield return PrintableText.Of($"        see   {link.ReplaceLineEndings(" ")}");
         if (cause.Runs > 1)

@@ -46,7 +46,8 @@ internal sealed class CampaignProgress(
             decided switch
             {
                 { NewCauses.IsEmpty: false } => "new: " + string.Join(
-                    ", ", decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
+                    ", ",
+                    decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
                 { Reason: OutcomeReason.PreventedByKnownIssue } => "other runs must make up for a known bug",
                 { Reason: OutcomeReason.NotTested } => "not tested, to avoid a known bug",
                 { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",

@@ -35,7 +35,8 @@ internal sealed class SubjectOptions
     {
         var (drivers, binary, image) = (parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image));
         var isTyped = ProjectOptions.IsTyped(parsed, _nodeBinary) || ProjectOptions.IsTyped(parsed, _image);
-        if (!isTyped && recorded is not null && (!recorded.IsNamed || recorded.Node is not ['/', ..] || File.Exists(recorded.Node)))
+        if (!isTyped && recorded is not null
+            && (!recorded.IsNamed || recorded.Node is not ['/', ..] || File.Exists(recorded.Node)))
             (binary, image) = (null, null);
         if (recorded is { IsNamed: true } && binary is null && image is null && (drivers ?? recorded.Driver) == recorded.Driver)
             (binary, image) = recorded.Driver == RunSubject.DockerDriver ? ((string?)null, recorded.Node) : (recorded.Node, (string?)null);

@@ -59,7 +59,10 @@ internal sealed partial class InitCommand
         if (parsed.GetValue(_workflow) is { } suite)
             files.Add((ProjectTemplates.WorkflowPath, FormatWorkflow(suite)));
         foreach (var (name, text) in files)
-            output.WriteLine(TryCreate(Path.Combine(folder, name), text) ? $"wrote {name}" : $"kept  {name}: it exists");
+        {
+            var isWritten = TryCreate(Path.Combine(folder, name), text);
+            output.WriteLine(isWritten ? $"wrote {name}" : $"kept  {name}: it exists");
+        }
 
         var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
             ? $"go build -o {ShellWords.Quote(binary)} . && "

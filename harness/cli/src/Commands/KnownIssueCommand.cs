@@ -68,10 +68,13 @@ internal static class KnownIssueCommand
         }
     }
 
-    private static string Describe(IReadOnlyList<string> added, string file, bool hasBugs) => ErrorLine.Of(added.Count == 0
-        ? $"There is nothing new to add to {file}."
-        : $"Added {string.Join(", ", added)} to {file}.{(hasBugs ? " Give each the id and link of its bug report." : "")}")
-        + "\n";
+    private static string Describe(IReadOnlyList<string> added, string file, bool hasBugs)
+    {
+        var next = hasBugs ? " Give each the id and link of its bug report." : "";
+        return ErrorLine.Of(added.Count == 0
+            ? $"There is nothing new to add to {file}."
+            : $"Added {string.Join(", ", added)} to {file}.{next}") + "\n";
+    }
 
     /// <summary>A race does not show on every seed, so runs without a bug are passed over if another has one.</summary>
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)

@@ -50,7 +50,8 @@ internal static class MergeCommand
         var command = new DetailedCommand("merge", Summary, Details) { paths, target, baseline, required, lists };
         command.SetAction(async (parsed, _) =>
         {
-            var (promises, sources) = (required.Read(parsed), KnownIssueOptions.RemoveNone(parsed.GetValue(lists) ?? []));
+            var (promises, sources) =
+                (required.Read(parsed), KnownIssueOptions.RemoveNone(parsed.GetValue(lists) ?? []));
             var newer = KnownIssueOptions.Combine(sources).FindAll(issue => !LawfulEntry.Is(issue));
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
             result = result with

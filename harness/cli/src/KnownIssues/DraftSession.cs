@@ -40,7 +40,8 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         foreach (var cause in verdict.Causes.Where(cause => !ErrorsAreBugs && LawfulEntry.Suggest(cause) is not null))
             Report($"Taking the error \"{cause.First.Variant}\" as harmless. If it is a bug, use --as-bug instead.");
         var known = listed
-            .UnionBy(KnownIssueOptions.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
+            .UnionBy(
+                KnownIssueOptions.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
             .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => Names(cause, issue)))
             .ToImmutableArray();
         var unlisted = verdict.Causes.FirstOrDefault(cause =>

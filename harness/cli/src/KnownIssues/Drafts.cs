@@ -18,7 +18,8 @@ internal static class Drafts
                 .Where(path => !File.ReadLines(path).All(string.IsNullOrWhiteSpace));
             return
             [
-                .. KnownIssueFile.ReadAll([KnownIssueFile.Shipped, .. KnownIssueOptions.RemoveNone(named), .. found]).SelectMany(list => list)
+                .. KnownIssueFile.ReadAll([KnownIssueFile.Shipped, .. KnownIssueOptions.RemoveNone(named), .. found])
+                    .SelectMany(list => list)
                     .GroupBy(issue => issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
             ];
         }

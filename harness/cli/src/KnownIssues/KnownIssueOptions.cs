@@ -79,11 +79,13 @@ internal sealed class KnownIssueOptions
     }
 
     /// <summary>The values of <c>--known-issues</c> that name a list.</summary>
-    public static string[] RemoveNone(string[] named) => Array.FindAll(named, list => list != NoList || File.Exists(list));
+    public static string[] RemoveNone(string[] named) =>
+        Array.FindAll(named, list => list != NoList || File.Exists(list));
 
     public static List<KnownIssue> Combine(string[] sources) => Combine(sources, ConfigFile.ReadText);
 
-    private static string Resolve(string source) => source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source);
+    private static string Resolve(string source) =>
+        source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source);
 
     /// <summary>The lists that were typed, or the project's, or the one in the working directory.</summary>
     private string[] FindCurrent(ParseResult parsed) =>

@@ -28,7 +28,8 @@ internal sealed class RunLists(RunFolder run)
 
     /// <summary>The copy of each recorded list. A run of an older release has none, and names the original.</summary>
     public ImmutableArray<string> Locate(ImmutableArray<string> recorded) =>
-        [.. recorded.Select((source, place) => PathOf(_folder, source, place) is var copy && File.Exists(copy) ? copy : source)];
+        [.. recorded.Select((source, place) =>
+            PathOf(_folder, source, place) is var copy && File.Exists(copy) ? copy : source)];
 
     public ImmutableArray<string> FindLater() => Directory.Exists(LaterFolder)
         ? [.. Directory.GetFiles(LaterFolder, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)]

@@ -112,7 +112,8 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
         return key switch
         {
             { Name: "known-issues" } =>
-                [.. texts.DefaultIfEmpty(None).Select(text => text is KnownIssueFile.Shipped or None ? text : Locate(text))],
+                [.. texts.DefaultIfEmpty(None)
+                    .Select(text => text is KnownIssueFile.Shipped or None ? text : Locate(text))],
             { Value: ProjectValue.Path or ProjectValue.Paths } => [.. texts.Select(Locate)],
             _ => texts,
         };

@@ -106,7 +106,8 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
             ProjectScope.Gate => campaign == "gate",
             _ => true,
         };
-        return isInScope && Has(parsed, key.Option) && !key.YieldsTo.Append(key.Option).Any(one => IsGiven(parsed, one));
+        return isInScope && Has(parsed, key.Option)
+            && !key.YieldsTo.Append(key.Option).Any(one => IsGiven(parsed, one));
     }
 
     /// <summary>The store is beside the file, so that every folder of a checkout has the same latest run.</summary>
@@ -132,5 +133,6 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         parsed.CommandResult.Command.Options.Any(known => known.Name == option);
 
     private static bool IsGiven(ParseResult parsed, string option) =>
-        parsed.CommandResult.Children.OfType<OptionResult>().Any(given => !given.Implicit && given.Option.Name == option);
+        parsed.CommandResult.Children.OfType<OptionResult>()
+            .Any(given => !given.Implicit && given.Option.Name == option);
 }

@@ -101,7 +101,8 @@ internal sealed class ClusterOptions
 
     /// <summary>A run of a plan, stored under a name.</summary>
     /// <exception cref="BadInputException">The plan has more or fewer nodes than Engines are named.</exception>
-    public RolloutRequest Read(ParseResult parsed, DriverChoice driver, Plan plan, string name, RunFolder? replayed = null)
+    public RolloutRequest Read(
+        ParseResult parsed, DriverChoice driver, Plan plan, string name, RunFolder? replayed = null)
     {
         var engines = EngineList.Parse(parsed.GetRequiredValue(_engines));
         if (engines.Count > 0 && engines.Count != plan.Settings.Nodes)

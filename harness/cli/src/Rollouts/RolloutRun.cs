@@ -102,7 +102,8 @@ internal static class RolloutRun
         using var workload = WorkloadCatalogue.Create(request.Plan, TimeProvider.System, request.Client);
         var early = new EarlyFindings();
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.DriverNote, [], $"{request.Driver}"));
-        timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject with { CarriesLists = true }));
+        timeline.Append(
+            RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject with { CarriesLists = true }));
         timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.ClientNote, [], ClientNames.Describe(request.Client)));
         if (request.Subject.Commit is { } commit)
             timeline.Append(new RunEvent(0, RunEventKind.Note, RunNote.Commit, [], commit));

@@ -25,7 +25,8 @@ internal static class ParseErrorText
             ? null
             : parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens)
                 .Where(token => token.Value is ['-', '-', ..] && !Path.Exists(token.Value))
-                .Select(token => ErrorLine.Of($"{token.Value} is not an option of {parsed.CommandResult.Command.Name}."))
+                .Select(token =>
+                    ErrorLine.Of($"{token.Value} is not an option of {parsed.CommandResult.Command.Name}."))
                 .FirstOrDefault();
 
     /// <summary>The parser may have taken it for an argument, and then complains of the next word.</summary>

@@ -72,7 +72,8 @@ internal static class RootHelp
         $"Usage: {Executable.Name} COMMAND [options] | COMMAND --help | --version",
         .. Groups.SelectMany(group => group.Commands
             .Where(command => showsAll || EverydayHelp.Options.ContainsKey(command.Name))
-            .Select((command, place) => $"{(place == 0 ? $"\n{group.Title}:\n" : "")}  {command.Name,-13}{command.Line}")),
+            .Select((command, place) =>
+                $"{(place == 0 ? $"\n{group.Title}:\n" : "")}  {command.Name,-13}{command.Line}")),
         "",
         .. showsAll ? [] : (string[])[$"{EverydayHelp.AllOption} lists all {root.Subcommands.Count} commands."],
         "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad input, 255 the suite failed.",

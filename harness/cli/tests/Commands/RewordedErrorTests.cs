@@ -16,7 +16,8 @@ public sealed class RewordedErrorTests : IDisposable
         var run = await RewordAsync();
         var (project, list) = (Path.Combine(_folder, "jepsen.json"), Path.Combine(_folder, "mine.json"));
         await File.WriteAllTextAsync(project, """{"known-issues": "mine.json"}""");
-        await File.WriteAllTextAsync(list, """{"kind": "lawful-error", "error": "available (term 7)", "means": "answer"}""");
+        await File.WriteAllTextAsync(
+            list, """{"kind": "lawful-error", "error": "available (term 7)", "means": "answer"}""");
 
         var red = await CommandLineRun.OfAsync("judge", run, "--project", project);
         Assert.That(red.Output, Does.Contain("does not know").And.Match("No match:.*regular expression"), red.Error);

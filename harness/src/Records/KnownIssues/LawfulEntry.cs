@@ -30,7 +30,8 @@ internal static class LawfulEntry
         : [];
 
     public static bool Is(KnownIssue issue) =>
-        issue is { Explanations.IsEmpty: false, Avoid: null, Quarantine: null, Lacks.IsEmpty: true, Breaks.IsEmpty: true }
+        issue is { Explanations.IsEmpty: false, Avoid: null, Quarantine: null, Lacks.IsEmpty: true }
+        && issue.Breaks.IsEmpty
         && issue.Explanations.All(explanation => explanation is LawfulErrorExplanation);
 
     /// <summary>Turns the short forms among a file's entries into whole ones.</summary>
@@ -50,7 +51,7 @@ internal static class LawfulEntry
 
     private static JsonObject TakeExplanation(JsonObject entry)
     {
-        var fields = entry.Where(field => field.Key is not ("id" or "link" or "summary" or "nodes")).ToList();
+        var fields = entry.Where(field => field.Key is not ("id" or "link" or "summary")).ToList();
         foreach (var field in fields)
             entry.Remove(field.Key);
         return new JsonObject(fields);

@@ -63,7 +63,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         ExpectationStatus.NotExercised => $"nothing to check: {string.Join(", ", Reasons)}",
         not ExpectationStatus.Violated when !NotTested.IsEmpty => string.Join(
             ", ",
-            NotTested.Select(item => $"{item.Name}: {UntestedSection.Word(item.Reason)}").Distinct(StringComparer.Ordinal)),
+            NotTested.Select(item => $"{item.Name}: {UntestedSection.Word(item.Reason)}")
+                .Distinct(StringComparer.Ordinal)),
         _ => string.Join(", ", Reasons),
     };
 

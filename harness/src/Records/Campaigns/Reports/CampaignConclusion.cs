@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 public static class CampaignConclusion
 {
     private const int MaxLines = 25;
-    private const int MaxNames = 8;
+    private const int MaxNames = 6;
 
     /// <summary>For each list below the causes.</summary>
     private const int MaxListLines = 3;
