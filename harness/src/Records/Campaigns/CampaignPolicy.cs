@@ -61,7 +61,7 @@ internal static class CampaignPolicy
 
     private static List<string> FindMissing(CampaignResult result)
     {
-        var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is undecided").ToList();
+        var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is unknown").ToList();
         missing.AddRange(result.Incomplete);
         if (result.PointObjection is { } unreached)
             missing.Add(unreached);
