@@ -22,13 +22,16 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
             .Concat(rows.SelectMany(row => row.Operation == Request.First ? section.First : [row])).ToList()),
     ];
 
-    /// <summary>Each operation first meets each state once. Other contexts and changed arguments follow.</summary>
+    /// <summary>
+    /// Each operation first meets each state and each route once. The rest follows, and the slower routes come last.
+    /// </summary>
     public static List<RequestSequence> List(RequestTable table, SeededRandom random)
     {
         var all = table.Sections.Where(one => table.Has("vary", one.Key))
             .SelectMany(one => new Derivation(table, one.Value, random).List()).ToList();
         random.Shuffle(all);
-        return [.. all.OrderByDescending(one => one.IsEarly).Select(one => one.Sequence)];
+        var ordered = all.OrderBy(one => (!one.IsEarly, !one.IsEarly && one.Sequence.Route != Route.Direct));
+        return [.. ordered.Select(one => one.Sequence)];
     }
 
     private IEnumerable<(RequestSequence Sequence, bool IsEarly)> List() =>
@@ -38,18 +41,24 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     {
         foreach (var same in section.Any.GroupBy(row => row.Operation, StringComparer.Ordinal))
         {
-            var (rows, contexts) = (same.ToList(), ListContexts(same.First()));
+            var byDirect = SendContext.All.Where(one => one.Allows(table, same.First()))
+                .ToLookup(one => one.Route == Route.Direct);
+            var (rows, direct) = (same.ToList(), byDirect[true].ToList());
             random.Shuffle(rows);
-            random.Shuffle(contexts);
-            for (var round = 0; round < Math.Max(rows.Count, contexts.Count); round++)
+            random.Shuffle(direct);
+            foreach (var (at, state) in _states.Index())
             {
-                foreach (var (at, state) in _states.Index())
-                {
-                    var draw = new RequestDraw(table, random);
-                    var row = draw.FillForState(rows[(at + round) % rows.Count]);
-                    yield return (Create(draw, state, row, contexts[(at + round) % contexts.Count]), round == 0);
-                }
+                for (var turn = at; turn < at + Math.Max(rows.Count, direct.Count); turn++)
+                    yield return (Draw(state, rows[turn % rows.Count], direct[turn % direct.Count]), turn == at);
+                foreach (var context in byDirect[false])
+                    yield return (Draw(state, random.Pick(rows), context), at == 0);
             }
+        }
+
+        RequestSequence Draw(List<Request> state, Request row, SendContext context)
+        {
+            var draw = new RequestDraw(table, random);
+            return Create(draw, state, draw.FillForState(row), context);
         }
     }
 
@@ -95,8 +104,6 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
             select (row.Index, draw, changed, variant.Change);
         return [.. all.DistinctBy(one => (one.changed.Operation, one.changed.Variation))];
     }
-
-    private List<SendContext> ListContexts(Request row) => [.. SendContext.All.Where(one => one.Allows(table, row))];
 
     private RequestSequence Create(RequestDraw draw, List<Request> state, Request row, SendContext context) =>
         context.Arrange(table, state.ConvertAll(draw.Fill), row, section.Last.ConvertAll(draw.Fill));
