@@ -1,5 +1,4 @@
 using System.Text;
-using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -143,11 +142,13 @@ internal sealed class KeyCommits
         var isRival = step is null
             ? other.Owners.Overlaps(commit!.Owners)
             : step.Call.InvokeIndex < _spans[position].Before && other.Owners.Any(step.Names)
-                && (_senders[position]
-                    .Exists(sender => sender.Call.Index != step.Call.Index && EndOf(sender) > step.Call.InvokeIndex)
-                    || IsInvisible(_states[position], other.Stored, position));
+                && (_senders[position].Exists(IsConcurrent) || IsInvisible(_states[position], other.Stored, position));
         return isRival && (other.Timestamp > commit?.Snapshot || Overtakes(commit, other)
             || RaceReasons.MayLandBelow(_log.Replay, other, commit));
+
+        // Beside an acknowledged sender, one that has ended without an answer must not keep the write open for ever.
+        bool IsConcurrent(ClientStep sender) => sender.Call.Index != step!.Call.Index
+            && (sender.Call.CompleteIndex > step.Call.InvokeIndex || !_senders[position].Exists(one => one.Call.IsOk));
     }
 
     /// <summary>The check for conflicts that failed is that of the write which was applied second.</summary>
