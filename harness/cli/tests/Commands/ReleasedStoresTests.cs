@@ -11,6 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Stores that released versions of the suite wrote.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Recorded")]
 public sealed class ReleasedStoresTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
@@ -30,6 +31,8 @@ public sealed class ReleasedStoresTests : IDisposable
     [TestCase("store-d875bd25-invalid", 1)]
     [TestCase("store-8bf067f7-valid", 0)]
     [TestCase("store-8bf067f7-invalid", 1)]
+    [TestCase("store-bdf70182-valid", 0)]
+    [TestCase("store-bdf70182-invalid", 1)]
     public async Task A_released_run_keeps_its_verdict(string name, int code)
     {
         await UnpackAsync(name);
