@@ -69,7 +69,11 @@ internal static class CampaignSession
 
         // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
         if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
+        {
             folder.Close();
+            Reduce(result, output, signals.Stop);
+        }
+
         await output.WriteLineAsync();
         return await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
 
@@ -136,5 +140,20 @@ internal static class CampaignSession
         if (GapText.Remedy(campaign, gaps) is { } remedy)
             await output.WriteLineAsync(remedy);
         return campaign;
+    }
+
+    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    private static void Reduce(CampaignResult result, TextWriter output, CancellationToken stop)
+    {
+        using var progress = Heartbeat.Start("compressing the runs that passed", Console.Error);
+        try
+        {
+            CampaignStorage.Reduce(result, stop);
+        }
+        catch (Exception e) when (e
+            is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)
+        {
+            output.WriteLine(ErrorLine.Of($"Some runs were not compressed: {e.Message}"));
+        }
     }
 }

@@ -2,10 +2,20 @@ using System.IO.Compression;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>Shrinks the history of a dense run that passed, which is most of what it stored.</summary>
+/// <summary>Shrinks the history of a run that passed.</summary>
 internal static class HistoryCompression
 {
     public const string Suffix = ".gz";
+
+    /// <summary>Compresses the history, and removes its copies by workload.</summary>
+    public static void KeepOneCopy(RunFolder folder)
+    {
+        if (!File.Exists(folder.History))
+            return;
+        if (new FileInfo(folder.HistoryOf("any")).Directory is { Exists: true } parts)
+            parts.Delete(recursive: true);
+        Apply(folder);
+    }
 
     /// <summary>Compresses the history and its copies by workload.</summary>
     public static void Apply(RunFolder folder)

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -135,6 +136,30 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
             Assert.That(result.Left, Is.Empty);
             Assert.That(File.ReadAllLines(_folder.At("runs.jsonl")), Has.Length.EqualTo(3));
         });
+    }
+
+    [Test]
+    public async Task Of_the_runs_that_show_only_one_known_issue_one_keeps_its_disks()
+    {
+        var invalid = CampaignSample.Judgement(Verdict.Invalid);
+        var known = invalid with { Causes = [.. invalid.Causes.Select(cause => cause with { Known = "K-1 link" })] };
+        Answer("known", () => known);
+        Answer("again", () => known);
+        Answer("bad", () => invalid);
+        var result =
+            await RunAsync(CampaignSample.Run("known"), CampaignSample.Run("again"), CampaignSample.Run("bad"));
+        var runs = result.Outcomes.Select(
+            one => (IsBad: one.Run.Name == "bad", Folder: new RunFolder(one.Entry.Folder!))).ToList();
+        runs.ForEach(run => File.WriteAllText(run.Folder.History, ""));
+
+        CampaignStorage.Reduce(
+            new CampaignResult(result.Campaign, [.. result.Outcomes.Select(one => one with { AcceptsKnown = true })]),
+            CancellationToken.None);
+
+        Assert.That(
+            runs.Select(
+                run => (run.IsBad, Directory.Exists(run.Folder.Captures), Path.GetExtension(run.Folder.History))),
+            Is.EquivalentTo([(true, true, ".jsonl"), (false, true, ".gz"), (false, false, ".gz")]));
     }
 
     [Test]

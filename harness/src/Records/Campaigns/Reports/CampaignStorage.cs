@@ -1,0 +1,52 @@
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+
+/// <summary>
+/// Reduces a finished campaign to what its reader needs. Runs that did not pass stay whole. Of those that passed, only
+/// the report's example of each cause keeps its disks.
+/// </summary>
+internal static class CampaignStorage
+{
+    /// <exception cref="IOException">A file cannot be written. Every run still opens.</exception>
+    /// <exception cref="StoreException">A run is in use.</exception>
+    public static void Reduce(CampaignResult result, CancellationToken stop)
+    {
+        var examples =
+            CampaignCause.Of(result).Select(cause => cause.Quickest.Entry.Folder).ToHashSet(StringComparer.Ordinal);
+        foreach (var outcome in result.Outcomes.Where(
+            one => one.Verdict == Verdict.Valid && one.Outcome.NewCauses.IsEmpty))
+        {
+            stop.ThrowIfCancellationRequested();
+            var run = new RunFolder(outcome.Entry.Folder!);
+            if (examples.Contains(run.Root))
+            {
+                RemoveCapturedNodes(run);
+                RunCompaction.Compact(run, targetBytes: 0, stop);
+            }
+            else
+            {
+                DiskRemoval.Of(run);
+                File.Delete(run.Canaries);
+            }
+
+            HistoryCompression.KeepOneCopy(run);
+        }
+    }
+
+    /// <summary>The final capture is a copy of a node's folder. Its log stays, since reports name it.</summary>
+    private static void RemoveCapturedNodes(RunFolder run)
+    {
+        foreach (var node in Directory.Exists(run.Nodes) ? Directory.GetDirectories(run.Nodes) : [])
+        {
+            if (!Directory.Exists(run.Capture(CaptureLabel.Final, Path.GetFileName(node))))
+                continue;
+            foreach (var file in Directory.GetFiles(node).Where(file => Path.GetExtension(file) != ".log"))
+                File.Delete(file);
+            foreach (var data in Directory.GetDirectories(node))
+                Directory.Delete(data, recursive: true);
+        }
+    }
+}
