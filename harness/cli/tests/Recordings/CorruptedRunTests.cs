@@ -1,0 +1,77 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+
+namespace Elastickv.Jepsen.Cli.Tests.Recordings;
+
+/// <summary>The known bugs in a real dense run must not hide other bugs.</summary>
+[Category("Recorded")]
+[FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+public sealed class CorruptedRunTests : IDisposable
+{
+    private readonly string _run = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
+
+    public void Dispose() => Directory.Delete(_run, recursive: true);
+
+    /// <summary>
+    /// Each shared key gets one wrong read: a value that was never written, or a count that is too high.
+    /// </summary>
+    [TestCase("expired-key", 0.98)]
+    [TestCase("dense-groups", 0.9)]
+    public async Task Wrong_replies_are_new_beside_known_bugs(string name, double share)
+    {
+        await UnpackAsync(name);
+        var path = Path.Combine(_run, "history.jsonl");
+        var history = Array.ConvertAll(await File.ReadAllLinesAsync(path), line => JsonNode.Parse(line)!);
+        var reads = Array.FindAll(history, one => (string?)one["type"] == "ok" && (string?)one["f"] == "read");
+        new Random(1).Shuffle(reads);
+        var keys = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var read in reads.Where(one => one["value"] is JsonArray))
+        {
+            var step = read["value"]![0]!.AsArray();
+            if (Corrupt((string)step[0]!, step[^1]?.ToJsonString() ?? "") is { } wrong
+                && keys.Add((string)read["key"]!))
+                step[^1] = JsonNode.Parse(wrong);
+        }
+
+        await File.WriteAllLinesAsync(path, history.Select(one => one.ToJsonString()));
+        await JudgeAsync();
+
+        var verdict = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_run, "verdict.json")))!;
+        var reported = verdict["causes"]!.AsArray().Where(cause => cause!["known"] is null)
+            .SelectMany(cause => cause!["keys"]!.AsArray().GetValues<string>())
+            .ToHashSet(StringComparer.Ordinal);
+        Assert.That(keys, Has.Count.GreaterThan(100));
+        Assert.That(reported, Is.SubsetOf(keys).And.Count.AtLeast(share * keys.Count));
+    }
+
+    [Test]
+    public async Task Two_bugs_get_two_drafts_that_accept_only_their_own_steps()
+    {
+        await UnpackAsync("dense-groups");
+        await JudgeAsync("--drop-known", "U-94,U-100");
+
+        var drafted = await CommandLineRun.OfAsync("known-issue", _run);
+
+        Assert.That(drafted.Code, Is.Zero, drafted.Error);
+        Assert.That(
+            JsonNode.Parse(drafted.Output)!.AsArray()
+                .Select(entry => (string?)entry!["explains"]![0]!["steps"]!.AsArray().Single()),
+            Is.EquivalentTo([
+                "a transaction committed although a key that it found absent had been created",
+                "a transaction committed although another was about to change a row that it read",
+            ]));
+    }
+
+    private static string? Corrupt(string command, string reply) =>
+        reply.Contains("CNRY", StringComparison.Ordinal) ? reply.Replace("CNRY", "YRNC", StringComparison.Ordinal)
+        : command is "LLEN" or "HLEN" or "SCARD" or "ZCARD" or "XLEN" && reply is [>= '0' and < '9']
+            ? $"{(char)(reply[0] + 1)}"
+        : null;
+
+    private async Task UnpackAsync(string name) =>
+        await Checkout.RunAsync(
+            "tar", "-xf", $"{RecordedRunTests.Folder}/{name}.tar.xz", "-C", _run, "--strip-components=1");
+
+    private Task<CommandLineRun> JudgeAsync(params string[] options) =>
+        CommandLineRun.OfAsync(["judge", _run, "--known-issues", "elastickv", "--accept-known", .. options]);
+}
