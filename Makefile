@@ -148,8 +148,12 @@ soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \
 	  echo "seed $$seed: exit $$code"; [ $$code -eq 0 ] || bad=1; done; exit $$bad
 
-test: ## Build and run every test; the last line is N passed, N failed, N skipped
-	@CONFIGURATION=$(CONFIGURATION) .ci/test
+test: ## Run the quick tests; TIER=recorded, slow or all runs others. The last line is N passed, N failed, N skipped
+	@CONFIGURATION=$(CONFIGURATION) TIER=$(call text,TIER) .ci/test
+
+.PHONY: snapshots
+snapshots: ## Write the verdicts of the real recordings again, for review with git diff
+	@CONFIGURATION=$(CONFIGURATION) ELASTICKV_JEPSEN_SNAPSHOTS=write .ci/test A_real_run_keeps_its_verdict
 
 test-one: ## Run the tests whose name contains NAME: make test-one NAME=Sidecar
 	@CONFIGURATION=$(CONFIGURATION) .ci/test $(call text,NAME)
@@ -193,7 +197,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
-	@dotnet test harness/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
+	@dotnet test harness/browser/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 
 clean: ## Remove build output, all stored runs, and what killed runs left in the Docker Engine
 	@if [ -x $(JEPSEN) ]; then $(JEPSEN) clean --discard-disks || true; else echo 'The suite is not built, so the Docker Engine was not cleaned: make build clean or the next run does that.'; fi
