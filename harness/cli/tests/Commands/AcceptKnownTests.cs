@@ -24,7 +24,7 @@ public sealed class AcceptKnownTests : IDisposable
     [TestCase("wiped-sidecar", 2, "U-12")]
     [TestCase("scan-panic", 2, "U-01")]
     [TestCase("double-bootstrap", 2, "U-10")]
-    [TestCase("groups-lost-write", 2, "U-37 U-44")]
+    [TestCase("groups-lost-write", 2, "U-37")]
     public async Task A_known_bug_is_one_explained_cause(string name, int code, string issues)
     {
         await UnpackAsync(name);
