@@ -1,6 +1,8 @@
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Explanations.Damage;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
@@ -46,6 +48,21 @@ public sealed class WrongStepsTests
 
         GroupStore Store(string node, bool holds) =>
             new(node, 9, 0, [.. log.Take(holds ? 2 : 1).Select(entry => (entry.Rows[0], entry.Commit))]);
+    }
+
+    /// <summary>The workload names a hash after its first field.</summary>
+    [TestCase("h0 CNRYa", ExpectedResult = true)]
+    [TestCase("h1 CNRYb", ExpectedResult = true)]
+    [TestCase("h0 CNRYb", ExpectedResult = false)]
+    [TestCase("h1 nil", ExpectedResult = false)]
+    public bool A_field_is_compared_with_its_own_row(string read)
+    {
+        var evidence = new LoggedRun().Entry(1, 2, "!hs|fld|\0\0\0\u0002h0h0=CNRYa", "!hs|fld|\0\0\0\u0002h0h1=CNRYb")
+            .Calls("txn - [[w h0 CNRYa] [w h1 CNRYb]]").Calls($"txn - [[r {read}]]")
+            .CreateContext(new WrongStepsExplanation()).Evidence;
+        var (index, key) = (CommitIndex.Of(evidence), read[..2]);
+
+        return new KeyRows(index, LogProofs.Read(evidence), key, index.CommitsOf(key)!).Allows(evidence.Attempts[^1]);
     }
 
     private static LoggedRun CreateSet() => new LoggedRun()

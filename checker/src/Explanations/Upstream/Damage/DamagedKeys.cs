@@ -26,12 +26,13 @@ internal sealed class DamagedKeys(RunEvidence evidence)
             .ToList();
 
         // A cycle names no key, and can hide others.
-        var keys = anomalies.SelectMany(
-            finding => evidence.OperationsOf(finding).Select(one => one.Key).Append(finding.Key))
-            .Concat(anomalies.SelectMany(evidence.OperationsOf).Any(one => one.Function == FunctionName.Txn)
-                ? evidence.Attempts.Where(one => one.Invocation.Function == FunctionName.Txn)
-                    .SelectMany(LoggedWrites.KeysOf)
-                : [])
+        var proofs = anomalies.SelectMany(evidence.OperationsOf).ToList();
+        var transactions = proofs.Exists(one => one.Function == FunctionName.Txn)
+            ? evidence.Attempts.FindAll(one => one.Invocation.Function == FunctionName.Txn)
+            : [];
+        var keys = anomalies.Select(finding => finding.Key)
+            .Concat(proofs.Select(one => one.Key))
+            .Concat(transactions.SelectMany(LoggedWrites.KeysOf))
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .Where(key => Find(key)?.Damage.Exists(damage => accepts(damage.Step)) == true)
@@ -79,7 +80,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
             var rows = new KeyRows(CommitIndex.Of(evidence), Log, key, commits);
             return _keys[key] = (rows, new DamageFinder(CommitIndex.Of(evidence), Log, rows).Find());
         }
-        catch (InvalidDataException)
+        catch (Exception exception) when (StoredMessage.IsUnreadable(exception))
         {
             return _keys[key] = null;
         }
@@ -96,10 +97,9 @@ internal sealed class DamagedKeys(RunEvidence evidence)
         var own = damage.FindAll(one => accepts(one.Step));
         var from = own.Where(one => one.Only is null).Min(one => (long?)one.From) ?? long.MaxValue;
         var racers = own.SelectMany(one => one.Only ?? []).ToHashSet(ReferenceEqualityComparer.Instance);
+        var weakened = corrections.History.Weakened;
         var affected = Log.OperationsOn(key).Where(one => one.Completion.Index > from || racers.Contains(one)).ToList();
-        if (affected.Find(
-            one => one.IsOk && !corrections.History.Weakened.Contains(one.Completion.Index) && !rows.Allows(one))
-            is { } wrong)
+        if (affected.Find(one => one.IsOk && !weakened.Contains(one.Completion.Index) && !Fits(one)) is { } wrong)
         {
             corrections.Decline(
                 $"#{wrong.Completion.Index} does not show what the rows of {PrintableText.Of(key)} held");
@@ -120,9 +120,20 @@ internal sealed class DamagedKeys(RunEvidence evidence)
             .Abandon(affected.Where(one => one.Invocation.Function != FunctionName.Txn), from);
         return true;
 
-        bool IsUnseen(Attempt writer, OperationValue write) =>
-            writer.Completion.Index > from && !Log.OperationsOn(key).Any(
-            reader => reader.IsOk && reader.Completion.Index <= from
+        bool Fits(Attempt attempt)
+        {
+            try
+            {
+                return rows.Allows(attempt);
+            }
+            catch (Exception exception) when (StoredMessage.IsUnreadable(exception))
+            {
+                return false;
+            }
+        }
+
+        bool IsUnseen(Attempt writer, OperationValue write) => writer.Completion.Index > from
+            && !Log.OperationsOn(key).Any(reader => reader.IsOk && reader.Completion.Index <= from
                 && StoredKey.TextsIn(reader.Completion.Value).Contains(write[2].Text, StringComparer.Ordinal));
     }
 }

@@ -13,11 +13,21 @@ internal sealed class KeyRows
     private readonly LoggedWrites _log;
     private readonly List<RowSet> _states = [RowSet.Empty];
     private readonly List<HistorySpan> _spans;
+    private readonly bool _isBank;
     private readonly Dictionary<int, Contents> _contents = [];
 
     public KeyRows(CommitIndex index, LoggedWrites log, string key, List<LoggedCommit> commits)
     {
-        (_log, Key, Commits, _spans) = (log, key, commits, commits.ConvertAll(index.SpanOf));
+        (_log, Key, Commits) = (log, key, commits);
+        _isBank = log.OperationsOn(key).Any(one => one.Invocation.Function == FunctionName.Transfer);
+
+        // A write must be visible once it is acknowledged, or applied in all its groups.
+        _spans = commits.ConvertAll(commit => index.SpanOf(commit) with
+        {
+            Before = !commit.IsMixed && index.SenderOf(commit) is { IsOk: true } sender
+                ? sender.Completion.Index
+                : commit.Entries.Max(entry => log.SpanOf(entry).Before),
+        });
         commits.ForEach(commit => _states.Add(_states[^1].With(commit.Stored)));
     }
 
@@ -43,7 +53,8 @@ internal sealed class KeyRows
         var isWhole = attempt.Invocation is { Function: FunctionName.Read, Value.IsNil: true }
             || (attempt.Invocation.Function == FunctionName.Txn && StepsOf(attempt).All(ReadingCalls.IsRead));
         return RepliesOf(attempt).All(reply => ValuesIn(reply).ToList() is var shown
-            && shown.CountBy(value => value, StringComparer.Ordinal).All(one => IsHeld(one.Key, one.Value))
+            && shown.CountBy(value => value, StringComparer.Ordinal)
+                .All(one => IsHeld(one.Key, isModelled ? 1 : one.Value))
             && (!isWhole || states[0].Visible.Except(shown, StringComparer.Ordinal)
                 .All(missing => states.Exists(state => !state.Visible.Contains(missing)))));
 
@@ -53,10 +64,8 @@ internal sealed class KeyRows
             : isModelled || attempt.Invocation is { Function: FunctionName.Read, Value.Count: > 0 }
                 || sent.Contains(value)
                 || states.Exists(state => state.Held.Contains(value))
-                || (attempt.Completion.Value.Items ?? [])
-                    .Any(pair => pair is { Count: 2, Items: [{ Text: { } account }, _] }
-                    && ValuesIn(pair).Contains(value, StringComparer.Ordinal)
-                    && _states[first][account].IsEmpty && !_states[^1][account].IsEmpty);
+                || (_isBank && (attempt.Completion.Value.Items ?? []).Any(pair => pair.Items is [{ Text: { } name }, _]
+                    && _states[first][name].IsEmpty && ValuesIn(pair).Contains(value, StringComparer.Ordinal)));
     }
 
     private IEnumerable<OperationValue> StepsOf(Attempt transaction) =>
@@ -88,7 +97,10 @@ internal sealed class KeyRows
             held.AddRange([owner, .. numbers, .. canaries, .. rows.Select(row => RowName.Of(row).Part)]);
             held.AddRange(
                 values.SelectMany(value => value.Strays).Where(stray => !ValuesIn(stray).Exists(_log.IsCanary)));
-            damage += owner == Key ? values.Sum(value => Math.Abs(value.Count - value.Length) + value.Strays.Count) : 0;
+
+            // Each field of a hash is a key of its own, so the length of the hash says nothing about it.
+            damage += values.Where(value => value.Entry.Type != RedisEntry.Hash)
+                .Sum(value => Math.Abs(value.Count - value.Length) + value.Strays.Count);
             visible.AddRange(values.FirstOrDefault() switch
             {
                 { Entry.Type: RedisEntry.List } list => ValuesIn(list.Entry.Items),

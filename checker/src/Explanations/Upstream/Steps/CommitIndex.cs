@@ -82,9 +82,12 @@ internal sealed class CommitIndex
     /// <summary>A history may have a table, a field of a hash, or all accounts together as one key.</summary>
     private string KeyOf(Mutation row)
     {
+        if (RowName.Of(row) is { Family: RowFamily.HashField } name
+            && _log.OperationsOn(name.Part).FirstOrDefault()?.Invocation.Function == FunctionName.Txn)
+            return name.Part;
         var key = _tables.GetValueOrDefault(RowName.TableOf(row.Key) ?? "\0") ?? _log.KeyOf(RowName.OwnerOf(row.Key));
-        return _log.OperationsOn(key).Any() ? key
-            : RowName.Of(row) is { Family: RowFamily.HashField } name ? name.Part
+        return _log.OperationsOn(key).Any()
+            ? key
             : _log.CanariesIn(row).Select(_log.WriterOf).FirstOrDefault()?.Invocation.Key ?? key;
     }
 }

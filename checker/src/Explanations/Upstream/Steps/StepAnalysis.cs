@@ -23,14 +23,22 @@ internal sealed class StepAnalysis(RunEvidence evidence)
 
     private readonly long _clocksUntil = TouchedClocks.Since(evidence.Run.Timeline);
     private readonly Dictionary<string, List<StepPlacement>?> _ofFailures = new(StringComparer.Ordinal);
-    private (int? Edits, ILookup<string?, Call>? ByKey) _calls;
+    private int _edits;
 
     private CommitIndex Log => CommitIndex.Of(evidence);
 
-    private ILookup<string?, Call> Calls => (_calls = _calls.Edits == evidence.History.Edits ? _calls : (
-        evidence.History.Edits,
-        CallTable.Pair(evidence.History.ApplyTo(evidence.Run).History)
-            .ToLookup(call => call.Key, StringComparer.Ordinal))).ByKey!;
+    /// <summary>The operations by their key, with the corrections so far.</summary>
+    private ILookup<string?, Call> Calls
+    {
+        get
+        {
+            if (field is not null && _edits == evidence.History.Edits)
+                return field;
+            _edits = evidence.History.Edits;
+            return field = CallTable.Pair(evidence.History.ApplyTo(evidence.Run).History)
+                .ToLookup(call => call.Key, StringComparer.Ordinal);
+        }
+    }
 
     private NodeClock Clock => field ??= new NodeClock(LogProofs.Read(evidence), _clocksUntil);
 
@@ -55,7 +63,8 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             .DistinctBy(
                 one => one.Variant is null && !one.IsDoubt ? (object)one : (one.Kind, one.Subject ?? one.Message))
             .ToImmutableArray();
-        return result with { Findings = findings, Verdict = findings.All(one => one.IsDoubt) ? result.Verdict : Verdict.Invalid };
+        var verdict = findings.All(one => one.IsDoubt) ? result.Verdict : Verdict.Invalid;
+        return result with { Findings = findings, Verdict = verdict };
     }
 
     /// <summary>Whether a Redis request used a key whose rows formed no legal value since one of these steps.</summary>
@@ -112,10 +121,10 @@ internal sealed class StepAnalysis(RunEvidence evidence)
     /// <summary>Null if the log and the stores do not show all that happened to the key.</summary>
     private List<StepPlacement>? FindWrongSteps(string model, string key, Predicate<string> isListed)
     {
-        if (Log.CommitsOf(key) is not { } commits)
-            return null;
         try
         {
+            if (Log.CommitsOf(key) is not { } commits)
+                return null;
             IRowModel rows = model == RedisHistory.ModelName
                 ? new RedisRowModel(Calls[key], Clock, _clocksUntil)
                 : Log.HasTables
@@ -124,7 +133,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             var search = new StepSearch(new KeyCommits(Log, rows, commits) { IsListed = isListed }, rows.Steps);
             return [.. search.Run(evidence.CancellationToken)];
         }
-        catch (Exception exception) when (exception is InvalidDataException or NotSupportedException or FormatException)
+        catch (Exception exception) when (StoredMessage.IsUnreadable(exception))
         {
             return null;
         }

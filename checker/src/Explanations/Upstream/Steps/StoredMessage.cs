@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
@@ -22,6 +23,10 @@ internal sealed class StoredMessage
     public int Choice => _fields.FirstOrDefault().Number;
 
     public static InvalidDataException Unknown() => new("a row has an unknown format");
+
+    /// <summary>Whether it comes from a row or a request that cannot be read. A broken node can store anything.</summary>
+    public static bool IsUnreadable(Exception exception) => exception is InvalidDataException or NotSupportedException
+        or FormatException or JsonException or InvalidOperationException or ArgumentException or OverflowException;
 
     public IEnumerable<byte[]> All(int number) => _fields.Where(one => one.Number == number).Select(one => one.Bytes);
 

@@ -100,8 +100,8 @@ internal sealed class RedisRows
         var hasHeader = StringValue.TryValue(body, out var text);
         var entry =
             new RedisEntry(RedisEntry.Text, RedisReply.Of([Encoding.UTF8.GetString(hasHeader ? text : body)]).Value);
-        return new StoredValue(entry, 1,
-            1) { Deadline = hasHeader ? Read(body.AsSpan(3..^text.Length), 0) ?? 0 : null };
+        var deadline = hasHeader ? Read(body.AsSpan(3..^text.Length), 0) ?? 0 : (long?)null;
+        return new StoredValue(entry, 1, 1) { Deadline = deadline };
     }
 
     private StoredValue? ReadList()
@@ -112,7 +112,8 @@ internal sealed class RedisRows
         var items = _rows["!lst|itm|"].ToLookup(
             row => unchecked((Read(row.Name, 0) ^ long.MinValue) - head) is var at && at >= 0 && at < length,
             row => Encoding.UTF8.GetString(row.Value));
-        return new StoredValue(new RedisEntry(RedisEntry.List, RedisReply.Of(items[true]).Value), items[true].Count(), length)
+        var entry = new RedisEntry(RedisEntry.List, RedisReply.Of(items[true]).Value);
+        return new StoredValue(entry, entry.Items.Count, length)
         {
             Deadline = Read(Find("!lst|meta|"), 3),
             Strays = [.. items[false]],
@@ -120,13 +121,16 @@ internal sealed class RedisRows
     }
 
     private StoredValue? ReadElements(
-        string type, string prefix, string element, Func<(string Name, byte[] Value), string[]> read) =>
-            Has(prefix, element)
-        ? new StoredValue(Sort(type, _rows[prefix + element].Select(read)), _rows[prefix + element].Count(), Sum(prefix, 0, 0))
+        string type, string prefix, string element, Func<(string Name, byte[] Value), string[]> read)
+    {
+        if (!Has(prefix, element))
+            return null;
+        var elements = _rows[prefix + element].Select(read).ToList();
+        return new StoredValue(Sort(type, elements), elements.Count, Sum(prefix, 0, 0))
         {
             Deadline = Read(Find(prefix + "meta|"), 1),
-        }
-        : null;
+        };
+    }
 
     private StoredValue? ReadSortedSet()
     {
