@@ -92,7 +92,7 @@ public static class CampaignConclusion
         [
             ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => issue.Id)]),
             ("Incomplete", [.. result.Incomplete]),
-            ("Not run", [.. result.Left.Select(run => run.Id)]),
+            ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. gaps.OrderBy(gap => gap.IsWaived).Select(GapText.Name), .. result.Campaign.Impossible]),
         ];
         foreach (var (title, names) in lists.Where(list => list.Names.Count > 0))

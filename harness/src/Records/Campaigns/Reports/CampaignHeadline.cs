@@ -79,8 +79,7 @@ internal static class CampaignHeadline
             (Count(Verdict.Invalid), "invalid"),
             (Count(Verdict.Valid), "valid"),
             (result.Undecided.Count(), "unknown"),
-            (Count(Verdict.Unknown) - result.Undecided.Count(), "not tested"),
-            (result.Left.Length, "not run"),
+            (Count(Verdict.Unknown) - result.Undecided.Count() + result.Left.Length, "not tested"),
         ];
         var listed = string.Join(", ", counts.Where(item => item.Count > 0).Select(item => $"{item.Count} {item.Status}"));
         return listed.Length == 0 ? "no runs" : $"{Plural(result.Campaign.Runs.Length, "run")} ({listed})";

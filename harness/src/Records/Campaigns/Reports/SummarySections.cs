@@ -62,7 +62,7 @@ internal static class SummarySections
             ("Incomplete", [.. result.Incomplete]),
             ("Unknown", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; {Replay(run)}")]),
             ("Next steps", [.. nextSteps]),
-            ("Not run", [.. result.Left.Select(run => run.Id)]),
+            ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
             ("Not possible on this machine", [.. result.Campaign.Impossible]),
         ];
 

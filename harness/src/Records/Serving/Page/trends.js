@@ -45,7 +45,8 @@ function causes({ causes, runs }) {
     return element("tr", null,
       element("th", { scope: "row" }, element("button", { type: "button", class: "link", onclick: () => show({ view: "", text: cause.signature ?? cause.mechanism, run: "" }) }, cause.what),
         element("div", { class: "soft" },
-          element("b", { class: isNew && "invalid" }, cause.status), " · ", plural(cause.runs, "run"),
+          element("b", { class: isNew && "invalid" }, cause.status.replace("inconclusive", "unknown")),
+          " · ", plural(cause.runs, "run"),
           cause.knownIssueLink && [" · ", issueLink(cause.knownIssueLink)])),
       element("td", { class: "number" }, [...new Set([first, last].map(run => day(run.started)))].join(" – "), element("div", { class: "soft" }, cause.since ? `not seen in the last ${plural(cause.since, "run")}` : "seen in the latest run of its kind")),
       element("td", null, span(shown, runs.length)));

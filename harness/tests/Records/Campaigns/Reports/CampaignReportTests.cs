@@ -30,7 +30,7 @@ internal sealed class CampaignReportTests
         CampaignSummary.Of(Result).Split('\n'),
         Is.SupersetOf((string[])
         [
-            "INVALID: 1 new cause; 5 runs (2 invalid, 1 valid, 1 unknown, 1 not run).",
+            "INVALID: 1 new cause; 5 runs (2 invalid, 1 valid, 1 unknown, 1 not tested).",
             "1. an older value was served after a newer one, in 2 runs",
             "   quick proof",
             "   replay: elastickv-jepsen scenario reset --seed 8",
