@@ -97,6 +97,13 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         if (call.IsTransaction || !step.IsReadOnly || step.Command.Keys is not [var name])
             return Held.Allows(call.Steps[at]);
         var key = Old(name);
+        if (step.Command.Name is "LLEN" or "HLEN" or "SCARD" or "ZCARD" or "XLEN"
+            && call.Steps[at].Reply.Integer is > 0 and var length)
+        {
+            return key.Values.Exists(value => value.Entry.Type == step.Command.Type
+                && (length == value.Count || length == value.Length || (value.HasOddHeader && length < value.Count)));
+        }
+
         if (key.Values.Count == 0 || key.Values.Exists(IsAmbiguous))
             return Held.Allows(call.Steps[at]);
         return key.Values.SelectMany(_ => key.Deadlines, (value, deadline) => value.Entry with { Expiry = deadline })
