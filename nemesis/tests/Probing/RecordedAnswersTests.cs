@@ -70,7 +70,7 @@ public sealed class RecordedAnswersTests
         Assert.That(accepted, Is.EqualTo(["another key", "the next key, which others have beside the present one"]));
     }
 
-    [TestCase(true, ExpectedResult = Verdict.Invalid)]
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
     [TestCase(false, ExpectedResult = Verdict.Valid)]
     public Verdict The_reason_of_a_tampered_start_is_checked_only_on_request(bool isChecked)
     {

@@ -57,7 +57,7 @@ public sealed class RolloutCommandTests : IDisposable
     [Test]
     public async Task Help_is_wrapped_and_has_the_common_options_first()
     {
-        var run = await CommandLineRun.OfAsync("help", "rollout");
+        var run = await CommandLineRun.OfAsync("rollout", "--help-all");
 
         Assert.Multiple(() =>
         {
