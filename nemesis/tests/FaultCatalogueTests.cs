@@ -8,6 +8,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests;
 public class FaultCatalogueTests : FaultFixture
 {
     [Test]
+    [Category("Slow")]
     public async Task Every_fault_leaves_the_cluster_as_it_found_it()
     {
         foreach (var each in FaultScenes.InMemory.Where(fault => fault.ObstacleWith(PlanSample.Settings) is null))

@@ -55,6 +55,7 @@ public class RandomPlanTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Where_time_is_short_it_is_there_in_each_phase()
     {
         for (ulong seed = 1; seed <= 200; seed++)
@@ -74,6 +75,7 @@ public class RandomPlanTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_plan_fits_into_its_time_limit_when_every_step_takes_no_time() => ForAnySeed(plan =>
         PlanTimes.Of(plan).Values.Max() <= plan.Settings.TimeLimit);
 
@@ -158,6 +160,7 @@ public class RandomPlanTests
     });
 
     [Test]
+    [Category("Slow")]
     public void Captures_change_nothing_else_of_a_plan() => ForAnySeed(plan =>
     {
         var without = Generate(plan.Seed, plan.Settings with { Captures = 0 });

@@ -20,6 +20,7 @@ public sealed class ScenarioCatalogueTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]
+    [Category("Slow")]
     public void A_scenario_is_a_plan_that_can_be_stored_and_replayed(Scenario scenario)
     {
         var plan = scenario.PlanOf(7, PlanSample.Settings with { Faults = [] });

@@ -23,6 +23,7 @@ public sealed class WorkaroundPlanTests
     };
 
     [Test]
+    [Category("Slow")]
     public void Every_seed_has_the_main_faults_after_the_raft_cutover_and_no_lag_during_a_key_change()
     {
         string[] main = ["kill", "partition-leader", "snapshot-lag", "wipe-sidecar"];

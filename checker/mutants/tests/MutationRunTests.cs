@@ -7,6 +7,7 @@ namespace Elastickv.Jepsen.Mutants.Tests;
 
 /// <summary>The whole way, with real workers: this assembly is both the mutated code and its tests.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Slow")]
 public sealed class MutationRunTests : IDisposable
 {
     private static readonly string Assembly = typeof(Specimen).Assembly.Location;

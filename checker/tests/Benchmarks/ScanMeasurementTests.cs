@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Benchmarks;
 
+[Category("Slow")]
 public sealed class ScanMeasurementTests
 {
     [Test]

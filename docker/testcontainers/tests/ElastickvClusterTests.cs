@@ -4,6 +4,7 @@ using StackExchange.Redis;
 namespace Testcontainers.Elastickv.Tests;
 
 /// <summary>What the README promises to an engineer who tests an application, on the Engine of this machine with the images of <c>make images</c>.</summary>
+[Category("Slow")]
 public sealed class ElastickvClusterTests
 {
     private const string Image = "elastickv-jepsen/node";

@@ -21,6 +21,7 @@ public sealed class SubnetsTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Every_try_is_another_range() =>
         Prop.ForAll(ArbMap.Default.ArbFor<uint>(), start => Subnets.From(start, 20).Select(subnet => subnet.Range).Distinct().Count() == 20)
             .QuickCheckThrowOnFailure();

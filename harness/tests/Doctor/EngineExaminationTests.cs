@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 
+[Category("Slow")]
 public sealed class EngineExaminationTests
 {
     [Test]

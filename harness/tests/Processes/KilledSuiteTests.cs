@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Processes;
 
+[Category("Slow")]
 public sealed class KilledSuiteTests
 {
     [Test]

@@ -17,6 +17,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
 [Parallelizable(ParallelScope.All)]
+[Category("Slow")]
 public class RunnerTests
 {
     private readonly MemoryCluster _cluster = new();

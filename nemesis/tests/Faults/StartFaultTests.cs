@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 
 /// <summary>Starts that must be refused.</summary>
+[Category("Slow")]
 public class StartFaultTests : FaultFixture
 {
     private static IEnumerable<Fault> Ways() =>

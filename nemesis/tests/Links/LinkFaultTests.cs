@@ -97,6 +97,7 @@ public class LinkFaultTests : FaultFixture
     [TestCase(899ul, 1000ul, "snapshot-installed")]
     [TestCase(900ul, 1000ul, "fault-without-effect")]
     [TestCase(899ul, 898ul, "fault-without-effect")]
+    [Category("Slow")]
     public async Task Whether_a_snapshot_came_is_put_on_record(ulong logged, ulong snapshotAfterwards, string note)
     {
         var fault = On("n2", new SnapshotLag());

@@ -91,6 +91,7 @@ public sealed class RecordedAnswersTests
     }
 
     [Test]
+    [Category("Slow")]
     public void The_shipped_issue_lists_exactly_the_recorded_halts()
     {
         var exits = Recordings["halt"].Select(halt =>

@@ -52,6 +52,7 @@ public sealed class WitnessTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [TestCaseSource(nameof(Names))]
+    [Category("Slow")]
     public async Task A_fault_that_takes_effect_is_witnessed(string name)
     {
         var result = await RunAsync(Sample(name));
@@ -60,6 +61,7 @@ public sealed class WitnessTests : IDisposable
     }
 
     [TestCaseSource(nameof(Names))]
+    [Category("Slow")]
     public async Task Its_no_op_version_is_not(string name)
     {
         var fault = Sample(name);
@@ -70,6 +72,7 @@ public sealed class WitnessTests : IDisposable
     }
 
     [TestCaseSource(nameof(Physical))]
+    [Category("Slow")]
     public async Task Nor_is_it_where_the_driver_silently_does_nothing(string name)
     {
         _cluster.IsInert = true;

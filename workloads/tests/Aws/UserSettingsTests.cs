@@ -10,6 +10,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Aws;
 
 /// <summary>The SDK reads its settings once, so each case loads it anew. Every address in them is a listener of the test.</summary>
 [NonParallelizable]
+[Category("Slow")]
 public sealed class UserSettingsTests
 {
     [Test]

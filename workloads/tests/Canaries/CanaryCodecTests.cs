@@ -7,6 +7,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Canaries;
 public class CanaryCodecTests
 {
     [Test]
+    [Category("Slow")]
     public void What_went_in_comes_out() => Prop.ForAll(
         ArbMap.Default.ArbFor<ulong>(), ArbMap.Default.ArbFor<(long Operation, int Key, byte Phase, int Process)>(), (seed, raw) =>
     {

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Canaries;
 
+[Category("Slow")]
 public class ValueFormTests
 {
     private static byte[] Canary

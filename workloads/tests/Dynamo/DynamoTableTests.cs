@@ -31,6 +31,7 @@ public class DynamoTableTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_request_that_finds_no_connection_has_failed()
     {
         using var nobody = new Socket(SocketType.Stream, ProtocolType.Tcp);

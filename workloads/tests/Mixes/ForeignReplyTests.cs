@@ -21,6 +21,7 @@ public sealed class ForeignReplyTests
         Is.EqualTo(new[] { "foreign-reply" }));
 
     [Test]
+    [Category("Slow")]
     public async Task A_missing_value_is_not_a_foreign_reply() => Assert.That(
         await FindCausesAsync(new WrongRedis("GET", (_, _) => RespReply.Nil(RespKind.Bulk)), RegistersWorkload.Kind),
         Is.Not.Empty.And.No.Member("foreign-reply"));

@@ -26,6 +26,7 @@ public class MixTests
 
     [TestCase(1, true)]
     [TestCase(2, false)]
+    [Category("Slow")]
     public void A_node_has_clients_that_only_read_and_clients_that_only_write(int lane, bool reads)
     {
         using var mix = Mix([.. WorkloadCatalogue.All]);
@@ -54,6 +55,7 @@ public class MixTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_workload_that_is_named_alone_both_reads_and_writes()
     {
         foreach (var name in WorkloadCatalogue.All.Select(kind => kind.Name))

@@ -18,6 +18,7 @@ public sealed class WitnessTests
     private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;
 
     [Test]
+    [Category("Slow")]
     public async Task A_short_run_on_a_correct_store_reaches_every_witness([ValueSource(nameof(Kinds))] WorkloadKind kind)
     {
         var verdict = await new WitnessRun(kind).JudgeAsync();
@@ -32,6 +33,7 @@ public sealed class WitnessTests
 
     /// <summary>This also fails for a new workload, or a new kind of operation, that has no witness.</summary>
     [Test]
+    [Category("Slow")]
     public async Task A_run_in_which_one_kind_of_request_never_succeeds_does_not_count([ValueSource(nameof(Kinds))] WorkloadKind kind)
     {
         var whole = new WitnessRun(kind);
@@ -46,6 +48,7 @@ public sealed class WitnessTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_Redis_workload_declares_every_command_that_it_sends([ValueSource(nameof(Kinds))] WorkloadKind kind)
     {
         var run = new WitnessRun(kind);
@@ -71,6 +74,7 @@ public sealed class WitnessTests
     [TestCase(SetupStatus.Failed, true, UntestedReason.NotReached)]
     [TestCase(SetupStatus.Failed, false, UntestedReason.NotReached)]
     [TestCase(SetupStatus.Unsupported, true, UntestedReason.Unsupported)]
+    [Category("Slow")]
     public async Task A_workload_that_was_not_set_up_makes_the_run_unknown(SetupStatus status, bool isRequested, UntestedReason reason)
     {
         var run = new WitnessRun(S3Workload.Kind) { Setup = new SetupResult(status, "why"), IsRequested = isRequested };

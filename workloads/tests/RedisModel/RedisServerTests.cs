@@ -15,6 +15,7 @@ using Elastickv.Jepsen.Workloads.RedisModel;
 namespace Elastickv.Jepsen.Workloads.Tests.RedisModel;
 
 /// <summary>Validates the Redis model: whatever the workload generates, a real Redis must agree with it.</summary>
+[Category("Slow")]
 public sealed class RedisServerTests
 {
     private const int Operations = 1_500;

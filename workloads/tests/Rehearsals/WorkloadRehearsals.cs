@@ -36,6 +36,7 @@ using Elastickv.Jepsen.Workloads.Streams;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
 
+[Category("Slow")]
 public class WorkloadRehearsals
 {
     private static IEnumerable<WorkloadKind> Kinds => Rehearsal.Kinds;

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Workloads.Twins;
 namespace Elastickv.Jepsen.Workloads.Tests.Requests;
 
 [TestFixture]
+[Category("Slow")]
 internal sealed class DerivationTests
 {
     private static readonly List<RequestTable> Shipped =

@@ -14,6 +14,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Transcripts;
 /// Gives the models the recorded replies of elastickv d9a031d as histories of one process. <c>redis-8.8</c> has the
 /// replies of Redis 8.8.0 to the same requests.
 /// </summary>
+[Category("Slow")]
 public sealed class TranscriptTests
 {
     /// <summary>Options that elastickv lacks, and malformed values. No workload sends them.</summary>

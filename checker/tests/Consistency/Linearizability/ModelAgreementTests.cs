@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 
 /// <summary>Every model against the definition, on many small histories, valid and invalid.</summary>
+[Category("Slow")]
 public sealed class ModelAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);

@@ -59,6 +59,7 @@ public class MessageQueueModelTests
 
     /// <summary>Messages of even numbers are of one group, the others of another.</summary>
     [Test]
+    [Category("Slow")]
     public void It_agrees_with_brute_force_on_each_group()
     {
         var counts = new int[3];

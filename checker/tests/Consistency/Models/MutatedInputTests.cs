@@ -11,6 +11,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 
 /// <summary>Whatever stands in a file, there is a verdict or a clear error.</summary>
+[Category("Slow")]
 public sealed class MutatedInputTests
 {
     /// <summary>A million of them where it is thorough.</summary>

@@ -13,6 +13,7 @@ public sealed class UnknownOperationTests
     private static IEnumerable<string> Models => HistoryModelCatalogue.All.Select(model => model.Name);
 
     [Test]
+    [Category("Slow")]
     public void Renaming_an_operation_never_turns_valid_into_invalid([ValueSource(nameof(Models))] string model)
     {
         var valid = 0;

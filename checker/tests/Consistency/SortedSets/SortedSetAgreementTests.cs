@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.SortedSets;
 
 /// <summary>Sorted sets of the members a and b, whose scores are set, and c, whose score is only incremented.</summary>
+[Category("Slow")]
 public sealed class SortedSetAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);

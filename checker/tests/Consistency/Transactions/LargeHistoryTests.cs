@@ -29,6 +29,7 @@ public sealed class LargeHistoryTests
 
     /// <summary>One read near the end sees its key as it was a while before.</summary>
     [Test]
+    [Category("Slow")]
     public void One_stale_read_is_found_and_named([Values] TransactionModel model, [ValueSource(nameof(Seeds))] int seed)
     {
         var operations = Make(model, seed);

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
 /// <summary>The checker against the definitions, on many small histories; about half of them are wrong.</summary>
+[Category("Slow")]
 public sealed class OracleAgreementTests
 {
     private static readonly int Histories = Thoroughness.Of(100_000);

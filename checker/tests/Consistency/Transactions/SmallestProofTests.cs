@@ -13,6 +13,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 /// What an anomaly names, against the definitions: it is wrong also if nothing else had happened, and without any one of the transactions it is not. To leave
 /// one out is to leave out what others read of it, too: a list loses its elements, and what a register was read as is not known.
 /// </summary>
+[Category("Slow")]
 public sealed class SmallestProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);

@@ -122,6 +122,7 @@ public sealed class DamagedInputTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Encoded_and_compressed_values([Values("gzip", "zlib, smallest", "hex inside JSON inside base64", "UTF-16 of base64", "percent")] string encoding)
     {
         var value = Cluster.Bytes(32);
@@ -135,6 +136,7 @@ public sealed class DamagedInputTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_whole_disk_with_one_damaged_file_is_never_valid_when_rows_are_missing([Values(1, 2, 3, 4)] int seed)
     {
         var random = new Random(seed);

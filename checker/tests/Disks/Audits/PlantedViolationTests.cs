@@ -9,6 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 /// Violations planted in a healthy cluster, one of each kind: the whole audit names the node, the file, the offset, the key, and where bytes come
 /// from a client the operation.
 /// </summary>
+[Category("Slow")]
 public sealed class PlantedViolationTests
 {
     private const ulong Sealed = 225;

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Checker.Tests.Forge;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 
 /// <summary>Faults planted in the copy of a real node's disk after both rotations (storage cutover 163, raft cutover 280, keys 3 and 4 at 396 and 477). No list of values knows of them.</summary>
+[Category("Slow")]
 public sealed class SpoiledDiskTests
 {
     private const string Item = "!lst|itm|nobody";

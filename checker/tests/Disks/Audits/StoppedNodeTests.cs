@@ -16,6 +16,7 @@ public sealed class StoppedNodeTests
     private const ulong Last = ForgedCluster.LastSnapshot, LastRotation = 301;
 
     [Test]
+    [Category("Slow")]
     public void Only_the_stop_is_reported_whenever_nodes_exit_or_halt([Range(1, 60)] int seed)
     {
         var (random, cluster) = (new Random(seed), new ForgedCluster());

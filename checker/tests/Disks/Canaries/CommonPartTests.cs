@@ -12,6 +12,7 @@ public sealed class CommonPartTests
     private readonly Random _random = new(1848);
 
     [Test]
+    [Category("Slow")]
     public void Peaks_of_very_many_values_with_a_common_end_are_entered_in_linear_time()
     {
         var needles = WithCommonEnd(own: 8, common: 56);

@@ -12,6 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 /// Each encoding in each place at positions around the boundaries of the scan's buffers, one value for each: every one of them must be found. In a
 /// compressed block the boundaries are those of Snappy, which cuts what it compresses into pieces of 64 KiB.
 /// </summary>
+[Category("Slow")]
 public sealed class LeakMatrixTests
 {
     private const int Step = SegmentScanner.BufferSize - SegmentScanner.Overlap;

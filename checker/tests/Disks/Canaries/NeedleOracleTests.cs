@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 
 /// <summary>The index against a plain search of every needle at every position.</summary>
+[Category("Slow")]
 public sealed class NeedleOracleTests
 {
     private readonly Random _random = new(1789);

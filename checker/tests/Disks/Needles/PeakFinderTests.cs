@@ -9,6 +9,7 @@ public sealed class PeakFinderTests
     private readonly Random _random = new(815);
 
     [Test]
+    [Category("Slow")]
     public void Every_largest_byte_of_every_window_is_a_peak_and_no_other_byte_away_from_the_ends(
         [Values(8, 9, 15, 16, 17, 24, 31, 32)] int window, [Values(2, 5, 256)] int kinds)
     {

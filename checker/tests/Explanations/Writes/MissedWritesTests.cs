@@ -27,6 +27,7 @@ public sealed class MissedWritesTests
     [TestCase("setnx", "redis", "NoFence")]
     [TestCase("del", "redis", "NoFence")]
     [TestCase("absent", "redis", "AbsentKey")]
+    [Category("Slow")]
     public void Only_its_own_mechanism_explains_a_cut(string cut, string model, string reason) =>
         Assert.That(FindReasons(LoggedRun.Read(cut), model), Is.EqualTo(reason));
 

@@ -63,6 +63,7 @@ public sealed class CallReaderTests
     public void Every_form_of_a_line_is_read_as_the_general_reader_does() => Assert.That(Read(Encoding.UTF8.GetBytes(Lines)), Is.EqualTo(ReadInGeneral(Encoding.UTF8.GetBytes(Lines))));
 
     [Test]
+    [Category("Slow")]
     public void Whatever_stands_in_a_line_is_read_as_the_general_reader_does()
     {
         var original = Encoding.UTF8.GetBytes(Lines);

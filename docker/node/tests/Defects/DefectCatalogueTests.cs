@@ -89,6 +89,7 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Every_defect_can_be_planted_on_top_of_all_upstream_bugs()
     {
         foreach (var defect in DefectCatalogue.All)

@@ -5,6 +5,7 @@ using Elastickv.Node.Tests.Redis;
 namespace Elastickv.Node.Tests.Defects;
 
 /// <summary>A defect that keeps a node from working at all would prove nothing.</summary>
+[Category("Slow")]
 public sealed class PlantedNodeTests
 {
     private static IEnumerable<string> Names => DefectCatalogue.All.Select(defect => defect.Name);

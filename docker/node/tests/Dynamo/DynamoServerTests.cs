@@ -132,6 +132,7 @@ public sealed class DynamoServerTests
     [TestCase("begins_with(t, :te) AND contains(t, :xt) AND size(t) = :four", true)]
     [TestCase("m.deep[1] = :two", true)]
     [TestCase("t = :five", false)]
+    [Category("Slow")]
     public async Task A_condition_decides_whether_an_item_is_written(string condition, bool holds)
     {
         var item = new Dictionary<string, AttributeValue>(DynamoFixture.Key("c"))

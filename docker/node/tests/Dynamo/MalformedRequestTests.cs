@@ -9,6 +9,7 @@ using Google.Protobuf;
 namespace Elastickv.Node.Tests.Dynamo;
 
 /// <summary>An exception while an entry is applied halts every replica: no request may cause one, whatever is in it.</summary>
+[Category("Slow")]
 public sealed class MalformedRequestTests
 {
     private const string Item = """{"k":{"S":"a"},"v":{"L":[{"N":"1"},{"M":{"x":{"SS":["p","q"]}}}]},"n":{"N":"2.5"},"b":{"B":"AAE="}}""";

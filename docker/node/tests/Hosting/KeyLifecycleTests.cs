@@ -55,6 +55,7 @@ public sealed class KeyLifecycleTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task Rewrite_goes_on_after_a_restart_by_itself()
     {
         // At 20 rows a second it takes 20 s, which nobody waits for.

@@ -5,6 +5,7 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Tests.Hosting;
 
 /// <summary>Spec §7, H-04, H-05: no admin call that any client can make may stop the cluster.</summary>
+[Category("Slow")]
 public sealed class RandomAdminCallsTests
 {
     private const int Calls = 10_000;

@@ -4,6 +4,7 @@ using Elastickv.Node.Redis.Configuration;
 
 namespace Elastickv.Node.Tests.Redis;
 
+[Category("Slow")]
 public sealed class RedisServerTests
 {
     [Test]

@@ -119,6 +119,7 @@ public sealed class ShardedClusterTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_group_takes_no_step_that_is_ahead_of_the_keys()
     {
         await StartWithLeadersApartAsync();

@@ -3,6 +3,7 @@ using Elastickv.Node.Encryption.Sidecars;
 namespace Elastickv.Node.Tests.StateMachine;
 
 /// <summary>Spec §6, §9: replicas that apply the same entries agree, whatever happens to each of them in between.</summary>
+[Category("Slow")]
 public sealed class ConvergenceTests
 {
     private const int Steps = 60;

@@ -15,6 +15,7 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
 [TestFixture]
+[Category("Slow")]
 internal sealed class CampaignPlannerTests
 {
     private static readonly MachineAbilities Able = MachineAbilities.OfProcesses with { PowerObstacle = null, ClockObstacle = null };

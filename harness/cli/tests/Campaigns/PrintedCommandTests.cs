@@ -14,6 +14,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 
 [TestFixture]
+[Category("Slow")]
 internal sealed class PrintedCommandTests
 {
     private static readonly MachineAbilities Able =

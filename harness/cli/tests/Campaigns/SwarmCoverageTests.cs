@@ -26,6 +26,7 @@ internal sealed class SwarmCoverageTests
 
     /// <summary>Half an hour has time for about so many swarm plans beside its scenarios.</summary>
     [Test]
+    [Category("Slow")]
     public void Two_dozen_guided_plans_have_every_workload_fault_and_kind_of_cluster([Values(1ul, 2ul)] ulong night)
     {
         var node = Subjects.Name(Driver.Process, null, null, null) with { Previous = "/bin/false" };
@@ -89,6 +90,7 @@ internal sealed class SwarmCoverageTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Faults_that_are_drawn_last_leave_the_plans_of_small_seeds_alone([Range(1, 8)] int seed)
     {
         var released = FaultCatalogue.All.RemoveAll(fault => fault.Traits.HasFlag(FaultTraits.DrawnLast));

@@ -28,6 +28,7 @@ internal sealed class SwarmPlanTests
     private static readonly List<Plan> Usual = [.. Plans(Planner())];
 
     [Test]
+    [Category("Slow")]
     public void Every_plan_survives_its_file_and_is_the_same_for_its_seed()
     {
         foreach (var (plan, again) in Usual.Zip(Plans(Planner())).Take(40))
@@ -60,6 +61,7 @@ internal sealed class SwarmPlanTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_node_with_a_wrong_clock_a_slow_disk_or_a_slow_link_is_sometimes_paused_or_partitioned()
     {
         var pairs = Plans(Planner(), seeds: 3 * Seeds).SelectMany(ListStacked)
@@ -139,6 +141,7 @@ internal sealed class SwarmPlanTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_plan_can_be_saved_as_a_scenario_file()
     {
         var path = Path.Combine(Path.GetTempPath(), $"swarm-{Guid.NewGuid():N}.json");
@@ -161,6 +164,7 @@ internal sealed class SwarmPlanTests
 
     [TestCase(true)]
     [TestCase(false)]
+    [Category("Slow")]
     public void A_night_queues_more_swarm_plans_and_scenarios_than_it_has_time_for(bool hasScenarios)
     {
         var (planner, budget) = (Planner(), TimeSpan.FromMinutes(15));
@@ -193,6 +197,7 @@ internal sealed class SwarmPlanTests
 
     [TestCase(20, ExpectedResult = 0)]
     [TestCase(60, ExpectedResult = 1)]
+    [Category("Slow")]
     public int A_long_night_has_one_run_with_a_large_store(int minutes) =>
         CampaignCatalogue.NightlyOf(7, Planner(), TimeSpan.FromMinutes(minutes), new SwarmChoice(7, Reached: null))
             .Parts.SelectMany(Planner().Plan).Count(run => run.Name == "large-store");

@@ -42,6 +42,7 @@ public sealed class ArchiveCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_store, recursive: true);
 
     [Test]
+    [Category("Slow")]
     public async Task A_judged_run_is_kept_in_its_store_and_trends_tells_of_it()
     {
         await CommandLineRun.OfAsync("judge", _run.Root);

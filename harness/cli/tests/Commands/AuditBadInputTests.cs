@@ -49,6 +49,7 @@ public sealed class AuditBadInputTests : AuditFixture
         .IsBadInput("wal/, fsm.db/");
 
     [Test]
+    [Category("Slow")]
     public async Task A_folder_of_several_nodes_must_hold_the_one_that_is_named()
     {
         Unpack("rotated.tar.gz");

@@ -62,6 +62,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_timeout_makes_the_result_unknown_and_names_the_option()
     {
         // The KEK comes from a pipe that stays open, so the audit cannot finish first.
@@ -114,6 +115,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
+    [Category("Slow")]
     public async Task Captures_in_order_of_time_are_judged_together()
     {
         var run = await AuditAsync([.. new[] { "phase0", "phase1", "phase2", "rotated" }.SelectMany(name => new[] { "--disk", Disk($"{name}.tar.gz") }), "--canaries", InFolder("canaries.jsonl.gz")]);
@@ -275,6 +277,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_partial_list_of_values_is_only_searched_for()
     {
         using var packed = new GZipStream(File.OpenRead(InFolder("canaries.jsonl.gz")), CompressionMode.Decompress);

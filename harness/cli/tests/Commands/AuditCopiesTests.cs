@@ -7,6 +7,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>Backups and damaged disks that elastickv d9a031d and its tools wrote.</summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Slow")]
 public sealed class AuditCopiesTests : IDisposable
 {
     private readonly TestFolder _folder = new();

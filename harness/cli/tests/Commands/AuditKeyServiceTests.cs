@@ -10,6 +10,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>A real disk whose keys are wrapped again by Vault. The command reads the process's variables.</summary>
 [NonParallelizable]
+[Category("Slow")]
 public sealed class AuditKeyServiceTests
 {
     [Test]

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Slow")]
 public sealed class CampaignCommandTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;

@@ -82,6 +82,7 @@ public sealed class ConfigFilesTests : IDisposable
     }
 
     [Test]
+    [Category("Slow")]
     public void The_schemas_accept_the_shipped_examples_and_refuse_a_wrong_field()
     {
         Assert.That(Matches("campaign", CampaignFile.Example));

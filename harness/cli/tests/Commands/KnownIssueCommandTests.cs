@@ -59,6 +59,7 @@ public sealed class KnownIssueCommandTests : IDisposable
         Is.EqualTo(KnownIssueFile.ReadShipped().Length));
 
     [Test]
+    [Category("Slow")]
     public async Task The_new_causes_of_a_moved_campaign_are_explained_and_added_once()
     {
         await Checkout.RunAsync(
@@ -86,6 +87,7 @@ public sealed class KnownIssueCommandTests : IDisposable
     }
 
     [Test]
+    [Category("Slow")]
     public async Task An_adopted_bug_keeps_its_count_and_reports_lead_to_its_entry()
     {
         await Checkout.RunAsync(

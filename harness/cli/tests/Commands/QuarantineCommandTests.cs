@@ -14,6 +14,7 @@ public sealed class QuarantineCommandTests : IDisposable
     [TestCase("'min-groups': 2, 'workloads': ['sqs', 'registers']", 2)]
     [TestCase("'min-groups': 4", 1)]
     [TestCase("'min-groups': 2, 'faults': ['wipe-sidecar']", 1)]
+    [Category("Slow")]
     public async Task A_quarantine_applies_only_to_its_kind_of_plan(string plans, int code)
     {
         var archive = Path.Combine(Checkout.Root, "harness/cli/tests/Fixtures/upstream-groups-lost-write.tar.xz");

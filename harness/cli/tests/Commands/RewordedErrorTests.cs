@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Tests.Repository;
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 
 /// <summary>A stored valid run, in which one read gets an error that no list has.</summary>
+[Category("Slow")]
 public sealed class RewordedErrorTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;

@@ -15,6 +15,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Instrumenting;
 /// Instruments a copy of the Go server in <c>Server</c>, with two more files that cannot take points.
 /// </summary>
 [TestFixture]
+[Category("Slow")]
 internal sealed class InstrumentCommandTests
 {
     private const string SecondRename = "store/store.go:Store.Persist:os.Rename#2";

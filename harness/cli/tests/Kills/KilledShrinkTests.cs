@@ -12,6 +12,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Kills;
 /// The search for a smaller plan, killed in the midst of its second run. Its plan can become no smaller and shows nothing, so that three runs are all there is to do.
 /// </summary>
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Slow")]
 public sealed class KilledShrinkTests : IDisposable
 {
     private readonly string _store = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;

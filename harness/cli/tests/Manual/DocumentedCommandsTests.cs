@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
 [TestFixture]
+[Category("Slow")]
 internal sealed class DocumentedCommandsTests
 {
     /// <summary>Commands that need no cluster. They run in this order, so that the last cannot remove the run early.</summary>

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Manual;
 
 [TestFixture]
+[Category("Slow")]
 internal sealed class TutorialTests
 {
     /// <summary>The reference node takes the place of the reader's own build.</summary>

@@ -23,6 +23,7 @@ internal sealed class ReproCommandTests
 
     [TestCase("U-70", 0, "50 rounds")]
     [TestCase("U-71 --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream", 1, "getAt")]
+    [Category("Slow")]
     public async Task Requests_decide_the_exit_code(string line, int code, string text)
     {
         var run = await CommandLineRun.OfAsync(["repro", .. line.Split(' '), "--node-binary", BuiltPrograms.Node]);

@@ -41,6 +41,7 @@ public sealed class ScenarioFileTests : IDisposable
     }
 
     [Test]
+    [Category("Slow")]
     public void Every_built_in_scenario_is_exported_as_a_valid_file_with_the_same_plan() => Assert.Multiple(() =>
     {
         foreach (var scenario in ScenarioCatalogue.All)

@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Series;
 
+[Category("Slow")]
 internal sealed class AgainstTests
 {
     private const string Scenario = """

@@ -5,6 +5,7 @@ using static Elastickv.Jepsen.Cli.Tests.Series.Samples;
 namespace Elastickv.Jepsen.Cli.Tests.Series;
 
 /// <summary>Simulates pull-request campaigns, with the default budget, on a build with many bugs.</summary>
+[Category("Slow")]
 internal sealed class ComparisonGroupTests
 {
     private const int Campaigns = 200;

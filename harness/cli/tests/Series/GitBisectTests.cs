@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Tests;
 namespace Elastickv.Jepsen.Cli.Tests.Series;
 
 [FixtureLifeCycle(LifeCycle.InstancePerTestCase)]
+[Category("Slow")]
 internal sealed class GitBisectTests : IDisposable
 {
     private const string WontStart = """case "$*" in *--raftId*) echo "panic: boom" >&2; exit 2;; esac""";

@@ -19,6 +19,7 @@ internal sealed class PairedRunsTests
     }
 
     [Test]
+    [Category("Slow")]
     public void An_unchanged_build_is_blamed_for_at_most_2_percent_of_causes(
         [Values(0.1, 0.2, 0.3, 0.4, 0.5, 0.7, 1)] double rate, [Values(1, 4)] int repeat) =>
         Assert.That(Simulate(rate, rate, repeat), Is.LessThanOrEqualTo(0.02));

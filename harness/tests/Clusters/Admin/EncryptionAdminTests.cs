@@ -53,6 +53,7 @@ public sealed class EncryptionAdminTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task Bootstrap_names_both_keys_and_every_writer()
     {
         _answer = new BootstrapEncryptionResponse { AppliedIndex = 9 };

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
+[Category("Slow")]
 public sealed class AddedFilesTests
 {
     [Test]

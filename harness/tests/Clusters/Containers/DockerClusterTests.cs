@@ -11,6 +11,7 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 
 /// <summary>Three containers of the reference node on a real Engine. The tests share one cluster and leave it running.</summary>
+[Category("Slow")]
 public sealed class DockerClusterTests
 {
     private const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;

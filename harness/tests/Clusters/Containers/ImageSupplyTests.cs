@@ -66,6 +66,7 @@ public sealed class ImageSupplyTests
     [TestCase("docker.io/team/elastickv", "https://index.docker.io/v1/", "me")]
     [TestCase(Image, "registry.example", null)]
     [TestCase(Image, "https://index.docker.io/v1/", null)]
+    [Category("Slow")]
     public async Task A_pull_sends_the_login_of_its_own_registry_only(string image, string registry, string? user)
     {
         var auth = Convert.ToBase64String("me:pass:word"u8);

@@ -142,6 +142,7 @@ public sealed class ProcessClusterTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_defect_is_refused_for_a_binary_that_has_none()
     {
         await using var cluster = await FakeCluster.CreateAsync(

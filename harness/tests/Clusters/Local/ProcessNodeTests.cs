@@ -142,6 +142,7 @@ public sealed class ProcessNodeTests
 
     [TestCase("", 143)]
     [TestCase("stubborn", 137)]
+    [Category("Slow")]
     public async Task Stopping_asks_first_and_insists_after_the_grace(string ways, int exitCode)
     {
         await using var cluster = await OneAsync(ways);

@@ -10,6 +10,7 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
 /// <summary>The process cluster with the reference node: what the fake one cannot show.</summary>
+[Category("Slow")]
 public sealed class ReferenceNodeTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);

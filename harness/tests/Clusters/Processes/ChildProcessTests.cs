@@ -59,6 +59,7 @@ public sealed class ChildProcessTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task An_exit_is_known_although_a_grandchild_keeps_the_outputs_open()
     {
         var child = await ShellAsync("sleep 1000 & echo $!");

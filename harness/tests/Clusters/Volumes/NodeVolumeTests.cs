@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Harness.Tests.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Tests.Clusters.Volumes;
 
+[Category("Slow")]
 public sealed class NodeVolumeTests
 {
     [Test]

@@ -4,6 +4,7 @@ using Npgsql;
 
 namespace Elastickv.Jepsen.Harness.Tests.Records.Archives;
 
+[Category("Slow")]
 public sealed class PostgresArchiveTests : ArchiveTests, IDisposable
 {
     private PostgresServer? _server;

@@ -190,6 +190,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_night_uses_its_budget_and_shares_it_on_a_fast_or_a_slow_machine(
         [Values(0.6, 1, 3)] double slowness)
     {

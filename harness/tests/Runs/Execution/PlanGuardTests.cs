@@ -247,6 +247,7 @@ public sealed class PlanGuardTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_fault_that_is_aimed_at_a_new_leader_hits_the_node_that_was_seen_to_win()
     {
         // The watch must see the first leader before the kill, even on a busy machine.
@@ -261,6 +262,7 @@ public sealed class PlanGuardTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_node_whose_repair_failed_is_repaired_again_while_a_step_needs_it()
     {
         (_events, _overlap) = (new(new FastTime(10)), true);
@@ -279,6 +281,7 @@ public sealed class PlanGuardTests
 
     [TestCase(1, false)]
     [TestCase(3, true)]
+    [Category("Slow")]
     public async Task A_dense_run_fills_the_awaited_log_if_it_has_several_groups(int groups, bool fills)
     {
         _settings = _settings with { Dense = true, Groups = groups };
@@ -316,6 +319,7 @@ public sealed class PlanGuardTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_stream_that_falls_behind_loses_its_last_faults_and_those_aimed_at_them_but_not_the_ending()
     {
         _overlap = true;
@@ -376,6 +380,7 @@ public sealed class PlanGuardTests
     [TestCase("an active fault", ExpectedResult = 1)]
     [TestCase("a missing member", ExpectedResult = 1)]
     [TestCase("a fault that was left out", ExpectedResult = 1)]
+    [Category("Slow")]
     public async Task<long> A_skipped_quiet_period_is_listed_as_not_tested(string obstacle)
     {
         _overlap = true;

@@ -43,6 +43,7 @@ public class CatchUpTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_follower_that_never_comes_up_is_put_on_record_and_holds_nothing_up_for_ever()
     {
         _control.Position = node => node.Id == "n3" ? new LogPosition(90, 40) : new LogPosition(100, 100);
@@ -54,6 +55,7 @@ public class CatchUpTests
 
     [TestCase(false, ExpectedResult = "")]
     [TestCase(true, ExpectedResult = "n3")]
+    [Category("Slow")]
     public async Task<string> One_that_applies_nothing_is_waited_for_as_long_as_it_hears_of_no_leader(bool follows)
     {
         var comesUp = _time.GetTimestamp() + (55 * _time.TimestampFrequency);
@@ -100,6 +102,7 @@ public class CatchUpTests
     private Task<ImmutableArray<string>> Wait(Func<INode, bool>? isOutside = null) => new CatchUp(_cluster, _control, _events.Timeline, _time).WaitAsync(isOutside ?? (_ => false), default);
 
     [Test]
+    [Category("Slow")]
     public async Task Only_a_replica_that_stands_still_is_a_violation()
     {
         var slow = 0UL;

@@ -115,6 +115,7 @@ public class NodeKeeperTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_node_that_its_group_never_lets_in_is_given_up_after_a_while()
     {
         await _keeper.TakeOutAsync(_node, Limit, CancellationToken.None);

@@ -133,6 +133,7 @@ public class RolloutDriverTests
     [TestCase(GrpcStatus.FailedPrecondition, true, "step-refused")]
     [TestCase(GrpcStatus.FailedPrecondition, false, "step-not-done")]
     [TestCase(GrpcStatus.Unavailable, true, "step-not-done")]
+    [Category("Slow")]
     public async Task Only_the_refusal_of_a_step_that_is_owed_is_a_violation(GrpcStatus status, bool isOwed, string kind)
     {
         var timeline = new List<RunEvent>();

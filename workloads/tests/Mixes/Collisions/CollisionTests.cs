@@ -17,6 +17,7 @@ public class CollisionTests
     [TestCase("dynamodb-model", 800)]
     [TestCase("sqs-model", 800)]
     [TestCase("s3-model", 800)]
+    [Category("Slow")]
     public void Every_pair_overlaps_and_is_counted(string workload, int turns)
     {
         using var driver = new RoundDriver(workload);
@@ -52,6 +53,7 @@ public class CollisionTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_store_that_runs_one_request_at_a_time_is_valid()
     {
         using var driver = new RoundDriver(Redis);
@@ -61,6 +63,7 @@ public class CollisionTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_store_that_lets_both_requests_read_one_snapshot_is_caught_in_every_subject_with_two_writers()
     {
         using var driver = new RoundDriver(Redis);

@@ -11,6 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Redis.Cuts;
 /// of a write, and the client's word is compared with what the node did.
 /// </summary>
 [TestFixture]
+[Category("Slow")]
 internal sealed class PlantedCutTests
 {
     /// <summary>Four writes, two kinds of replies and five places: 10,000 cuts in a thorough run.</summary>

@@ -11,6 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanation
 /// What explanations show, against the definition. To drop an operation is to forget how it ended: it may have taken effect at any time after it
 /// began, or never. (Without a write altogether, a read of it would be wrong for another reason.)
 /// </summary>
+[Category("Slow")]
 public sealed class MinimalProofTests
 {
     private static readonly int Invalid = Thoroughness.Of(10_000);

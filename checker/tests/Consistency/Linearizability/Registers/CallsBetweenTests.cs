@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Tests.Oracles;
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 
 /// <summary>What can have happened between two calls on a register, against its definition, on small random histories.</summary>
+[Category("Slow")]
 public sealed class CallsBetweenTests
 {
     [Test]

@@ -18,6 +18,7 @@ public sealed class CycleSearchTests
     }
 
     [Test]
+    [Category("Slow")]
     public void A_long_cycle_needs_no_stack() =>
         Assert.That(Search(Ring(50_000, DependencyKind.WriteRead), 50_000).Single().Nodes, Has.Length.EqualTo(50_000));
 

@@ -15,6 +15,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 public sealed class TransactionReaderTests
 {
     [Test]
+    [Category("Slow")]
     public void Our_own_lines_are_read_as_their_operations_are([Values] TransactionModel model, [Values] bool hasTexts)
     {
         var operations = new SyntheticTransactions(1) { Transactions = 10_000, Registers = model == TransactionModel.RwRegister, IndeterminateShare = 0.05 }.Make()
@@ -98,6 +99,7 @@ public sealed class TransactionReaderTests
     }
 
     [Test]
+    [Category("Slow")]
     public void Mutated_lines_give_a_verdict_or_a_clear_error()
     {
         var original = Text(new SyntheticTransactions(7) { Transactions = 12 }.Make());

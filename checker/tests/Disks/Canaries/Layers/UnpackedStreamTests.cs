@@ -42,6 +42,7 @@ public sealed class UnpackedStreamTests
         from inner in Packings.Keys from outer in new[] { "gzip", "zstd", "zip", "tar" } where outer != "tar" || inner is not ("deflate" or "snappy block") select new object[] { inner, outer };
 
     [TestCaseSource(nameof(Pairs))]
+    [Category("Slow")]
     public void A_value_is_found_in_each_packing_and_in_each_inside_another(string inner, string outer)
     {
         var length = Thoroughness.Of(1_000_000, quick: outer == "gzip" ? 1_000_000 : 100_000);

@@ -54,6 +54,7 @@ public sealed class EncryptionCommandTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task Keys_can_be_rewrapped_rewritten_and_retired_from_the_command_line()
     {
         string kek = _directory.WriteKek(_served.Cluster.KekBytes);
@@ -130,6 +131,7 @@ public sealed class EncryptionCommandTests
         Assert.That(await RunAsync("probe-node-id", "--full-node-id", id), Is.EqualTo((0, output)));
 
     [Test]
+    [Category("Slow")]
     public async Task A_refusal_is_one_line_with_its_code()
     {
         (int code, string error) = await RunForErrorAsync("enable-raft-envelope", "--proposer-node-id", _node, "--proposer-local-epoch", "0",
@@ -169,6 +171,7 @@ public sealed class EncryptionCommandTests
     [TestCase("rotate-dek", "--purpose", "other")]
     [TestCase("probe-node-id")]
     [TestCase("backup", "verify")]
+    [Category("Slow")]
     public async Task A_command_line_that_cannot_be_read_shows_the_usage_of_its_subcommand(params string[] arguments)
     {
         (int code, string error) = await RunForErrorAsync(arguments);

@@ -23,6 +23,7 @@ public sealed class BackupVerificationTests
     public async Task Remove() => await _cluster.DisposeAsync();
 
     [Test]
+    [Category("Slow")]
     public async Task A_whole_copy_is_opened_and_counted_and_left_as_it_is()
     {
         await EncryptAsync();
@@ -83,6 +84,7 @@ public sealed class BackupVerificationTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_copy_that_was_never_encrypted_needs_no_sidecar()
     {
         await _cluster.StopAsync(0);

@@ -115,6 +115,7 @@ public sealed class EncryptionAdminServiceTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_leader_that_cannot_commit_still_tells_its_keys_to_a_follower_that_installs_its_snapshot()
     {
         using FakeCluster cluster = await BootstrappedAsync();

@@ -45,6 +45,7 @@ public sealed class ReflectionTests
 
     [TestCase("EncryptionAdmin", "RotateDEK")]
     [TestCase("RaftAdmin", "AddLearner")]
+    [Category("Slow")]
     public async Task A_service_is_described_with_its_methods(string service, string method)
     {
         var files = (await AskAsync(new V1.ServerReflectionRequest { FileContainingSymbol = service })).FileDescriptorResponse.FileDescriptorProto;

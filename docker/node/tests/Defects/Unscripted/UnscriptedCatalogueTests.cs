@@ -29,6 +29,7 @@ public sealed class UnscriptedCatalogueTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task All_unscripted_defects_together_show_nothing_in_a_healthy_rollout()
     {
         await using var trial = new Trial(string.Join(',', Names), isPlanted: true, nodes: 3)

@@ -8,6 +8,7 @@ namespace Elastickv.Node.Tests.Defects.Unscripted;
 
 /// <summary>Each test runs with its bug and with a correct node.</summary>
 [Parallelizable(ParallelScope.Children)]
+[Category("Slow")]
 public sealed class UnscriptedEncryptionTests
 {
     [Test]

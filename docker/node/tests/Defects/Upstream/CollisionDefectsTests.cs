@@ -5,6 +5,7 @@ using Elastickv.Node.Tests.Redis;
 namespace Elastickv.Node.Tests.Defects.Upstream;
 
 /// <summary>Each bug shows on its trigger, and not without it. Commands are separated by semicolons.</summary>
+[Category("Slow")]
 public sealed class CollisionDefectsTests
 {
     [TestCase("U-70", "SET n10 0; DEL n10; INCR n1", "INCR n1", "GET n1", ExpectedResult = "$1 1")]

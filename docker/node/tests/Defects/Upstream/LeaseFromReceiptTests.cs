@@ -3,6 +3,7 @@ using Elastickv.Node.Tests.Hosting.Clusters;
 
 namespace Elastickv.Node.Tests.Defects.Upstream;
 
+[Category("Slow")]
 public sealed class LeaseFromReceiptTests
 {
     [TestCase("U-07", true)]

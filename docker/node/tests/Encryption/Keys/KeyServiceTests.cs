@@ -4,6 +4,7 @@ using Elastickv.Node.Encryption.Keys.Services;
 namespace Elastickv.Node.Tests.Encryption.Keys;
 
 /// <summary>The suite uses the same client libraries, so agreeing with it would prove nothing.</summary>
+[Category("Slow")]
 public sealed class KeyServiceTests
 {
     private const string Demand = "ELASTICKV_JEPSEN_NEEDS_KEY_SERVICES";

@@ -7,6 +7,7 @@ namespace Elastickv.Node.Tests.Hosting.Crashes;
 
 /// <summary>What the crash tests begin with must be a disk that there could have been, also if the nodes write at that moment.</summary>
 [NonParallelizable]
+[Category("Slow")]
 public sealed class CrashRecorderTests
 {
     private const int Times = 30;

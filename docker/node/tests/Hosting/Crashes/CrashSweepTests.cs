@@ -10,6 +10,7 @@ namespace Elastickv.Node.Tests.Hosting.Crashes;
 /// durable step of any node, or without power and with only what was flushed. It comes back by itself, loses nothing and agrees.
 /// </summary>
 [NonParallelizable]
+[Category("Slow")]
 public sealed class CrashSweepTests
 {
     private static readonly Tuning Fast = new() { HeartbeatMs = 20, ElectionMs = 150 };

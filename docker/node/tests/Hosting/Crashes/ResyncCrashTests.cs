@@ -11,6 +11,7 @@ namespace Elastickv.Node.Tests.Hosting.Crashes;
 /// command, and starts after another try; in the end it holds what the others hold.
 /// </summary>
 [NonParallelizable]
+[Category("Slow")]
 public sealed class ResyncCrashTests
 {
     private const int Victim = 2;

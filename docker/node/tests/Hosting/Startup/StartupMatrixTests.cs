@@ -6,6 +6,7 @@ using Elastickv.Node.Tests.Hosting.Clusters;
 namespace Elastickv.Node.Tests.Hosting.Startup;
 
 /// <summary>Every refusal of spec §10, with the real executable: exit code, one line on stderr that says why, and not one byte of one file changed.</summary>
+[Category("Slow")]
 public sealed class StartupMatrixTests
 {
     private TestCluster _origin = null!;

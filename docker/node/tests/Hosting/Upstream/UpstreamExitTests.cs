@@ -7,6 +7,7 @@ using Elastickv.Node.Tests.Hosting.Startup;
 namespace Elastickv.Node.Tests.Hosting.Upstream;
 
 /// <summary>The executable in the upstream profile refuses with the recorded text and exit code.</summary>
+[Category("Slow")]
 public sealed class UpstreamExitTests
 {
     private const string Self = "n1=127.0.0.1:0", Peer = "n2=127.0.0.1:1";

@@ -7,6 +7,7 @@ namespace Elastickv.Node.Tests.Raft.Simulation;
 /// <summary>
 /// <c>RAFT_SEED=17</c> runs one seed alone, <c>RAFT_SEEDS=100000</c> more of them.
 /// </summary>
+[Category("Slow")]
 public sealed class SimulationTests
 {
     private const int MostSeedsForADefect = 10_000;

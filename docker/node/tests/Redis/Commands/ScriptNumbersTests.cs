@@ -4,6 +4,7 @@ using System.Text;
 
 namespace Elastickv.Node.Tests.Redis.Commands;
 
+[Category("Slow")]
 public sealed class ScriptNumbersTests
 {
     private static readonly string[] Expressions =

@@ -148,6 +148,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_leader_that_does_not_answer_in_time_is_indeterminate_and_never_tried_again()
     {
         await using var peer = new ScriptedPeer(async (self, stream) =>

@@ -2,6 +2,7 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Tests.Redis.Protocol;
 
+[Category("Slow")]
 public sealed class InputBufferTests
 {
     [Test]

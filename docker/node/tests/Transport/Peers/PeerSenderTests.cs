@@ -33,6 +33,7 @@ public class PeerSenderTests
     }
 
     [Test]
+    [Category("Slow")]
     public async Task A_stream_whose_bytes_get_nowhere_is_given_up_for_a_new_one()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

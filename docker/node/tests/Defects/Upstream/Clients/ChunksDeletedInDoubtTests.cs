@@ -8,6 +8,7 @@ using Elastickv.Node.Tests.S3;
 
 namespace Elastickv.Node.Tests.Defects.Upstream.Clients;
 
+[Category("Slow")]
 public sealed class ChunksDeletedInDoubtTests
 {
     [Test]

@@ -33,6 +33,7 @@ public sealed class PanicTests
 
     [TestCase("U-01", "SCAN 0 MATCH a*", "SCAN 0 MATCH a*")]
     [TestCase("U-02", "SUBSCRIBE c", "SUBSCRIBE c, then close the connection")]
+    [Category("Slow")]
     public async Task The_process_exits_as_the_real_one_did(string defect, string command, string recordedCase)
     {
         using var directory = new TemporaryDirectory();
