@@ -19,7 +19,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Go;
 /// <summary>Runs <c>node.go</c>, built with the race detector and with coverage, on two nodes of each driver.</summary>
 [TestFixture("process")]
 [TestFixture("docker")]
-[Category("Slow")]
+[NUnit.Framework.Category("Slow")]
 public sealed class GoNodeTests(string driver)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
