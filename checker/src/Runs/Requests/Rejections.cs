@@ -28,7 +28,8 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
 
     public bool MayBeTrue(Attempt one) => Known().Match(LawfulErrors.Unwrap(one.Completion.Error!)).Groups switch
     {
-        var kind when kind["command"].Success => !ListCommands(one).All(Served.Contains) || HasTwoBuilds(),
+        var kind when kind["command"].Success =>
+            !ListCommands(one).All(Served.Contains) || HasTwoBuilds() || MayHaveFallenBack(one),
         var kind when kind["receipt"].Success => MayHaveOldReceipt(one),
         var kind when kind["part"].Success => one.Sends(["CompleteMultipartUpload"]),
         var kind when kind["deltas"].Success => FollowsManyWrites(one),
@@ -55,6 +56,9 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         Options,
         Timeout)]
     private static partial Regex AboutRequest();
+
+    /// <summary>Releases that recorded no plan tried BLPOP and went on with LPOP, as the same operation.</summary>
+    private bool MayHaveFallenBack(Attempt one) => one.Sends(["BLPOP"]) && PlanBegan.Find(run) is null;
 
     private bool HasTwoBuilds() => run.Timeline.Any(entry =>
         entry is { Kind: RunEventKind.FaultBegin, Name: "upgrade" or "upgrade-node" or "rollback-node" });
