@@ -13,7 +13,8 @@ internal sealed class RedisOracleTests
     [Test]
     public async Task Each_sequence_meets_an_empty_server_that_takes_no_admin_commands()
     {
-        if ((await Checkout.RunAsync("sh", "-c", "command -v redis-server")).Code != 0)
+        var isRequired = Environment.GetEnvironmentVariable("ELASTICKV_JEPSEN_NEEDS_REDIS") is { Length: > 0 };
+        if (!isRequired && (await Checkout.RunAsync("sh", "-c", "command -v redis-server")).Code != 0)
             Assert.Ignore("There is no redis-server on the PATH");
         var oracle = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
 
