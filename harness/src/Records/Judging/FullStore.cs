@@ -19,7 +19,7 @@ internal static class FullStore
             return verdict;
         var message = string.Create(
             CultureInfo.InvariantCulture,
-            $"The file system of the store was full at {full.Time / 1e9:0.0} s, so later findings prove nothing. Free some space and run again.");
+            $"The disk of the store was full at {full.Time / 1e9:0.0} s, so later findings prove nothing. Free some space and run again.");
         var reason = new Finding(CoverageKinds.StoreFull, message) { IsDoubt = true, Time = full.Time };
         var store = new CheckResult("store", Verdict.Unknown, [reason], ImmutableSortedDictionary<string, long>.Empty);
         return verdict with { Results = [store, .. verdict.Results.Select(result => Apply(run, result, full.Time - Margin))] };
