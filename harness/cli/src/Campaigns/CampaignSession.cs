@@ -22,6 +22,7 @@ internal static class CampaignSession
     /// <param name="compare">Records how the invalid runs compare with a base build.</param>
     public static async Task<int> RunAsync(
         CampaignOrder order,
+        CampaignTwins twins,
         Func<CampaignResult, CampaignFolder, Task> compare,
         ImmutableArray<Fault> faults,
         TextWriter output,
@@ -58,6 +59,7 @@ internal static class CampaignSession
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
         var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
         var directed = points is null ? null : new DirectedRuns(order, points, folder);
+        var otherLoad = twins.BeginAsync(folder, signals.Stop);
         var result = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, order.Budget));
         if (campaign.FillsBudget || directed is not null)
             ShardFile.Write(folder, result.Campaign, order.Shard, shared);
@@ -81,11 +83,15 @@ internal static class CampaignSession
         {
             var estimate = CampaignEstimate.Create(order with { Campaign = planned }, Environment.ProcessorCount);
             var progress = new CampaignProgress(planned, journal.All, estimate, output);
+
+            // The runs that a diff adds later would fill any budget.
+            var allowed = planned.Runs == campaign.Runs ? twins.Extend(budget) : budget;
             return new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System)
             {
                 Jobs = order.Jobs,
+                OtherLoad = otherLoad,
                 WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-            }.RunAsync(planned, budget, signals.Stop);
+            }.RunAsync(planned, allowed, signals.Stop);
         }
 
         async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
@@ -11,13 +12,23 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>Compares answers after the runs of a campaign's last shard.</summary>
-internal sealed class CampaignTwins(TwinRequest? request, TextWriter output)
+/// <summary>Compares answers in a campaign's last shard, beside its first runs or after the last.</summary>
+internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : IAsyncDisposable
 {
     private static readonly TimeSpan MinNightlyBudget = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(25), MaxNightly = TimeSpan.FromMinutes(10);
 
-    public TimeSpan Duration => request?.Duration ?? TimeSpan.Zero;
+    private Task<TwinReport?> _early = Task.FromResult<TwinReport?>(null);
+    private CancellationTokenSource? _end;
+
+    /// <summary>Whether it begins with the first runs, in addition to the jobs.</summary>
+    public bool RunsEarly { get; init; }
+
+    public Func<TwinRequest, string, TextWriter, CancellationToken, Task<TwinReport>> Compare { get; init; } =
+        TwinSession.RunAsync;
+
+    /// <summary>The time that it takes after the last run.</summary>
+    public TimeSpan Afterwards => request is null || RunsEarly ? TimeSpan.Zero : request.Duration;
 
     /// <exception cref="BadInputException">An option is wrong, or is given to a campaign without twins.</exception>
     public static CampaignTwins Read(ParseResult parsed, TwinOptions options, string name, CampaignOrder order)
@@ -48,37 +59,97 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output)
         };
         if (chosen is null && options.All.Any(option => ProjectOptions.IsTyped(parsed, option)))
             throw new BadInputException("this campaign compares no answers: leave out --requests, or run twins.");
-        return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output);
+        return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output)
+        {
+            RunsEarly = name == CampaignCatalogue.PullRequest && order.Jobs > 1,
+        };
 
         static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
             share < TimeSpan.Zero ? most : new(Math.Clamp(share.Ticks, MinDuration.Ticks, most.Ticks));
     }
 
-    /// <summary>A gate that must be resumed compares when its runs are done.</summary>
-    public async Task RunAsync(CampaignResult result, CampaignFolder folder, CancellationToken stop)
+    /// <summary>The budget of the runs that share the machine with it, so that it crowds none of them out.</summary>
+    public TimeSpan Extend(TimeSpan budget) =>
+        request is not null && RunsEarly && budget != Timeout.InfiniteTimeSpan ? budget + request.Duration : budget;
+
+    /// <summary>Called before the first run.</summary>
+    /// <returns>A task that ends when the runs have the machine to themselves.</returns>
+    public Task BeginAsync(CampaignFolder folder, CancellationToken stop)
     {
-        File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
-        File.Delete(Path.Combine(folder.Root, TwinReport.TextFileName));
+        if (request is null || !RunsEarly)
+            return Task.CompletedTask;
+        output.WriteLine("comparing the answers of candidate and base beside the first runs");
+        _end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var end = _end.Token;
+        _early = Task.Run(() => TryCompareAsync(request, folder, TextWriter.Null, end), CancellationToken.None);
+        return _early;
+    }
+
+    /// <summary>Called after the last run. A gate that must be resumed compares when its runs are done.</summary>
+    public async Task FinishAsync(CampaignResult result, CampaignFolder folder, CancellationToken stop)
+    {
         if (request is null || result.IsFailure
             || (!result.Left.IsEmpty
                 && (stop.IsCancellationRequested || (request.Base is null && result.Campaign.NeedsEveryRun))))
         {
+            await AbandonAsync();
+            File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
+            File.Delete(Path.Combine(folder.Root, TwinReport.TextFileName));
             return;
         }
 
+        await output.WriteLineAsync();
+
+        // The load of the runs may be what left it undecided, so it is then repeated alone.
+        if (await WaitForEarlyAsync() is not { Verdict: not Verdict.Unknown } report)
+        {
+            await TryCompareAsync(request, folder, output, stop);
+            return;
+        }
+
+        await output.WriteLineAsync($"The answers of {report.Candidate} and {report.Baseline}, seed {report.Seed}:");
+        foreach (var line in report.ListDetails())
+            await output.WriteLineAsync(line);
+        await output.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder.Root, TwinReport.TextFileName))}");
+    }
+
+    /// <summary>Removes the clusters of a comparison that is still going on.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await AbandonAsync();
+        _end?.Dispose();
+    }
+
+    private async Task AbandonAsync()
+    {
+        if (_end is not null)
+            await _end.CancelAsync();
+        await ((Task)_early).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task<TwinReport?> WaitForEarlyAsync()
+    {
+        await using var waiting = Heartbeat.Start("comparing answers", Console.Error);
+        return await _early;
+    }
+
+    /// <summary>Null if it did not come to an end. The folder has a report in either case.</summary>
+    private async Task<TwinReport?> TryCompareAsync(
+        TwinRequest asked, CampaignFolder folder, TextWriter progress, CancellationToken stop)
+    {
         // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
-        (request.BeginReport() with { Doubts = ["it was interrupted"] }).Write(folder.Root);
+        (asked.BeginReport() with { Doubts = ["it was interrupted"] }).Write(folder.Root);
         try
         {
             stop.ThrowIfCancellationRequested();
-            await output.WriteLineAsync();
-            await TwinSession.RunAsync(request, folder.Root, output, stop);
+            return await Compare(asked, folder.Root, progress, stop);
         }
         catch (Exception failure) when (failure
             is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException)
         {
             if (!stop.IsCancellationRequested)
-                (request.BeginReport() with { Doubts = [ErrorLine.Of(failure.Message)] }).Write(folder.Root);
+                (asked.BeginReport() with { Doubts = [ErrorLine.Of(failure.Message)] }).Write(folder.Root);
+            return null;
         }
     }
 }

@@ -54,10 +54,10 @@ internal static class CampaignCommand
             });
             var name = parsed.GetRequiredValue(options.Argument);
             order = order with { Points = await PointTargets.ChooseAsync(order, name, faults, output, stop) };
-            var twins = ReadTwins(order);
+            await using var twins = ReadTwins(order);
             var (comparison, cost) = (new CampaignComparison(order, faults, output, signals), ReadCost(order));
-            order = order with { Afterwards = twins.Duration + (cost.Choose()?.Duration ?? TimeSpan.Zero) };
-            return await CampaignSession.RunAsync(order, CompareAsync, faults, output, signals);
+            order = order with { Afterwards = twins.Afterwards + (cost.Choose()?.Duration ?? TimeSpan.Zero) };
+            return await CampaignSession.RunAsync(order, twins, CompareAsync, faults, output, signals);
 
             CampaignTwins ReadTwins(CampaignOrder planned) =>
                 CampaignTwins.Read(parsed, answers, parsed.GetRequiredValue(options.Argument), planned);
@@ -72,7 +72,7 @@ internal static class CampaignCommand
             async Task CompareAsync(CampaignResult result, CampaignFolder folder)
             {
                 await comparison.RunAsync(order.Against, result, folder);
-                await twins.RunAsync(result, folder, signals.Stop);
+                await twins.FinishAsync(result, folder, signals.Stop);
                 await cost.RunAsync(result, folder, signals.Stop);
             }
         });

@@ -29,6 +29,9 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     /// <summary>How many runs go on at the same time. An undecided run is always repeated alone.</summary>
     public int Jobs { get; init; } = 1;
 
+    /// <summary>Work that shares the machine with the first attempts. Repeats wait for its end.</summary>
+    internal Task OtherLoad { get; init; } = Task.CompletedTask;
+
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
 
@@ -53,7 +56,12 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
                 if (hasRoom && Next(campaign, outcomes, [.. running.Values], left, grace) is { } run)
                 {
-                    begun.Add(run.Id);
+                    if (!begun.Add(run.Id) && !OtherLoad.IsCompleted)
+                    {
+                        await OtherLoad.WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                        continue;
+                    }
+
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
                     running.Add(Task.Run(() => TryAsync(run, end.Token), CancellationToken.None), run);
                     continue;
