@@ -43,7 +43,8 @@ public sealed class StorePageTests : IDisposable
     {
         _troubles.Clear();
         _page = await _chromium!.OpenAsync(_troubles);
-        await _page.GotoAsync(_server!.Address.ToString());
+        await _page.Context.RouteAsync($"{_server!.Address}**", FetchOutsideBrowserAsync);
+        await _page.GotoAsync(_server.Address.ToString());
         await _page.WaitForFunctionAsync("() => globalThis.store");
         await _page.RouteAsync("**/{api,runs}/**", AnswerLateAsync);
     }
@@ -52,8 +53,12 @@ public sealed class StorePageTests : IDisposable
     private static async Task AnswerLateAsync(IRoute route)
     {
         await Task.Delay(TimeSpan.FromMilliseconds(200));
-        await route.ContinueAsync();
+        await route.FallbackAsync();
     }
+
+    /// <summary>Chromium aborts its own requests whenever a network interface changes, as when a container starts.</summary>
+    private static async Task FetchOutsideBrowserAsync(IRoute route) =>
+        await route.FulfillAsync(new RouteFulfillOptions { Response = await route.FetchAsync(new() { Timeout = 0 }) });
 
     [TearDown]
     public async Task CloseAsync()
