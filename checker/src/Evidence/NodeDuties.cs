@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
@@ -14,8 +13,6 @@ internal sealed class NodeDuties
 {
     /// <summary>A node looks every second, asks its leader for up to 5 s, and waits 5 s to ask again.</summary>
     private const long RegistrationNanoseconds = 15_000_000_000;
-
-    private static readonly ConditionalWeakTable<RunRecord, NodeDuties> Accounts = [];
 
     private readonly RunRecord _run;
     private readonly RunEvent? _healed;
@@ -38,7 +35,7 @@ internal sealed class NodeDuties
             .ToDictionary(node => node, Examine, StringComparer.Ordinal);
     }
 
-    public static NodeDuties Of(RunRecord run) => Accounts.GetValue(run, static run => new NodeDuties(run));
+    public static NodeDuties Of(RunRecord run) => Derived.From(run.History, run, () => new NodeDuties(run));
 
     public bool IsSettled(DiskImage image) => WhyUnsettled(image) is null;
 

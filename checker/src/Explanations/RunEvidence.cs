@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -14,7 +15,6 @@ internal sealed class RunEvidence(
     Func<Operation, ClientRequest> requestOf,
     CancellationToken cancellationToken)
 {
-    private readonly Dictionary<Type, object> _shared = [];
     private readonly Dictionary<string, Mechanism> _mechanisms = new(StringComparer.Ordinal);
 
     public RunRecord Run => run;
@@ -61,7 +61,7 @@ internal sealed class RunEvidence(
     /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
     public T Share<T>(Func<T> create)
         where T : class =>
-        (T)(_shared.GetValueOrDefault(typeof(T)) ?? (_shared[typeof(T)] = create()));
+        Derived.From(this, inputs: null, create);
 
     public Mechanism MechanismOf(Finding finding) =>
         _mechanisms.GetValueOrDefault(finding.Kind)

@@ -26,7 +26,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     {
         var scan = new CanaryScan(run);
         scan.Run(run.Disks, cancellationToken);
-        var writers = new WrittenValues(run);
+        var writers = WrittenValues.In(run);
         // The scan has several workers: what they find is told in an order of its own.
         var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)

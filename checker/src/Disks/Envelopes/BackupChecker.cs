@@ -52,7 +52,7 @@ internal sealed class BackupChecker : IChecker
     /// <summary>A backup has no place in any log, so the auditor gets none.</summary>
     private static RowAuditor CreateAuditor(RunRecord run, DiskKeys keys, AuditNotes notes)
     {
-        var written = new WrittenValues(run);
+        var written = WrittenValues.In(run);
         var none = run with { Disks = [] };
         var retired = new RetiredKeys(none, keys, Rotations.Of(none, keys, CommittedLog.Of(none)));
         return new RowAuditor(

@@ -37,7 +37,7 @@ public sealed class EnvelopeChecker : IChecker
         using var keys = new DiskKeys(run);
         notes.Count("keys", keys.Ring.Keys.Count);
         var groups = new RaftGroups(run);
-        var written = new WrittenValues(run);
+        var written = WrittenValues.In(run);
         var isRewritten = IsRewritten(run);
         var newest = new NewestValues(keys.Ring, written, notes);
         var owners = new KeyOwners(groups, keys.Ring, written);
@@ -100,10 +100,11 @@ public sealed class EnvelopeChecker : IChecker
         {
             cancellationToken.ThrowIfCancellationRequested();
             var before = notes.Counted("rows") + notes.Counted("wal-entries");
+            var late = new LateRows(image);
             var (applied, snapshotted) = (0UL, 0UL);
             DiskWalk.Rows(image, notes, source =>
             {
-                var meta = Read(source, rows, placed, new LateRowRules(source, keys, rotations, rows));
+                var meta = Read(source, rows, placed, new LateRowRules(source, late, keys, rotations, rows));
                 if (source.Index is null)
                     applied = Math.Max(applied, meta.AppliedIndex ?? 0);
                 else
@@ -178,7 +179,7 @@ public sealed class EnvelopeChecker : IChecker
         var ignored = new AuditNotes();
         var isRewritten = run.PhasesReached.Contains(Phase.Rewritten);
         foreach (var image in run.Disks.TakeWhile(_ => !isRewritten))
-            DiskWalk.Rows(image, ignored, source => isRewritten = isRewritten || source.Read().Any(row => row.IsRewriteCursor));
+            DiskWalk.Rows(image, ignored, source => isRewritten = isRewritten || source.Survey().HasRewriteCursor);
         return isRewritten;
     }
 

@@ -8,20 +8,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>What is demanded of rows that a source holds more than earlier snapshots of its node: sealed after the cutover, under the new key after a rotation.</summary>
-internal sealed class LateRowRules(RowSource source, DiskKeys keys, Rotations rotations, RowAuditor rows)
+internal sealed class LateRowRules(RowSource source, LateRows late, DiskKeys keys, Rotations rotations, RowAuditor rows)
 {
-    private readonly Lazy<LateRows?> _afterCutover = new(() => LateRows.Above(keys.StorageCutover, source));
-    private readonly Lazy<LateRows?> _afterRotation = new(() => LateRows.Above(rotations.First(KeyPurpose.Storage), source));
+    private readonly Lazy<RowSource?> _afterCutover = new(() => late.FindBaseline(keys.StorageCutover, source));
+    private readonly Lazy<RowSource?> _afterRotation = new(() => late.FindBaseline(rotations.First(KeyPurpose.Storage), source));
 
     public void Judge(StoredRow row)
     {
         if (row.Kind != RowKind.Version)
             return;
-        if (row.Header.Flags == RowHeader.ClearLive && _afterCutover.Value?.Contains(row) == true)
+        if (row.Header.Flags == RowHeader.ClearLive && _afterCutover.Value is { } cutover && late.IsAfter(cutover, source, row))
             rows.Found(source, row, ExposureKinds.ClearAfterCutover,
                 "is in cleartext, although it was written after the storage cutover");
         if (row.Header.IsSealed && Envelope.Fits(row.Body) && keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } key
-            && _afterRotation.Value is { } late && rotations.Retired(key, late.Index + 1) is { } rotation && late.Contains(row))
+            && _afterRotation.Value is { Index: { } index } baseline && rotations.Retired(key, index + 1) is { } rotation
+            && late.IsAfter(baseline, source, row))
         {
             rows.FoundRetired(source, row, key,
                 $"although key {rotation.Key} had replaced it at index {rotation.Index}");

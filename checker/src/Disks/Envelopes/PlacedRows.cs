@@ -33,7 +33,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
 
         // A version from below may have been written again.
         var from = Math.Max(indexes?.First ?? 0, order?.AppliedBefore(row.Sequence) ?? 0);
-        var when = from == index ? $"at index {from}"
+        string When() => from == index ? $"at index {from}"
             : from == indexes?.First ? $"at index {from} or later"
             : $"after index {from} was applied";
         if (!row.Header.IsSealed || !Envelope.Fits(row.Body))
@@ -41,7 +41,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
             var isLate = keys.StorageCutover != 0 && from > keys.StorageCutover && row.Header.Flags == RowHeader.ClearLive;
             if (isLate)
                 rows.Found(source, row, ExposureKinds.ClearAfterCutover,
-                    $"is in cleartext, although it was written {when}, after the storage cutover "
+                    $"is in cleartext, although it was written {When()}, after the storage cutover "
                         + $"({keys.StorageCutover})");
             return isLate || index is not null;
         }
@@ -52,7 +52,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         if (key is null || rotations.Retired(key, from) is not { } rotation)
             return index is not null;
         rows.FoundRetired(source, row, key,
-            $"although key {rotation.Key} had replaced it at index {rotation.Index} and the row was written {when}");
+            $"although key {rotation.Key} had replaced it at index {rotation.Index} and the row was written {When()}");
         return true;
     }
 

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -76,7 +75,7 @@ internal sealed class RaftGroups
         foreach (var image in group.Run.Disks)
         {
             DiskWalk.Rows(image, ignored, source =>
-                isFound = isFound || source.Read().Any(row => row.Kind == RowKind.Registry));
+                isFound = isFound || source.Survey().Registry.Count > 0);
         }
 
         return isFound;

@@ -40,6 +40,10 @@ public sealed class KeyRing : IDisposable
 
     public IReadOnlyCollection<KnownKey> Keys => _keys.Values;
 
+    /// <summary>Equal for two rings that hold the same keys.</summary>
+    internal string Identity =>
+        string.Join(' ', _keys.Values.Concat(_others).Select(key => $"{key.Id}:{key.Purpose}:{key.Fingerprint}"));
+
     public KnownKey? Find(uint id) => _keys.GetValueOrDefault(id);
 
     /// <summary>
@@ -68,7 +72,9 @@ public sealed class KeyRing : IDisposable
     {
         if (!envelope.HasStorageVersion || Find(envelope.KeyId) is not { } first)
             return null;
-        foreach (var key in _others.Prepend(first))
+        if (TryOne(first, envelope, aad, out _))
+            return first;
+        foreach (var key in _others)
         {
             if (key.Id == first.Id && TryOne(key, envelope, aad, out _))
                 return key;

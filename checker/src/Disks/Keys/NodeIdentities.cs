@@ -92,7 +92,7 @@ internal sealed class NodeIdentities
         {
             DiskWalk.Rows(image, ignored, source =>
             {
-                foreach (var row in source.Read().Where(row => row.Kind == RowKind.Registry))
+                foreach (var row in source.Survey().Registry)
                 {
                     if (RegistryRow.Parse(row) is { } parsed)
                         registered.Add(parsed.FullNode);

@@ -1,8 +1,6 @@
-using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
@@ -14,9 +12,6 @@ namespace Elastickv.Jepsen.Checker.Disks.Logs;
 /// </summary>
 internal sealed class ReplicaProgress
 {
-    /// <summary>By the first file of the log, because each checker makes its own images of the same files.</summary>
-    private static readonly ConditionalWeakTable<DiskFile, Lazy<ReplicaProgress>> Cache = [];
-
     private readonly DiskImage _image;
     private readonly WalLog _log;
     private readonly Lazy<ulong> _stored;
@@ -58,7 +53,7 @@ internal sealed class ReplicaProgress
     {
         if (new WalLog(image).Files is not [var first, ..])
             return new ReplicaProgress(image);
-        var known = Cache.GetValue(first, _ => new Lazy<ReplicaProgress>(() => new ReplicaProgress(image))).Value;
+        var known = Derived.From(first, image.Files.Length, () => new ReplicaProgress(image));
         return known._image.Files.SequenceEqual(image.Files) ? known : new ReplicaProgress(image);
     }
 
@@ -73,16 +68,11 @@ internal sealed class ReplicaProgress
 
     private ulong ReadStoreIndex()
     {
-        var (meta, index) = (new StoreMeta(), 0UL);
+        var index = 0UL;
         DiskWalk.Rows(_image, new AuditNotes(), source =>
         {
-            if (Places.Of(source.File.Path) != Place.Store)
-                return;
-            foreach (var row in source.Read().Where(row => row.Kind == RowKind.Meta))
-            {
-                meta.Take(row);
-                index = Math.Max(index, meta.AppliedIndex ?? 0);
-            }
+            if (Places.Of(source.File.Path) == Place.Store)
+                index = Math.Max(index, source.Survey().HighestApplied);
         });
         return index;
     }

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Disks.Keys;
-using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
@@ -13,17 +12,9 @@ internal static class Retirements
     private static ReadOnlySpan<byte> RetireEntry => [5, 1, 3];
 
     /// <summary>The timeline tells, or a log does: copied disks come without a timeline.</summary>
-    public static bool AreIn(RunRecord run, DiskKeys keys)
-    {
-        var isFound = KeyRetirement.IsIn(run.Timeline);
-        foreach (var image in run.Disks.TakeWhile(_ => !isFound))
-        {
-            DiskWalk.Entries(image, new AuditNotes(), entry =>
-                isFound = isFound || (OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry)));
-        }
-
-        return isFound;
-    }
+    public static bool AreIn(RunRecord run, DiskKeys keys) =>
+        KeyRetirement.IsIn(run.Timeline) || run.Disks.SelectMany(image => KeyEntries.Of(image, keys).All)
+            .Any(entry => OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry));
 
     /// <summary>The index at which each key was retired, unless a later entry registers a writer under its id.</summary>
     public static Dictionary<uint, ulong> FindCommitted(RunRecord run, DiskKeys keys)
@@ -32,13 +23,13 @@ internal static class Retirements
         var (retired, used) = (new Dictionary<uint, ulong>(), new Dictionary<uint, ulong>());
         foreach (var image in run.Disks)
         {
-            DiskWalk.Entries(image, new AuditNotes(), entry =>
+            foreach (var entry in KeyEntries.Of(image, keys).All)
             {
                 if (ReadKey(entry, keys) is { } key && committed.IsCommitted(entry))
                     retired[key] = Math.Max(entry.Index, retired.GetValueOrDefault(key));
                 foreach (var writer in OpenedEntries.EncryptionOf(entry, keys)?.Registrations ?? [])
                     used[writer.KeyId] = Math.Max(entry.Index, used.GetValueOrDefault(writer.KeyId));
-            });
+            }
         }
 
         return retired.Where(key => used.GetValueOrDefault(key.Key) <= key.Value).ToDictionary();

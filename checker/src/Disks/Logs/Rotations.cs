@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Disks.Keys;
-using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
@@ -18,23 +17,20 @@ internal sealed class Rotations(CommittedLog committed)
 
     public static Rotations Of(RunRecord run, DiskKeys keys, CommittedLog committed)
     {
-        // What cannot be read here is reported by the checkers that judge it.
-        var ignored = new AuditNotes();
         var rotations = new Rotations(committed);
         var refused = new RefusedKeyChanges(run, keys);
         var found = new SortedDictionary<ulong, (ulong Term, KeyPurpose Purpose, uint Key)>();
         foreach (var image in run.Disks)
         {
-            DiskWalk.Entries(image, ignored, entry =>
+            var entries = KeyEntries.Of(image, keys);
+            rotations._firstUnknown = Math.Min(rotations._firstUnknown, entries.FirstUnknown);
+            foreach (var entry in entries.All)
             {
-                if (entry.Index < rotations._firstUnknown && OpenedEntries.IsOfUnknownFormat(entry, keys))
-                    rotations._firstUnknown = entry.Index;
-
                 // Of several entries at an index that may yet be committed that of the highest term is the likeliest.
                 if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation
                     && !refused.Contains(rotation) && !(found.TryGetValue(entry.Index, out var known) && known.Term >= entry.Term))
                     found[entry.Index] = (entry.Term, rotation.Purpose, rotation.KeyId);
-            });
+            }
         }
 
         foreach (var purpose in found.GroupBy(entry => entry.Value.Purpose))

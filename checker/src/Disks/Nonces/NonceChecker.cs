@@ -28,7 +28,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         var notes = new AuditNotes(Name, run.ListsAllFindings);
         using var ledger = new NonceLedger(most);
         using var keys = new DiskKeys(run);
-        var written = new WrittenValues(run);
+        var written = WrittenValues.In(run);
         var wraps = new WrapNonces(run, notes);
         var clusters = ClusterDisks.Split(run);
         foreach (var cluster in clusters)

@@ -40,7 +40,7 @@ internal sealed class NonceCollector(
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         if (keys.Ring.FindOpening(envelope, bound) is not { } key)
             return null;
-        return Add(source.Image, source.File.Path, row.Offset, envelope, key, PrintableKey.Of(row.UserKey.Span));
+        return Add(source.Image, source.File.Path, row.Offset, envelope, key, row);
     }
 
     /// <summary>Takes the nonce of an entry above the cutover, if it opens.</summary>
@@ -58,7 +58,7 @@ internal sealed class NonceCollector(
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
             return;
         var control = EncryptionEntry.Parse(plain);
-        var nonce = Add(image, entry.File, entry.Offset, envelope, key, rowKey: null);
+        var nonce = Add(image, entry.File, entry.Offset, envelope, key, row: null);
         // A node proposes nothing but its own registration before that is committed (spec §3.4).
         var registered = writers.RegisteredAt(envelope.KeyId, nonce);
         var registersItself = control is not null && control.Registrations.Any(writer => FullNodeId.Short(writer.FullNode) == nonce.Node);
@@ -68,7 +68,7 @@ internal sealed class NonceCollector(
                 About(kind,
                     $"entry {entry.Index} carries nonce {nonce}, although its writer does not register that epoch "
                         + $"until entry {registered}",
-                    image, entry.File, entry.Offset, key: null), entry));
+                    image, entry.File, entry.Offset, row: null), entry));
         }
 
         if (!_counters.TryGetValue(image, out var counters))
@@ -79,7 +79,7 @@ internal sealed class NonceCollector(
                 About(kind,
                     $"a writer's epoch went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce of "
                         + $"epoch {epoch}",
-                    image, entry.File, entry.Offset, key: null), entry));
+                    image, entry.File, entry.Offset, row: null), entry));
         }
 
         if (counters.Fell(envelope.KeyId, nonce) is { } highest)
@@ -88,7 +88,7 @@ internal sealed class NonceCollector(
                 About(kind,
                     $"a nonce counter went backwards: entry {entry.Index} carries nonce {nonce}, after a nonce with "
                         + $"counter {highest}",
-                    image, entry.File, entry.Offset, key: null), entry));
+                    image, entry.File, entry.Offset, row: null), entry));
         }
     }
 
@@ -118,24 +118,24 @@ internal sealed class NonceCollector(
                 continue;
             var envelope = new Envelope(payload.Body);
             if (keys.Ring.FindOpening(envelope, AssociatedData.OfRaft(envelope)) is { } key)
-                Add(image, file.Path, entry.Offset, envelope, key, rowKey: null);
+                Add(image, file.Path, entry.Offset, envelope, key, row: null);
         }
     }
 
-    private Nonce Add(DiskImage image, string file, long offset, Envelope envelope, KnownKey key, string? rowKey)
+    private Nonce Add(DiskImage image, string file, long offset, Envelope envelope, KnownKey key, StoredRow? row)
     {
         var nonce = Nonce.Parse(envelope.NonceBytes);
         var use = new NonceUse(NonceLedger.Tag(envelope), image, file, offset);
         if (nonce.Count == 0)
             notes.Violation(EnvelopeKinds.NonceZero, image.Node, kind => About(kind,
-                $"nonce {nonce} has counter 0, but counters start at 1", image, file, offset, rowKey));
+                $"nonce {nonce} has counter 0, but counters start at 1", image, file, offset, row));
         _writers.TryAdd((envelope.KeyId, nonce.Node, nonce.Epoch), use);
         if (Ledger.Add(key.Fingerprint, nonce, use) is { } before)
         {
             notes.Violation(ExposureKinds.NonceReused, image.Node, kind => TraceReuse(
                 About(kind,
                     $"nonce {nonce} was used twice with key {envelope.KeyId}: in {before} and in {use}",
-                    image, file, offset, rowKey), before, use));
+                    image, file, offset, row), before, use));
         }
 
         return nonce;
@@ -175,6 +175,13 @@ internal sealed class NonceCollector(
         };
     }
 
-    private static Finding About(string kind, string message, DiskImage image, string file, long offset, string? key) =>
-        new(kind, message) { Node = image.Node, Capture = image.Label, File = file, Offset = offset, Key = key };
+    private static Finding About(string kind, string message, DiskImage image, string file, long offset, StoredRow? row) =>
+        new(kind, message)
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = file,
+            Offset = offset,
+            Key = row is null ? null : PrintableKey.Of(row.UserKey.Span),
+        };
 }

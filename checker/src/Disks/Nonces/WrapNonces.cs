@@ -18,7 +18,7 @@ internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
     private readonly Dictionary<(int Kek, string Nonce), string> _first = [];
     private readonly ReadOnlyMemory<byte>[] _keks = [run.Kek, run.NextKek];
 
-    public void AddLog(DiskImage image, DiskKeys keys) => DiskWalk.Entries(image, new AuditNotes(), entry =>
+    public void AddLog(DiskImage image, DiskKeys keys) => KeyEntries.Of(image, keys).All.ForEach(entry =>
     {
         if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return;

@@ -28,18 +28,18 @@ internal sealed class KnownWriters
         {
             DiskWalk.Rows(image, ignored, source =>
             {
-                foreach (var row in source.Read().Where(row => row.Kind == RowKind.Registry))
+                foreach (var row in source.Survey().Registry)
                 {
                     if (RegistryRow.Parse(row) is { } parsed)
                         writers.Add(parsed.KeyId, parsed.Node, parsed.FirstSeen, parsed.LastSeen);
                 }
             });
-            DiskWalk.Entries(image, ignored, entry =>
+            foreach (var entry in KeyEntries.Of(image, keys).All)
             {
                 // What a leader left in its log that was cut off has registered nobody.
                 if (OpenedEntries.EncryptionOf(entry, keys) is { } found && !committed.IsLost(entry))
                     writers.Add(entry.Index, found);
-            });
+            }
         }
 
         return writers;

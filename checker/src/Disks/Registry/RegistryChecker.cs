@@ -38,7 +38,7 @@ public sealed class RegistryChecker : IChecker
                 if (source.IsWhole)
                     states.Add(ReadState(source, notes));
                 else
-                    ReadRows(source, new StoreMeta(), notes);
+                    ReadRows(source, notes);
             });
             if (PebbleRegistry(image) is { } store)
                 states.Add(store);
@@ -77,28 +77,26 @@ public sealed class RegistryChecker : IChecker
     private static List<(ulong Index, Registration Writer)> Registered(
         RunRecord run, DiskKeys keys, KnownWriters writers)
     {
-        // What cannot be read here is reported when the logs are judged.
-        var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
         var refused = new RefusedKeyChanges(run, keys);
         var first = new Dictionary<(uint KeyId, ulong FullNode), (ulong Index, Registration Writer)>();
         foreach (var image in run.Disks)
         {
-            DiskWalk.Entries(image, ignored, entry =>
+            foreach (var entry in KeyEntries.Of(image, keys).All)
             {
                 if (!committed.IsCommitted(entry) || OpenedEntries.EncryptionOf(entry, keys) is not { } change)
-                    return;
+                    continue;
                 var (brought, bringsKey) = (
                     writers.BroughtAt(change.KeyId),
                     change.Kind is EncryptionEntryKind.Bootstrap or EncryptionEntryKind.Rotation);
                 if (refused.Contains(change) || (bringsKey ? brought < entry.Index : brought > entry.Index))
-                    return;
+                    continue;
                 foreach (var writer in change.Registrations)
                 {
                     if (!(first.TryGetValue((writer.KeyId, writer.FullNode), out var known) && known.Index <= entry.Index))
                         first[(writer.KeyId, writer.FullNode)] = (entry.Index, writer);
                 }
-            });
+            }
         }
 
         return [.. first.Values.OrderBy(writer => writer.Index)];
@@ -132,31 +130,25 @@ public sealed class RegistryChecker : IChecker
     {
         if (PebbleState.Of(image, new AuditNotes()) is not { } rows)
             return null;
-        var meta = new StoreMeta();
-        foreach (var row in rows.Where(row => row.Kind == RowKind.Meta))
-            meta.Take(row);
-        var writers = rows.Where(row => row.Kind == RowKind.Registry).Select(RegistryRow.Parse).OfType<RegistryRow>();
-        return meta.AppliedIndex is { } index
+        var survey = new RowSurvey(rows);
+        var writers = survey.Registry.Select(RegistryRow.Parse).OfType<RegistryRow>();
+        return survey.Meta.AppliedIndex is { } index
             ? new RegistryState(image, "fsm.db", index, writers.ToDictionary(row => (row.KeyId, row.Node))) { MayBeAhead = true }
             : null;
     }
 
     private static RegistryState ReadState(RowSource source, AuditNotes notes)
     {
-        var meta = new StoreMeta();
-        var rows = ReadRows(source, meta, notes);
+        var meta = source.Survey().Meta;
+        var rows = ReadRows(source, notes);
         return new RegistryState(source.Image, source.File.Path, source.Index ?? meta.AppliedIndex ?? 0, rows) { IsSnapshot = source.Index is not null, IsPart = source.Damage.Any() };
     }
 
-    private static Dictionary<(uint KeyId, ushort Node), RegistryRow> ReadRows(RowSource source, StoreMeta meta, AuditNotes notes)
+    private static Dictionary<(uint KeyId, ushort Node), RegistryRow> ReadRows(RowSource source, AuditNotes notes)
     {
         var rows = new Dictionary<(uint KeyId, ushort Node), RegistryRow>();
-        foreach (var row in source.Read())
+        foreach (var row in source.Survey().Registry)
         {
-            if (row.Kind == RowKind.Meta)
-                meta.Take(row);
-            if (row.Kind != RowKind.Registry)
-                continue;
             notes.Count("registry-rows");
             if (RegistryRow.Parse(row) is { } parsed)
                 rows[(parsed.KeyId, parsed.Node)] = parsed;

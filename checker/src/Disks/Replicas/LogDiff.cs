@@ -22,6 +22,8 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
 
     public void Judge(ReplicaState state)
     {
+        if (writes.Rows.Count == 0)
+            return;
         var seen = new HashSet<UInt128>();
         var entries = new HashSet<ulong>();
         var requests = new HashSet<int>();

@@ -49,7 +49,8 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
     private void Compare(ReplicaState snapshot, ReplicaState store)
     {
         notes.Count("snapshots-compared-with-store");
-        var versions = store.Read().Where(row => row.Kind == RowKind.Version).Select(row => row.CommitTimestamp).ToHashSet();
+        var versions = new Lazy<HashSet<ulong>>(
+            () => [.. store.Read().Where(row => row.Kind == RowKind.Version).Select(row => row.CommitTimestamp)]);
         var lost = 0;
         using var held = store.Read().GetEnumerator();
         var there = held.MoveNext();
@@ -61,7 +62,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
             {
                 if (row.Header.IsTombstone || row.IsLocal || !store.Meta.Retains(row.CommitTimestamp))
                     continue;
-                if (versions.Contains(row.CommitTimestamp))
+                if (versions.Value.Contains(row.CommitTimestamp))
                     Found(snapshot, store, row, "but its store no longer has it");
                 else
                     lost++;

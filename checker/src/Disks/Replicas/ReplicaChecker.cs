@@ -22,7 +22,7 @@ public sealed class ReplicaChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         var notes = new AuditNotes(Name, run.ListsAllFindings);
-        var written = new WrittenValues(run);
+        var written = WrittenValues.In(run);
         new RaftGroups(run).CheckEach(notes, (group, keys) => Compare(group, keys, written, notes, cancellationToken));
         return notes.Result();
     }

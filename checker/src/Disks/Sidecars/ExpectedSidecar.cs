@@ -36,18 +36,23 @@ internal sealed class ExpectedSidecar
         var expected = new ExpectedSidecar();
         foreach (var image in run.Disks)
         {
+            var known = KeyEntries.Of(image, keys);
+            foreach (var entry in known.All.Where(committed.IsCommitted))
+            {
+                if (OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration } found)
+                    entries.TryAdd(entry.Index, found);
+            }
+
             expected._held.BeginLog();
             DiskWalk.Entries(image, ignored, (log, entry) =>
             {
                 // The keys may have changed at an entry of an unknown format, and at one that may not be what was committed there.
                 var isCommitted = committed.IsCommitted(entry);
-                if (OpenedEntries.IsOfUnknownFormat(entry, keys)
+                if ((entry.Index >= known.FirstUnknown && OpenedEntries.IsOfUnknownFormat(entry, keys))
                     || (!isCommitted && (entry.Index <= lastCommitted || MayBeApplied(entry))))
                     expected._held.BeginLog();
                 else
                     expected._held.Take(log, entry);
-                if (!entries.ContainsKey(entry.Index) && isCommitted && OpenedEntries.EncryptionOf(entry, keys) is { Kind: not EncryptionEntryKind.Registration } found)
-                    entries[entry.Index] = found;
             });
         }
 

@@ -1,7 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
-using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
@@ -17,17 +16,17 @@ internal static class ReplicaStates
             if (source.IsWhole && StateOf(source, notes) is { } state)
                 states.Add(state);
         });
-        if (PebbleState.Of(image, notes) is { } rows && ReadMeta(rows, out _) is { AppliedIndex: { } applied } meta)
+        if (PebbleState.Of(image, notes) is { } rows && new RowSurvey(rows).Meta is { AppliedIndex: { } applied } meta)
             states.Add(new ReplicaState(image.Node, image.Label, "fsm.db", meta, applied, IsSnapshot: false, () => rows));
         return states;
     }
 
     private static ReplicaState? StateOf(RowSource source, AuditNotes notes)
     {
-        var meta = ReadMeta(source.Read(), out var inOrder);
+        var meta = source.Survey().Meta;
         if ((source.Index ?? meta.AppliedIndex) is not { } index || source.Damage.Any())
             return null;
-        if (inOrder)
+        if (source.Survey().IsInOrder)
             return new ReplicaState(source.Image.Node, source.Image.Label, source.File.Path, meta, index, source.Index is not null, source.Read);
         notes.Doubt(new Finding(EvidenceKinds.RowsOutOfOrder,
             $"the rows in {source.File.Path} of {source.Image.Node} are not in key order, so they were not compared")
@@ -37,21 +36,5 @@ internal static class ReplicaStates
             File = source.File.Path,
         });
         return null;
-    }
-
-    private static StoreMeta ReadMeta(IEnumerable<StoredRow> rows, out bool inOrder)
-    {
-        var meta = new StoreMeta();
-        inOrder = true;
-        StoredRow? before = null;
-        foreach (var row in rows)
-        {
-            inOrder &= before is null || before.Key.Span.SequenceCompareTo(row.Key.Span) < 0;
-            before = row;
-            if (row.Kind == RowKind.Meta)
-                meta.Take(row);
-        }
-
-        return meta;
     }
 }

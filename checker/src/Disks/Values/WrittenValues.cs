@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -27,7 +28,7 @@ internal sealed class WrittenValues
     /// <summary>How long the values are; of most runs all alike.</summary>
     private readonly HashSet<int> _lengths = [];
 
-    public WrittenValues(RunRecord run)
+    private WrittenValues(RunRecord run)
     {
         var calls = Calls(run.History);
         var writes = Writes(calls);
@@ -44,6 +45,8 @@ internal sealed class WrittenValues
 
     /// <summary>Every value.</summary>
     public IEnumerable<WrittenValue> All => _byKey.Values.SelectMany(values => values.Values);
+
+    public static WrittenValues In(RunRecord run) => Derived.From(run.History, run.Canaries, () => new WrittenValues(run));
 
     /// <summary>Whether anybody kept account of a key.</summary>
     public bool Knows(string key) => _byKey.ContainsKey(key);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -24,7 +25,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     private readonly HashSet<(DiskImage Image, string What, uint KeyId)> _keysNotKnown = [];
     private readonly HashSet<(string Node, string Format)> _unknownFormats = [];
     private readonly List<Untested> _notTested = [];
-    private readonly SortedDictionary<string, long> _looked = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _looked = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _repeatsOfKeys = new(StringComparer.Ordinal);
 
     /// <summary>What is being checked, such as <c>group 3</c>. While it is set, messages begin with it.</summary>
@@ -135,7 +136,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     }
 
     /// <summary>Counts what was looked at.</summary>
-    public void Count(string what, long number = 1) => _looked[what] = _looked.GetValueOrDefault(what) + number;
+    public void Count(string what, long number = 1) => CollectionsMarshal.GetValueRefOrAddDefault(_looked, what, out _) += number;
 
     public long Counted(string what) => _looked.GetValueOrDefault(what);
 

@@ -29,6 +29,8 @@ internal static class FileAccounts
             PebbleAccount.AddLog(file, account);
         else if (SmallFiles.IsKnown(file) || OffloadManifest.IsManifest(file))
             account.Parsed.Add(0, file.Length);
+        else if (IsUndamagedSnapshot(image, file))
+            account.Parsed.Add(0, file.Length);
         else if (SnapshotFile.Begins(file))
             OfSnapshot(file, account);
         else if (Places.IsInScratchStore(file.Path) && TableFile.IsTable(file) && UnfinishedTable.Is(file))
@@ -41,6 +43,9 @@ internal static class FileAccounts
             SqliteAccount.AddBeside(file, file.Name.EndsWith(SqliteIndexSuffix, StringComparison.Ordinal), account);
         return account;
     }
+
+    private static bool IsUndamagedSnapshot(DiskImage image, DiskFile file) =>
+        SnapshotFile.IndexOf(file) is not null && new SnapshotRows(image, file).Survey().Damage.Count == 0;
 
     private static void OfRaftLog(DiskFile file, FileAccount account)
     {

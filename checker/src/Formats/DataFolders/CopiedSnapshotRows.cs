@@ -15,7 +15,7 @@ internal sealed class CopiedSnapshotRows(DiskImage image, DiskFile file) : RowSo
 
     public override bool IsWhole => true;
 
-    public override IEnumerable<(long Offset, string Reason)> Damage =>
+    protected override IEnumerable<(long Offset, string Reason)> DamageSeen =>
         (_snapshot.Damage ?? CheckName()) is { } reason ? [(0, reason)] : [];
 
     public override IEnumerable<StoredRow> Read() => _snapshot.Rows();

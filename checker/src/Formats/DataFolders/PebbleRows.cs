@@ -11,7 +11,7 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
 
     public override bool IsWhole => false;
 
-    public override IEnumerable<(long Offset, string Reason)> Damage => _damage;
+    protected override IEnumerable<(long Offset, string Reason)> DamageSeen => _damage;
 
     public override IEnumerable<StoredRow> Read() =>
         Operations().Where(operation => operation.IsSet).Select(RowOf);

@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// <summary>Something on a disk that holds raw rows.</summary>
 internal abstract class RowSource(DiskImage image, DiskFile file)
 {
+    private RowSurvey? _survey;
+
     public DiskImage Image { get; } = image;
 
     public DiskFile File { get; } = file;
@@ -25,6 +27,12 @@ internal abstract class RowSource(DiskImage image, DiskFile file)
     /// <exception cref="IOException">The file cannot be read.</exception>
     public virtual bool IsIntact() => true;
 
-    /// <summary>What could not be read, once <see cref="Read"/> has ended.</summary>
-    public abstract IEnumerable<(long Offset, string Reason)> Damage { get; }
+    /// <summary>What could not be read, once <see cref="Read"/> or <see cref="Survey"/> has ended.</summary>
+    public IEnumerable<(long Offset, string Reason)> Damage => _survey?.Damage ?? DamageSeen;
+
+    protected abstract IEnumerable<(long Offset, string Reason)> DamageSeen { get; }
+
+    /// <summary>Reads the file only if no checker has surveyed it yet. Throws as <see cref="Read"/> does.</summary>
+    public RowSurvey Survey() => _survey ??= Derived.From(
+        File, (GetType(), RowSources.SqliteWalOf(Image, File)), () => new RowSurvey(Read()) { Damage = [.. DamageSeen] });
 }

@@ -11,12 +11,12 @@ internal sealed class SnapshotRows(DiskImage image, DiskFile file) : RowSource(i
 
     public override bool IsWhole => true;
 
-    public override ulong? Index => SnapshotFile.IndexOf(File);
+    public override ulong? Index { get; } = SnapshotFile.IndexOf(file);
 
     /// <summary>The snapshot's header, once reading has begun.</summary>
     public SnapshotHeader? Header => _snapshot.Header;
 
-    public override IEnumerable<(long Offset, string Reason)> Damage =>
+    protected override IEnumerable<(long Offset, string Reason)> DamageSeen =>
         _snapshot.Damage is { } reason ? [(0, reason)] : [];
 
     public override IEnumerable<StoredRow> Read() => _snapshot.Rows();

@@ -11,7 +11,7 @@ internal sealed class SqliteRows(DiskImage image, DiskFile database, DiskFile? w
 
     public override bool IsWhole => true;
 
-    public override IEnumerable<(long Offset, string Reason)> Damage => _store.Damage;
+    protected override IEnumerable<(long Offset, string Reason)> DamageSeen => _store.Damage;
 
     public override IEnumerable<StoredRow> Read() => _store.Rows().Select(found => found.Row);
 }

@@ -10,7 +10,7 @@ internal sealed class UnfinishedTableRows(DiskImage image, DiskFile file, DiskFi
 {
     public override bool IsWhole => false;
 
-    public override IEnumerable<(long Offset, string Reason)> Damage => [];
+    protected override IEnumerable<(long Offset, string Reason)> DamageSeen => [];
 
     public override IEnumerable<StoredRow> Read() => UnfinishedTable.CandidateRows(table, start);
 }

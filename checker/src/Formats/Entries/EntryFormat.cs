@@ -16,6 +16,8 @@ internal static class EntryFormat
     /// <summary>Whether an entry is a clock lease or concerns encryption: neither writes a client's value.</summary>
     public static bool IsControl(ReadOnlySpan<byte> payload) => payload is [>= ClockLease and <= LastOpcode, ..];
 
+    public static bool IsEncryption(ReadOnlySpan<byte> payload) => payload is [> ClockLease and <= LastOpcode, ..];
+
     /// <summary>Names the unknown format that an entry has; null if it has none.</summary>
     public static string? Unknown(ReadOnlySpan<byte> payload) => payload switch
     {

@@ -34,6 +34,12 @@ internal sealed class FileCursor : IDisposable
         if (count < 0 || count > Left || count > MaximumPiece)
             return false;
         bytes = new byte[count];
+        return TryFill(bytes);
+    }
+
+    /// <summary>Reads as many bytes as fit; false if the file ends before.</summary>
+    public bool TryFill(Span<byte> bytes)
+    {
         var read = _stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
         Position += read;
         return read == bytes.Length;

@@ -8,6 +8,7 @@ internal sealed class RandomAccessFile : IDisposable
     /// <exception cref="IOException">The file cannot be opened, or not read at any place.</exception>
     public RandomAccessFile(DiskFile file)
     {
+        File = file;
         _stream = file.Open();
         if (!_stream.CanSeek)
         {
@@ -17,6 +18,8 @@ internal sealed class RandomAccessFile : IDisposable
 
         Length = _stream.Length;
     }
+
+    public DiskFile File { get; }
 
     public long Length { get; }
 

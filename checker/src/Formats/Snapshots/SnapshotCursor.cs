@@ -35,9 +35,14 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
     /// <summary>A number of eight bytes, the lowest first.</summary>
     public bool TryNumber(out ulong value)
     {
-        var read = TryRead(sizeof(ulong), out var word);
-        value = read ? BinaryPrimitives.ReadUInt64LittleEndian(word) : 0;
-        return read;
+        Span<byte> word = stackalloc byte[sizeof(ulong)];
+        value = 0;
+        IsCut |= word.Length > Left;
+        if (word.Length > Left || !_file.TryFill(word))
+            return false;
+        _crc = Crc32C.Update(_crc, word);
+        value = BinaryPrimitives.ReadUInt64LittleEndian(word);
+        return true;
     }
 
     /// <summary>Bytes preceded by their length as such a number.</summary>

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Numerics;
-using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
@@ -9,9 +8,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 internal sealed class SqlitePages : IDisposable
 {
     private const int HeaderSize = 100;
-
-    /// <summary>A store is opened many times in one check, and its log is far longer than its pages.</summary>
-    private static readonly ConditionalWeakTable<DiskFile, Dictionary<uint, long>> Committed = [];
 
     private readonly RandomAccessFile _database;
     private readonly RandomAccessFile? _log;
@@ -27,7 +23,7 @@ internal sealed class SqlitePages : IDisposable
             _log = wal is null ? null : new RandomAccessFile(wal);
             var log = _log is null ? null : SqliteWal.Read(_log);
             PageSize = log?.PageSize ?? ReadPageSize();
-            _newer = log is null ? [] : Committed.GetValue(wal!, _ => log.CommittedPages());
+            _newer = log?.CommittedPages() ?? [];
             var reserved = Read(1) is { } first && first.AsSpan().StartsWith(Magic) ? first[20] : throw new InvalidDataException(
                 "it is not a database");
             UsableSize = PageSize - reserved;

@@ -37,26 +37,12 @@ internal sealed class SqliteWal
     }
 
     /// <summary>Where the newest committed copy of each page stands in the log.</summary>
-    public Dictionary<uint, long> CommittedPages()
-    {
-        var committed = new Dictionary<uint, long>();
-        var pending = new List<(uint Page, long Offset)>();
-        foreach (var (offset, frame) in Frames())
-        {
-            pending.Add((BinaryPrimitives.ReadUInt32BigEndian(frame), offset + FrameHeaderSize));
-            var commits = BinaryPrimitives.ReadUInt32BigEndian(frame.AsSpan(4)) != 0;
-            if (!commits)
-                continue;
-            foreach (var (page, place) in pending)
-                committed[page] = place;
-            pending.Clear();
-        }
-
-        return committed;
-    }
+    public Dictionary<uint, long> CommittedPages() => Index.Committed;
 
     /// <summary>Where the log ends: behind the last frame that continues it.</summary>
-    public long End => HeaderSize + (Frames().Count() * (long)(FrameHeaderSize + PageSize));
+    public long End => Index.End;
+
+    private FrameIndex Index => Derived.From(_file.File, inputs: null, ReadIndex);
 
     /// <summary>Where the frames of earlier logs end that the file still holds behind this one. Their checksums cannot be verified, but their page numbers are small.</summary>
     public long EndOfOlder()
@@ -70,6 +56,26 @@ internal sealed class SqliteWal
         var isCut = _file.Length - end < FrameHeaderSize + PageSize
             && _file.TryRead(end, FrameHeaderSize, out var last) && HasOwnSalts(last);
         return isCut ? _file.Length : end;
+    }
+
+    private FrameIndex ReadIndex()
+    {
+        var committed = new Dictionary<uint, long>();
+        var pending = new List<(uint Page, long Offset)>();
+        long end = HeaderSize;
+        foreach (var (offset, frame) in Frames())
+        {
+            end = offset + frame.Length;
+            pending.Add((BinaryPrimitives.ReadUInt32BigEndian(frame), offset + FrameHeaderSize));
+            var commits = BinaryPrimitives.ReadUInt32BigEndian(frame.AsSpan(4)) != 0;
+            if (!commits)
+                continue;
+            foreach (var (page, place) in pending)
+                committed[page] = place;
+            pending.Clear();
+        }
+
+        return new FrameIndex(committed, end);
     }
 
     private IEnumerable<(long Offset, byte[] Frame)> Frames()
@@ -105,4 +111,6 @@ internal sealed class SqliteWal
 
     private static uint Word(ReadOnlySpan<byte> bytes, bool bigEndian) =>
         bigEndian ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : BinaryPrimitives.ReadUInt32LittleEndian(bytes);
+
+    private sealed record FrameIndex(Dictionary<uint, long> Committed, long End);
 }

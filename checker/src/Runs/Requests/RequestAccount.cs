@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -13,8 +13,6 @@ internal sealed class RequestAccount
 {
     /// <summary>A request that succeeds after so many nanoseconds is slow.</summary>
     private const long SlowTime = 1_000_000_000;
-
-    private static readonly ConditionalWeakTable<RunRecord, RequestAccount> Computed = [];
 
     private RequestAccount(RunRecord run, Func<Operation, ClientRequest> requestOf)
     {
@@ -57,7 +55,7 @@ internal sealed class RequestAccount
     /// <param name="requestOf">Describes requests if the run does not.</param>
     public static RequestAccount Of(RunRecord run, Func<Operation, ClientRequest> requestOf) =>
         run.RequestOf is { } own
-            ? Computed.GetValue(run, same => new RequestAccount(same, own))
+            ? Derived.From(run.History, run, () => new RequestAccount(run, own))
             : new RequestAccount(run, requestOf);
 
     /// <summary>The time in which clients sent requests, and nothing disturbed any node.</summary>

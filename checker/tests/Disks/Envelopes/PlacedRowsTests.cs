@@ -67,7 +67,7 @@ public sealed class PlacedRowsTests
     {
         var run = Sketch.Run(node);
         using var keys = new DiskKeys(run);
-        var (committed, written) = (CommittedLog.Of(run), new WrittenValues(run));
+        var (committed, written) = (CommittedLog.Of(run), WrittenValues.In(run));
         var (rotations, writes) = (Rotations.Of(run, keys, committed), LogWrites.Of(run, keys, committed, versions: null));
         var rows = new RowAuditor(keys, NodeDuties.Of(run), written, new Origins(keys, written), new RetiredKeys(run, keys, rotations), writes, _notes);
         var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(KnownWriters.Of(run, keys)), isRewritten, rows);

@@ -61,7 +61,7 @@ public sealed class ReplicaDiffTests
         static ReplicaState Holding(byte value) => Sketch.State($"n{value}", 9, Sealer.Clear("!redis|str|k", 5, Sealer.StringBody([value])));
         using var keys = Sketch.Keys();
 
-        new ReplicaDiff(Holding(1), Holding(2), keys.Ring, new Origins(keys, new WrittenValues(Sketch.Run() with { Canaries = [Written(1), Written(2)] })), _notes).Run();
+        new ReplicaDiff(Holding(1), Holding(2), keys.Ring, new Origins(keys, WrittenValues.In(Sketch.Run() with { Canaries = [Written(1), Written(2)] })), _notes).Run();
 
         Assert.That(_notes.Result().Findings.Single().Operations, Is.EqualTo([1L, 2L]));
     }
@@ -71,6 +71,6 @@ public sealed class ReplicaDiffTests
     private void Compare(ReplicaState one, ReplicaState other)
     {
         using var keys = Sketch.Keys();
-        new ReplicaDiff(one, other, keys.Ring, new Origins(keys, new WrittenValues(Sketch.Run())), _notes).Run();
+        new ReplicaDiff(one, other, keys.Ring, new Origins(keys, WrittenValues.In(Sketch.Run())), _notes).Run();
     }
 }

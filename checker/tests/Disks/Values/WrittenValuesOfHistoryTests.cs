@@ -72,5 +72,5 @@ public sealed class WrittenValuesOfHistoryTests
 
     private static Canary Written(string value, long? operation = null) => new(Phase.Phase0, "x", Encoding.ASCII.GetBytes(value), Acked: true) { Operation = operation };
 
-    private static WrittenValues Of(HistoryBuilder history, params Canary[] canaries) => new(history.ToRun() with { Canaries = [.. canaries] });
+    private static WrittenValues Of(HistoryBuilder history, params Canary[] canaries) => WrittenValues.In(history.ToRun() with { Canaries = [.. canaries] });
 }

@@ -9,7 +9,7 @@ public class WrittenValuesTests
 {
     private static readonly byte[] Canary = [.. Enumerable.Repeat((byte)'c', 47)];
 
-    private readonly WrittenValues _values = new(new ForgedCluster().Run() with
+    private readonly WrittenValues _values = WrittenValues.In(new ForgedCluster().Run() with
     {
         Canaries = [new Canary(Phase.Phase0, "r1", Canary, Acked: true)],
         History = new History([

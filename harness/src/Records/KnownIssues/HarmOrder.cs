@@ -29,8 +29,8 @@ internal static class HarmOrder
         IEnumerable<T> items, Func<T, Cause> causeOf, IEnumerable<KnownIssue> issues)
     {
         var found = items.Select(item => (Item: item, Issue: FindIssue(causeOf(item), issues))).ToList();
-        var ids = found.Select(one => one.Issue?.Id).ToHashSet(StringComparer.Ordinal);
-        var order = Sort(issues.Concat(KnownIssueFile.ShippedIssues)
+        var ids = found.Select(one => one.Issue?.Id).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        var order = ids.Count == 0 ? [] : Sort(issues.Concat(KnownIssueFile.ShippedIssues)
             .Where(issue => ids.Contains(issue.Id))
             .DistinctBy(issue => issue.Id, StringComparer.Ordinal));
         return

@@ -1,0 +1,30 @@
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+
+namespace Elastickv.Jepsen.Checker.Disks.Logs;
+
+/// <summary>The few entries of one log that concern encryption. Finding them takes decrypting the whole log.</summary>
+internal sealed class KeyEntries
+{
+    // What cannot be read here is reported by the checker of envelopes.
+    private KeyEntries(DiskImage image, DiskKeys keys) => DiskWalk.Entries(image, new AuditNotes(), entry =>
+    {
+        var isOpen = OpenedEntries.TryPlain(entry, keys, out var plain);
+        if (isOpen && EntryFormat.IsEncryption(plain))
+            All.Add(entry);
+        if (OpenedEntries.UnknownFraming(entry, keys) is not null || (isOpen && EntryFormat.Unknown(plain) is not null))
+            FirstUnknown = Math.Min(FirstUnknown, entry.Index);
+    });
+
+    /// <summary>In the order in which they were written, committed or not.</summary>
+    public List<WalEntry> All { get; } = [];
+
+    /// <summary>The lowest index of an entry in an unknown format, which may have done anything.</summary>
+    public ulong FirstUnknown { get; private set; } = ulong.MaxValue;
+
+    public static KeyEntries Of(DiskImage image, DiskKeys keys) =>
+        Derived.From(ReplicaProgress.Of(image), (keys.RaftCutover, keys.Ring.Identity), () => new KeyEntries(image, keys));
+}

@@ -1,0 +1,21 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
+namespace Elastickv.Jepsen.Checker.Formats.Images;
+
+/// <summary>
+/// Computes a fact once for all checkers and explanations. It lives as long as the file or history that it comes from,
+/// so a group's view of a disk, or a run with a corrected history, finds the same facts.
+/// </summary>
+internal static class Derived
+{
+    private static readonly ConditionalWeakTable<object, ConcurrentDictionary<(Type, object?), Lazy<object>>> Facts = [];
+
+    /// <param name="source">What the fact is about, compared by reference.</param>
+    /// <param name="inputs">Everything else that it depends on, compared by value.</param>
+    /// <param name="derive">Its result is shared between threads. Its exception is thrown to every caller.</param>
+    public static T From<T>(object source, object? inputs, Func<T> derive)
+        where T : class =>
+        (T)Facts.GetOrCreateValue(source)
+            .GetOrAdd((typeof(T), inputs), static (_, create) => new Lazy<object>(create), derive).Value;
+}
