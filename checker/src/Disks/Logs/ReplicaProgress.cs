@@ -49,13 +49,7 @@ internal sealed class ReplicaProgress
     /// <summary>A lower bound: a store does not note an entry that writes no row.</summary>
     public ulong Applied => Math.Max(_stored.Value, _log.NewestSnapshot);
 
-    public static ReplicaProgress Of(DiskImage image)
-    {
-        if (new WalLog(image).Files is not [var first, ..])
-            return new ReplicaProgress(image);
-        var known = Derived.From(first, image.Files.Length, () => new ReplicaProgress(image));
-        return known._image.Files.SequenceEqual(image.Files) ? known : new ReplicaProgress(image);
-    }
+    public static ReplicaProgress Of(DiskImage image) => Derived.FromFiles(image.Files, () => new ReplicaProgress(image));
 
     /// <summary>Only up to an entry of the current term is the log sure to match its leader's.</summary>
     private void Take(WalState state)

@@ -42,10 +42,15 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
                         + $"{logged.Index} writes");
         }
 
+        var unseen = writes.Rows
+            .Where(row => row.Value.Index <= state.Index && !seen.Contains(row.Key) && !told.Contains(row.Key))
+            .Select(row => row.Value)
+            .Where(row => state.Meta.Retains(row.Commit))
+            .ToList();
+
         // An entry of which no row is there may have written nothing, for a reason that the log does not show.
-        JudgeAbsent(state, entries);
-        var missing = writes.Rows.Where(row => !seen.Contains(row.Key) && !told.Contains(row.Key)).Select(row => row.Value)
-            .Where(row => row.Index <= state.Index && state.Meta.Retains(row.Commit))
+        JudgeAbsent(state, unseen.Where(row => !entries.Contains(row.Index)));
+        var missing = unseen
             .Where(row => row.MayBeRefused ? requests.Contains(row.Request) : entries.Contains(row.Index))
             .Where(row => Skipped?.WasRefused(row) != true)
             .ToList();
@@ -67,10 +72,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         && RowMeaning.Of(row, ring) is { } meaning && Matches(meaning, logged));
 
     /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
-    private void JudgeAbsent(ReplicaState state, HashSet<ulong> entries)
+    private void JudgeAbsent(ReplicaState state, IEnumerable<LoggedRow> unseen)
     {
-        var absent = writes.Rows.Where(row => !told.Contains(row.Key)).Select(row => row.Value).Where(row => state.Meta.Retains(row.Commit))
-            .Where(row => row.IsCertain && row.Index <= state.Index && row.Plaintext is { } text && text != Nothing && !entries.Contains(row.Index)).ToList();
+        var absent = unseen.Where(row => row.IsCertain && row.Plaintext is { } text && text != Nothing).ToList();
         absent.RemoveAll(row => Skipped is not null && (Skipped.WasRefused(row) || Skipped.TryReport(state, row)));
         if (absent.Count == 0)
             return;

@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
@@ -15,15 +16,15 @@ internal static class PebbleState
     /// <summary>Larger stores are not put together.</summary>
     public const int MaximumRows = 2_000_000;
 
-    private static readonly Comparer<ReadOnlyMemory<byte>> ByBytes =
-        Comparer<ReadOnlyMemory<byte>>.Create((one, other) => one.Span.SequenceCompareTo(other.Span));
+    /// <summary>A store whose files are larger is put together for each checker, so that it does not stay in memory.</summary>
+    private const long MaximumSharedBytes = 16 << 20;
+
+    private static readonly EqualityComparer<ReadOnlyMemory<byte>> ByBytes = EqualityComparer<ReadOnlyMemory<byte>>.Create(
+        (one, other) => one.Span.SequenceEqual(other.Span), key => (int)XxHash3.HashToUInt64(key.Span));
 
     /// <summary>The rows in the order of their keys; null when there is no Pebble store, it is too large, or a part of it is damaged: then what it lacks is not known.</summary>
     public static IReadOnlyList<StoredRow>? Of(DiskImage image, AuditNotes notes)
     {
-        var rows = new SortedDictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)>(ByBytes);
-        var isPart = false;
-
         // A compaction may set the sequence numbers in a table to 0, so what a flushed log still holds would seem newer.
         HashSet<DiskFile> flushed = [];
         DiskWalk.Guard(
@@ -31,31 +32,46 @@ internal static class PebbleState
             notes,
             "fsm.db",
             () => flushed = PebbleFolder.MissingContent(image).Any() ? [] : PebbleFolder.FlushedLogs(image));
+        var (files, isDamaged) = (new List<DiskFile>(), false);
         var isRead = DiskWalk.Rows(image, notes, source =>
         {
-            if (source is PebbleRows pebble && !flushed.Contains(source.File))
-                isPart |= !TryMerge(pebble, rows) || pebble.Damage.Any();
+            if (source is not PebbleRows || flushed.Contains(source.File))
+                return;
+            files.Add(source.File);
+            isDamaged |= source.Survey().Damage.Count > 0;
         });
-        if (rows.Count == MaximumRows && isPart)
+        if (!isRead || isDamaged)
+            return null;
+
+        Merged? merged = null;
+        DiskWalk.Guard(image, notes, "fsm.db", () => merged = files.Sum(file => file.Length) > MaximumSharedBytes
+            ? Merge(image, files)
+            : Derived.FromFiles(files, () => Merge(image, files)));
+        if (merged is { IsTooLarge: true })
         {
             var message = $"the store of {image.Node} has more than {MaximumRows} rows, so it was not checked as a whole";
             notes.Doubt(new Finding(EvidenceKinds.TooManyRows, message) { Node = image.Node, Capture = image.Label });
         }
 
-        return rows.Count == 0 || isPart || !isRead ? null : [.. rows.Values.Where(entry => entry.Row is not null).Select(entry => entry.Row!)];
+        return merged?.Rows;
     }
 
-    private static bool TryMerge(PebbleRows source, SortedDictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)> rows)
+    private static Merged Merge(DiskImage image, List<DiskFile> files)
     {
-        foreach (var operation in source.Operations())
+        var newest = new Dictionary<ReadOnlyMemory<byte>, (ulong Sequence, StoredRow? Row)>(ByBytes);
+        foreach (var operation in files.SelectMany(file => new PebbleRows(image, file).Operations()))
         {
-            if (rows.TryGetValue(operation.Key, out var known) && known.Sequence > operation.Sequence)
+            if (newest.TryGetValue(operation.Key, out var known) && known.Sequence > operation.Sequence)
                 continue;
-            if (rows.Count == MaximumRows)
-                return false;
-            rows[operation.Key] = (operation.Sequence, operation.IsSet ? PebbleRows.RowOf(operation) : null);
+            if (newest.Count == MaximumRows)
+                return new Merged(Rows: null, IsTooLarge: true);
+            newest[operation.Key] = (operation.Sequence, operation.IsSet ? PebbleRows.RowOf(operation) : null);
         }
 
-        return true;
+        var rows = newest.Values.Select(entry => entry.Row).OfType<StoredRow>().ToList();
+        rows.Sort((one, other) => one.Key.Span.SequenceCompareTo(other.Key.Span));
+        return new Merged(newest.Count == 0 ? null : rows, IsTooLarge: false);
     }
+
+    private sealed record Merged(IReadOnlyList<StoredRow>? Rows, bool IsTooLarge);
 }

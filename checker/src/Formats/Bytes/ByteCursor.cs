@@ -103,4 +103,8 @@ internal ref struct ByteCursor(ReadOnlySpan<byte> source)
         field = new ProtoField(number, value, bytes);
         return read;
     }
+
+    /// <summary>Bytes that a cursor read from a buffer, without a copy.</summary>
+    public static ReadOnlyMemory<byte> Within(ReadOnlyMemory<byte> buffer, ReadOnlySpan<byte> part) =>
+        buffer.Span.Overlaps(part, out var offset) ? buffer.Slice(offset, part.Length) : default;
 }

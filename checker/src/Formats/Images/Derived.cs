@@ -18,4 +18,16 @@ internal static class Derived
         where T : class =>
         (T)Facts.GetOrCreateValue(source)
             .GetOrAdd((typeof(T), inputs), static (_, create) => new Lazy<object>(create), derive).Value;
+
+    /// <summary>A fact that depends on several files, and on nothing else.</summary>
+    public static T FromFiles<T>(IReadOnlyList<DiskFile> files, Func<T> derive)
+        where T : class =>
+        files.Count == 0 ? derive() : From(files[0], new FileList(files), derive);
+
+    private sealed record FileList(IReadOnlyList<DiskFile> Files)
+    {
+        public bool Equals(FileList? other) => other is not null && Files.SequenceEqual(other.Files);
+
+        public override int GetHashCode() => Files.Count;
+    }
 }

@@ -41,6 +41,6 @@ public sealed record WalEntry(int Type, ulong Term, ulong Index, ReadOnlyMemory<
 
         if (!cursor.IsEmpty || index == 0 || type > 2)
             return null;
-        return new WalEntry((int)type, term, index, data.ToArray(), file, record.Offset) { End = record.End };
+        return new WalEntry((int)type, term, index, ByteCursor.Within(record.Data, data), file, record.Offset) { End = record.End };
     }
 }

@@ -36,8 +36,8 @@ public sealed class WalSegment(DiskFile file)
                 yield break;
             }
 
-            var content = data.ToArray();
-            var (intact, next) = Verify(type, crc, content, chain);
+            var content = ByteCursor.Within(frame, data);
+            var (intact, next) = Verify(type, crc, data, chain);
             if (!intact && IsTorn(frame, start))
             {
                 Stop = AfterBadFrame(cursor, start, frame, "has a wrong checksum and holes");
