@@ -93,6 +93,18 @@ public class DiskFaultTests : FaultFixture
         });
     }
 
+    /// <summary>Once every node has been replaced, only such captures hold the beginning of the log.</summary>
+    [Test]
+    public async Task The_checkers_get_a_disk_as_it_was_before_the_damage()
+    {
+        var fault = On("n2", new DiskRollback());
+
+        await BeginAsync(fault);
+        await EndAsync(fault);
+
+        Assert.That(Events.Names(RunEventKind.Capture), Is.EqualTo(["before_repair-1"]));
+    }
+
     [Test]
     public async Task Where_there_is_nothing_to_flip_that_is_told()
     {

@@ -9,7 +9,10 @@ public interface INodeKeeper
     /// <summary>Replaces the sidecar of a stopped node and remembers the one it had; null removes it.</summary>
     Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken);
 
-    /// <summary>Puts on record what only the node's sidecar tells; to be called before that is lost in another way than by <see cref="TamperAsync"/>.</summary>
+    /// <summary>
+    /// Keeps a node's sidecar for the checkers, and its disk if it is stopped: no other log may hold its entries later.
+    /// Call it before they are lost in another way than by <see cref="TamperAsync"/>.
+    /// </summary>
     Task NoteSidecarAsync(INode node, CancellationToken cancellationToken);
 
     /// <summary>Starts a stopped node once as it should not be started, and puts on record what it did. It is stopped afterwards.</summary>

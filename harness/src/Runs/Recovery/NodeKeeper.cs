@@ -29,6 +29,7 @@ public sealed class NodeKeeper : INodeKeeper
     private readonly Timeline _timeline;
     private readonly IReadOnlyList<SupervisedNode> _nodes;
     private readonly NodeStarter _starter;
+    private readonly RepairEvidence _evidence;
     private readonly SidecarRepair _sidecars;
     private readonly MemberReplacement _members;
 
@@ -46,12 +47,12 @@ public sealed class NodeKeeper : INodeKeeper
         ICluster cluster, IClusterControl control, Timeline timeline, RunWorkarounds workarounds, TimeProvider time,
         Action? lost)
     {
-        var evidence = new RepairEvidence(control, timeline);
+        _evidence = new RepairEvidence(control, timeline);
         (_cluster, _timeline) = (cluster, timeline);
         _nodes = [.. cluster.Nodes.Select(node => new SupervisedNode(node))];
         _starter = new NodeStarter(_nodes, workarounds, timeline, lost);
-        _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, evidence, workarounds, timeline, time);
-        _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, evidence, timeline, time);
+        _sidecars = new SidecarRepair(cluster, control, _nodes, _starter, _evidence, workarounds, timeline, time);
+        _members = new MemberReplacement(cluster, control, _nodes, _starter, _sidecars, _evidence, timeline, time);
     }
 
     /// <inheritdoc cref="NodeStarter.Rejection"/>
@@ -87,8 +88,12 @@ public sealed class NodeKeeper : INodeKeeper
     public void NothingToTamper(INode node, string fault, string reason) =>
         _timeline.RecordData(RunEventKind.Note, RunNote.FaultWithoutEffect, [node.Id], new FaultSkipped(node.Id, fault, reason));
 
-    public async Task NoteSidecarAsync(INode node, CancellationToken cancellationToken) =>
+    public async Task NoteSidecarAsync(INode node, CancellationToken cancellationToken)
+    {
+        if (node.State == NodeState.Stopped)
+            await _evidence.KeepDiskAsync(Find(node));
         await _sidecars.NoteLostAsync(Find(node), await node.ReadSidecarAsync(cancellationToken), cancellationToken);
+    }
 
     public async Task TakeDownAsync(INode node, TimeSpan? grace, CancellationToken cancellationToken)
     {
