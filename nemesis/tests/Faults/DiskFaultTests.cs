@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 /// <summary>What is wrong with a disk is no fault of the node: it may refuse and end, and is not blamed.</summary>
 public class DiskFaultTests : FaultFixture
 {
-    private static readonly string[] Restored = ["kill", "restore", "start"];
+    private static readonly string[] Restored = ["kill", "capture", "restore", "start"];
 
     [TestCase(null)]
     [TestCase("the log ends before what it has acknowledged")]
