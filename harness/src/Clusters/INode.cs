@@ -92,6 +92,7 @@ public interface INode
     Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken) => Task.FromResult(false);
 
     /// <summary>Lets whoever writes to the node's disk wait for this long, and then go on. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
+    /// <remarks>Cancellation ends the stall early.</remarks>
     Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken);
 
     /// <summary>Ends a node that hangs: SIGQUIT, on which Go logs all goroutines and exits, then SIGKILL.</summary>

@@ -36,6 +36,6 @@ internal sealed class DiskFaults(string node, NodeVolume? volume, Turn turn)
     public async Task StallAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         using var taken = await turn.TakeAsync(cancellationToken);
-        await Volume.StallAsync(duration);
+        await Volume.StallAsync(duration, cancellationToken);
     }
 }

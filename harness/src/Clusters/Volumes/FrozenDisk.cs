@@ -5,13 +5,26 @@ namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 /// <summary>A file system on which nobody can write for a while (FIFREEZE): who tries waits in the kernel until it goes on.</summary>
 internal static class FrozenDisk
 {
-    /// <summary>One process does both halves and hears no signal meant for the suite: it ends the pause also if the suite is gone by then.</summary>
-    private const string Script = """trap "" HUP INT TERM; fsfreeze --freeze "$0" && { sleep "$1"; fsfreeze --unfreeze "$0"; }""";
+    /// <summary>
+    /// One process does both halves, and ignores the suite's signals. It thaws when the time is up or its input is
+    /// closed, which also happens if the suite is killed.
+    /// </summary>
+    private const string Script = """
+        trap "" HUP INT TERM
+        mountpoint "$0" >&2 || exit
+        fsfreeze --freeze "$0" && { timeout --foreground --signal KILL "$1" cat; fsfreeze --unfreeze "$0"; }
+        """;
 
-    /// <summary>Stops it, and lets it go on after this time.</summary>
+    /// <summary>For <c>timeout</c>, zero means no limit.</summary>
+    private const double LeastSeconds = 0.001;
+
+    /// <summary>Stops it, and lets it go on after this time or at <paramref name="thaw"/>.</summary>
     /// <exception cref="IOException">This machine cannot do it.</exception>
-    public static Task HoldAsync(string mount, TimeSpan duration) =>
-        SystemTool.RunAsync("sh", "-c", Script, mount, duration.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture));
+    public static Task HoldAsync(string mount, TimeSpan duration, CancellationToken thaw)
+    {
+        var seconds = Math.Max(duration.TotalSeconds, LeastSeconds).ToString("0.###", CultureInfo.InvariantCulture);
+        return SystemTool.RunWithInputAsync("sh", ["-c", Script, mount, seconds], thaw);
+    }
 
     /// <summary>Lets it go on; nothing to do if it does.</summary>
     public static async Task ThawAsync(string mount)

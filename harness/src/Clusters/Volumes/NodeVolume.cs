@@ -84,7 +84,7 @@ internal sealed class NodeVolume : IAsyncDisposable
     }
 
     /// <summary>Whoever writes to it waits for this long, as for a disk that is busy with something else. What was written before is flushed by that.</summary>
-    public Task StallAsync(TimeSpan duration) => FrozenDisk.HoldAsync(Root, duration);
+    public Task StallAsync(TimeSpan duration, CancellationToken thaw) => FrozenDisk.HoldAsync(Root, duration, thaw);
 
     /// <summary>Leaves the files where they were shown, and removes the rest.</summary>
     public async ValueTask DisposeAsync() => await VolumeLeftovers.TakeDownAsync(Root);

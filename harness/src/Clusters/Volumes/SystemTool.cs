@@ -2,14 +2,24 @@ using System.Diagnostics;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
-/// <summary>Runs the system's own tools for loop devices and mounts, which end at once.</summary>
+/// <summary>Runs the system's own tools for loop devices and mounts.</summary>
 internal static class SystemTool
 {
     /// <summary>What it printed.</summary>
     /// <exception cref="IOException">It is missing or failed; the message holds what it said.</exception>
-    public static async Task<string> RunAsync(string tool, params string[] arguments)
+    public static Task<string> RunAsync(string tool, params string[] arguments) =>
+        RunWithInputAsync(tool, arguments, new CancellationToken(canceled: true));
+
+    /// <summary>The same, with an empty input that stays open until <paramref name="closeInput"/>.</summary>
+    public static async Task<string> RunWithInputAsync(string tool, string[] arguments, CancellationToken closeInput)
     {
-        using var process = new Process { StartInfo = new ProcessStartInfo(tool, arguments) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true } };
+        using var process = new Process();
+        process.StartInfo = new ProcessStartInfo(tool, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         try
         {
             process.Start();
@@ -19,9 +29,11 @@ internal static class SystemTool
             throw new IOException($"cannot run {tool}: {exception.Message}", exception);
         }
 
-        var output = process.StandardOutput.ReadToEndAsync();
-        var error = process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
+        await using var input = process.StandardInput.BaseStream;
+        await using var closing = closeInput.Register(input.Close);
+        var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
+        var error = process.StandardError.ReadToEndAsync(CancellationToken.None);
+        await process.WaitForExitAsync(CancellationToken.None);
         return process.ExitCode == 0 ? (await output).Trim() : throw new IOException($"{tool} {string.Join(' ', arguments)}: {(await error).Trim()}");
     }
 }

@@ -49,6 +49,24 @@ public sealed class NodeVolumeTests
     }
 
     [Test]
+    public async Task A_cancelled_stall_leaves_the_disk_writable()
+    {
+        if (await VolumeProbe.ObstacleAsync() is { } obstacle)
+            Assert.Ignore(obstacle);
+        using var folder = new TestFolder();
+        var file = folder.At("run", "nodes", "n1", "data", "file");
+        await using var cluster =
+            await FakeCluster.StartAsync(FakeCluster.Options(folder) with { NodeCount = 1, HasVolumes = true });
+        using var thaw = new CancellationTokenSource();
+        var stall = cluster.Nodes[0].StallDiskAsync(TimeSpan.FromMinutes(2), thaw.Token);
+
+        await thaw.CancelAsync();
+
+        await stall.WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System, CancellationToken.None);
+        Assert.That(() => File.WriteAllText(file, "x"), Throws.Nothing);
+    }
+
+    [Test]
     public async Task Whoever_waits_for_a_disk_that_a_killed_suite_has_stopped_goes_on_once_that_is_thawed()
     {
         if (await VolumeProbe.ObstacleAsync() is { } obstacle)
