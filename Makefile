@@ -111,7 +111,7 @@ campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call op
 nightly: build ## Run guided swarm plans and scenarios with new seeds every day; BUDGET=1h, SHARD=2/4, JOBS=2, BASELINE=PATH
 	@$(JEPSEN) campaign nightly $(call option,--seed,SEED) $(call option,--generator,GENERATOR) $(call switch,--no-scenarios,NO_SCENARIOS) $(campaign)
 
-gate: build ## Run the release gate: every scenario but soak and large-store, every workload, most faults; unknown if BUDGET runs out or a skip is not in ALLOW_SKIP
+gate: build ## Run the release gate: every scenario but soak, large-store and stalled-*, every workload, most faults; unknown if BUDGET runs out or a skip is not in ALLOW_SKIP
 	@$(JEPSEN) campaign gate $(campaign)
 
 pull-request: build ## Run the campaign for a pull request

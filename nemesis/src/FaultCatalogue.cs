@@ -99,5 +99,7 @@ public static class FaultCatalogue
         new OptionalFeatures(),
         new KeyChangeRace(),
         new MembershipRace(),
+        new StallDisk(),
+        new StallGroup(),
     ];
 }

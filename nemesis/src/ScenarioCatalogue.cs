@@ -94,10 +94,13 @@ public static class ScenarioCatalogue
         new ConcurrentOperators(hasGroups: false),
         new ConcurrentOperators(hasGroups: true),
         new LargeStore(),
+        new StalledDisk(),
+        new StalledGroup(),
     ];
 
     /// <summary>Those that a campaign runs without being given their names.</summary>
-    public static ImmutableArray<Scenario> Usual { get; } = All.RemoveAll(scenario => scenario is Soak or LargeStore);
+    public static ImmutableArray<Scenario> Usual { get; } =
+        All.RemoveAll(scenario => scenario is Soak or LargeStore or StalledDisk or StalledGroup);
 
     /// <summary>A scenario with another duration; null if its steps decide how long it takes.</summary>
     public static Scenario? WithLength(string name, TimeSpan length) =>

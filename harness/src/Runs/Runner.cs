@@ -204,7 +204,8 @@ public sealed class Runner
         var caller = new RolloutCaller(cluster, control, calls);
         var scene = new FaultScene(cluster, _keeper, _sidecars, control, caller, _gate, new FaultEvidence(_timeline), time)
         {
-            Profile = profile
+            Profile = profile,
+            LongWaits = _gate.LongWaits,
         };
         var faults = _faults = new FaultDriver(scene, _timeline);
         Begin(RunStage.Running);

@@ -18,6 +18,8 @@ internal sealed class MemoryWorkload(MemoryCluster cluster) : IWorkload
 
     public int Opened { get; private set; }
 
+    public double TimeoutFactor { get; private set; }
+
     public List<Completion> Seen { get; } = [];
 
     /// <summary>If set, every operation has a rival, and none completes before this does.</summary>
@@ -39,6 +41,12 @@ internal sealed class MemoryWorkload(MemoryCluster cluster) : IWorkload
     {
         Opened++;
         return new Client(this, cluster, node);
+    }
+
+    public IClient Open(INode node, double timeoutFactor)
+    {
+        TimeoutFactor = timeoutFactor;
+        return Open(node);
     }
 
     public ImmutableArray<Canary> Canaries(History history) => [];

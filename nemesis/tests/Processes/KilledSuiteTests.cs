@@ -13,9 +13,9 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Processes;
 public class KilledSuiteTests
 {
     /// <summary>Packets are lost between containers only, and there in their own network namespaces, which end with them.</summary>
-    /// <remarks>This cluster has no key service, no second build and no points.</remarks>
+    /// <remarks>This cluster has no key service, no second build, no second Raft group and no points.</remarks>
     private static IEnumerable<string> Faults => FaultCatalogue.All
-        .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault))
+        .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault or StallGroup))
         .GroupBy(fault =>
             (fault.Group == FaultGroup.Network, fault.StopsNodes, fault.RestartsNodes, fault.WipesNodes, ToolOf(fault)))
         .SelectMany(alike => alike.Take(Thoroughness.Of(int.MaxValue, quick: 1)))

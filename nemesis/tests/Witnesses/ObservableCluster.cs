@@ -83,7 +83,8 @@ internal sealed class ObservableCluster : IDisposable
                         "get_Redis" => _redis.LocalEndpoint,
                         nameof(INode.ReadClockOffsetAsync) => Task.FromResult<TimeSpan?>(offset),
                         nameof(INode.ReadFreeSpaceAsync) => Task.FromResult<long?>(isFull ? 0 : int.MaxValue),
-                        nameof(INode.StallDiskAsync) => Task.Delay((TimeSpan)arguments[0]!, _time),
+                        nameof(INode.StallDiskAsync) =>
+                            Task.Delay((TimeSpan)arguments[0]!, _time, (CancellationToken)arguments[1]!),
                         _ => null,
                     };
             }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
@@ -39,12 +40,14 @@ public sealed class WitnessTests : IDisposable
     private static IEnumerable<string> Names =>
         FaultScenes.InMemory.Select(fault => fault.Name)
             .Where(name => name is not ("snapshot-restore" or "resource-checkpoint" or "kill-in-commit"))
+            .Where(name => name is not "stall-group")
             .Where(name => name is not ("pause-in-commit" or "slow-group" or "lose-replies" or "miss-membership"));
 
     /// <summary>Faults whose whole effect is on processes, links, clocks or disks.</summary>
     private static IEnumerable<string> Physical =>
     [
         "kill", "restart", "pause", "crash-loop", "kill-all", "power-loss", "disk-full", "slow-disk", "torn-write",
+        "stall-disk",
         .. FaultCatalogue.All.Where(fault => fault.Group is "network" or "clock").Select(fault => fault.Name)
             .Intersect(Names, StringComparer.Ordinal),
     ];
@@ -80,6 +83,17 @@ public sealed class WitnessTests : IDisposable
         var result = await RunAsync(Sample(name));
 
         Assert.That(result.Outcome, Is.EqualTo(FaultOutcome.NotReached), result.Evidence);
+    }
+
+    [Test]
+    public async Task A_stalled_disk_does_not_count_if_no_client_gets_a_late_answer()
+    {
+        var fault = Sample("stall-disk");
+
+        var result = await RunAsync(fault, fault, () => _scene.LongWaits.Record(
+            new(OperationType.Info, OperationValue.Nil, "no answer: timeout") { Latency = TimeSpan.FromSeconds(45) }));
+
+        Assert.That((result.Outcome, _scene.LongWaits.IsOn), Is.EqualTo((FaultOutcome.NotReached, false)));
     }
 
     [Test]
@@ -141,7 +155,8 @@ public sealed class WitnessTests : IDisposable
             var other => other,
         };
 
-    private Task<FaultWitnessed> RunAsync(Fault fault) => RunAsync(fault, fault);
+    private Task<FaultWitnessed> RunAsync(Fault fault) => RunAsync(fault, fault, () => _scene.LongWaits.Record(
+        new(OperationType.Ok, OperationValue.Nil) { Latency = TimeSpan.FromSeconds(30) }));
 
     /// <param name="model">The fault for which the cluster is prepared.</param>
     /// <param name="injected">The fault that is run.</param>

@@ -83,4 +83,7 @@ public enum Effect
 
     /// <summary>So many bytes for a node's default group were delayed.</summary>
     GroupDelayed,
+
+    /// <summary>One Raft group committed nothing while the others committed so many entries.</summary>
+    GroupStalled,
 }

@@ -31,6 +31,7 @@ public sealed record EffectObserved(Effect Effect, long Count) : EventData
         Effect.LearnerAhead => $"entries that the learner had, and no quorum: {Count}",
         Effect.KilledInCommit or Effect.PausedInCommit => $"locks of prepared transactions: {Count}",
         Effect.GroupDelayed => $"bytes of the default group that were delayed: {Count}",
+        Effect.GroupStalled => $"the group committed nothing, and the others {Count} entries",
         Effect.RewriteUnderWay => $"values that an unfinished rewrite had reached: {Count}",
         Effect.SnapshotBroken => $"the transfer of a snapshot was reset after {Count} bytes",
         Effect.UncommittedTail => $"uncommitted entries in its log: {Count}",

@@ -113,6 +113,12 @@ internal static class CampaignCatalogue
         // The last one is more than there is time for, even if the plans of other seeds are shorter.
         var rounds = (int)Math.Ceiling(Math.Min(budget / round, MaxRounds)) + 1;
         var parts = Enumerable.Range(0, rounds).SelectMany(number => Parts(unchecked(seed + (ulong)number)));
+        if (hasScenarios)
+        {
+            parts = parts.Prepend(
+                new CampaignPart { Scenarios = [StalledDisk.Title, StalledGroup.Title], Seeds = [seed] });
+        }
+
         if (hasScenarios && budget >= LargeStoreBudget)
             parts = parts.Prepend(new CampaignPart { Scenarios = [LargeStore.Title], Seeds = [seed] });
         return definition with { Parts = [.. parts] };

@@ -29,6 +29,8 @@ public sealed record FaultScene(
     /// <summary>The commands that no fault may send, because of known issues.</summary>
     public ImmutableHashSet<string> AvoidedCommands { get; init; } = [];
 
+    internal LongWaits LongWaits { get; init; } = new();
+
     private SharedLinks Links { get; } = new();
 
     /// <summary>The network for one fault. Healing a link through it leaves in force what other faults do to it.</summary>

@@ -15,6 +15,8 @@ public sealed class ClientGate : IClientGate
     private readonly Dictionary<string, int> _open = new(StringComparer.Ordinal);
     private TaskCompletionSource _released = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    internal LongWaits LongWaits { get; } = new();
+
     public void Hold(ImmutableArray<string> nodes)
     {
         lock (_lock)

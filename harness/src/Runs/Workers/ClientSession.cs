@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
@@ -22,17 +23,22 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
     private int _process = numbers.Take();
     private IClient? _client;
     private int _timeouts;
+    private bool _waitsLong;
 
     public INode Node => node;
 
     /// <summary>Null for a session outside a run, which sends whatever it is given.</summary>
     internal RequestPolicy? Policy { get; init; }
 
+    /// <summary>Null for a session that always keeps its usual timeout.</summary>
+    internal LongWaits? LongWaits { get; init; }
+
     /// <summary>How long to wait after the last operation because the cluster has a backlog.</summary>
     internal TimeSpan Backoff { get; private set; }
 
-    private double TimeoutFactor =>
-        Math.Max(Policy?.Backpressure.TimeoutFactor ?? 1, Math.Min(1 + (_timeouts / 2), MaxTimeoutGrowth));
+    private double TimeoutFactor => _waitsLong
+        ? LongWaits.TimeoutFactor
+        : Math.Max(Policy?.Backpressure.TimeoutFactor ?? 1, Math.Min(1 + (_timeouts / 2), MaxTimeoutGrowth));
 
     /// <summary>Does one operation, and records its invocation before and its completion after.</summary>
     public async Task<Completion> InvokeAsync(Func<OperationSlot, Invocation> choose, CancellationToken cancellationToken) =>
@@ -61,7 +67,12 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
         _timeouts = completion.Type != OperationType.Ok && completion.Latency >= ShortestTimeout ? _timeouts + 1 : 0;
         if (completion.Type == OperationType.Info)
             _process = numbers.Take();
-        if (completion.Type == OperationType.Info || !_client.IsUsable)
+        LongWaits?.Record(completion);
+
+        // A client gets its timeout when it is opened.
+        var waitedLong = _waitsLong;
+        _waitsLong = LongWaits is { IsOn: true };
+        if (completion.Type == OperationType.Info || !_client.IsUsable || _waitsLong != waitedLong)
             await DisposeAsync();
         return completion;
     }

@@ -49,7 +49,11 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
                 await second.Value.DisposeAsync();
         }
 
-        ClientSession OpenSession() => new(node, workload, history, numbers) { Policy = Policy };
+        ClientSession OpenSession() => new(node, workload, history, numbers)
+        {
+            Policy = Policy,
+            LongWaits = lane % 2 == 0 ? gate.LongWaits : null,
+        };
 
         bool Admits(RequestKind kind) => Policy?.Admits(kind, node) != false;
 

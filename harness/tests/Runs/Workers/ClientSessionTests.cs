@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 using Elastickv.Jepsen.Harness.Runs.Workers;
@@ -11,6 +12,7 @@ public class ClientSessionTests
 {
     private readonly MemoryCluster _cluster = new();
     private readonly List<Operation> _operations = [];
+    private readonly LongWaits _waits = new();
     private readonly MemoryWorkload _workload;
     private readonly ClientSession _session;
 
@@ -19,7 +21,7 @@ public class ClientSessionTests
         _workload = new MemoryWorkload(_cluster);
         var events = new EventList();
         var history = new HistoryLog(events.Clock, new PhaseLog(events.Timeline), _workload, _operations.Add);
-        _session = new ClientSession(_cluster.Nodes[0], _workload, history, new ProcessNumbers());
+        _session = new(_cluster.Nodes[0], _workload, history, new ProcessNumbers()) { LongWaits = _waits };
     }
 
     [SetUp]
@@ -71,6 +73,20 @@ public class ClientSessionTests
         await InvokeAsync();
 
         Assert.That(_workload.Seen.Select(completion => completion.Type), Is.EqualTo(new[] { OperationType.Ok }));
+    }
+
+    [Test]
+    public async Task A_process_waits_long_only_while_a_fault_asks_for_it()
+    {
+        _waits.Begin();
+        await InvokeAsync();
+        await InvokeAsync();
+        var during = _workload.TimeoutFactor;
+        _waits.End();
+        await InvokeAsync();
+        await InvokeAsync();
+
+        Assert.That((during, _workload.TimeoutFactor), Is.EqualTo((LongWaits.TimeoutFactor, 1.0)));
     }
 
     private Task<Completion> InvokeAsync() => _session.InvokeAsync(_workload.Next, CancellationToken.None);
