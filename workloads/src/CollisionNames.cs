@@ -30,6 +30,6 @@ internal static class CollisionNames
         using var codec = new CanaryCodec(0);
         var workload = kind.Create(new WorkloadTools(kind, new SeededRandom(0), codec));
         using var resources = workload as IDisposable;
-        return [.. CollisionPair.ListAll(workload, []).Select(pair => pair.Name).Distinct()];
+        return [.. CollisionPair.ListAll(workload, [], []).Select(pair => pair.Name).Distinct()];
     }
 }

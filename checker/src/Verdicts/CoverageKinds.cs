@@ -86,6 +86,13 @@ internal static class CoverageKinds
         Advice = "Run it for longer, without a low --rate, or on a machine with less load.",
     };
 
+    public static readonly FindingKind RaceNotReached = new("race-not-reached")
+    {
+        Lack = Lack.DidNotHappen,
+        Advice = "Look in the history for errors of that row and of its first rows. If there are none, run for longer.",
+        IsAboutSubject = true,
+    };
+
     public static readonly FindingKind NoKeys = new("no-keys") { Lack = Lack.NotServed };
 
     public static readonly FindingKind FaultNotReached = new("fault-not-reached")

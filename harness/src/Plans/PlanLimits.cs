@@ -32,6 +32,8 @@ public static class PlanLimits
         CheckNodeSettings(settings.NodeArgs, settings.NodeEnv);
         foreach (var row in settings.NodeSettings)
             (row ?? throw new PlanException("an entry of node-settings is null; remove it.")).Validate();
+        if (settings.Races.Any(file => file is null))
+            throw new PlanException("an entry of races is null; remove it.");
         foreach (var avoidance in settings.Avoid)
             AvoidanceValidator.CheckFields(avoidance ?? throw new PlanException("an entry of avoid is null; remove it."));
     }

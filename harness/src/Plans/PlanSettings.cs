@@ -27,6 +27,10 @@ public sealed record PlanSettings
     /// <summary>Whether most requests are colliding writes, and processes keep their files on tmpfs.</summary>
     public bool Dense { get; init; }
 
+    /// <summary>The user's races, which are sent beside the shipped ones.</summary>
+    [JsonInclude]
+    internal ImmutableArray<RaceFile> Races { get; init; } = [];
+
     /// <summary>Bytes of each value that is written; 0 for as many as it takes to find it on a disk.</summary>
     public int ValueSize { get; init; }
 

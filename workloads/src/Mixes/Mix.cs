@@ -88,7 +88,9 @@ public sealed class Mix : IWorkload
         .. _parts.SelectMany(part => part.Workload.Checkers.Select(checker => new PartChecker(part, checker, IsRequested))),
         new ForeignReplyChecker(),
         new StatsChecker(),
-        .. _settings is null ? [] : (IChecker[])[new CollisionChecker(_parts, _settings.Avoid, _settings.Dense)],
+        .. _settings is null
+            ? []
+            : (IChecker[])[new CollisionChecker(_parts, _settings.Avoid, _settings.Races, _settings.Dense)],
     ];
 
     public ImmutableArray<RequestKind> MissingWitnesses => _hunt.Missing;

@@ -38,14 +38,16 @@ internal sealed partial class TableLines
             yield return (open._number, open._text.ToString().Trim());
     }
 
-    /// <summary>Splits at each <c>|</c> outside quotes and braces.</summary>
-    public static IEnumerable<string> SplitChoices(string text)
+    /// <summary>Splits at each separator outside quotes and braces.</summary>
+    public static IEnumerable<string> Split(string text, string separator)
     {
         var (scanner, start) = (new TableLines(), 0);
-        foreach (var at in scanner.ListUnquoted(text).Where(at => text[at] == '|' && scanner._braces <= 0))
+        foreach (var at in scanner.ListUnquoted(text))
         {
+            if (at < start || scanner._braces > 0 || !text.AsSpan(at).StartsWith(separator, StringComparison.Ordinal))
+                continue;
             yield return text[start..at].Trim();
-            start = at + 1;
+            start = at + separator.Length;
         }
 
         yield return text[start..].Trim();

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Reads the shipped tables, and users' additions to them.</summary>
+/// <summary>Reads the shipped tables, and users' additions to them. It skips the sections of races.</summary>
 internal sealed partial class TableReader
 {
     private const int MaxRowsPerLine = 1000, MaxRows = 100_000, MaxSleep = 10_000;
@@ -14,18 +14,13 @@ internal sealed partial class TableReader
     /// <summary>Each set of alternatives at least doubles the rows of its line.</summary>
     private const int MaxAlternations = 9;
 
-    private static readonly string[] Rules =
-    [
-        "ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round", "multi", "script", "vary", "keep", "time",
-    ];
-
-    private static readonly string[] Keywords =
-        ["protocol", "section", "let", "pin", "subject", "state", "first", "any", "last", .. Rules];
+    private const string NoSection = "the row has no section: write section NAME above";
 
     private readonly Dictionary<RequestTable, TableVariables> _variables = [];
     private RequestTable? _table;
     private RequestSection? _section;
     private int _entries;
+    private bool _hasRaces;
 
     public List<RequestTable> Tables { get; } = [];
 
@@ -53,15 +48,17 @@ internal sealed partial class TableReader
     {
         (_table, _section, _entries) = (null, null, 0);
         _variables.Clear();
-        foreach (var (number, line) in TableLines.Read(text, Keywords.Contains))
+        var statements = TableStatement.ReadAll(text);
+        _hasRaces = statements.Exists(one => one.IsAmongRaces);
+        foreach (var statement in statements)
         {
             try
             {
-                AddLine(line, isShipped ? null : new RowOrigin(source, number, 0));
+                AddLine(statement, isShipped ? null : new RowOrigin(source, statement.Line, 0));
             }
             catch (FormatException failure)
             {
-                throw new MalformedInputException(source, number, failure.Message, failure);
+                throw new MalformedInputException(source, statement.Line, failure.Message, failure);
             }
         }
 
@@ -70,6 +67,11 @@ internal sealed partial class TableReader
 
     public static (string Word, string Others) SplitWord(string text) =>
         text.Split(' ', 2, StringSplitOptions.TrimEntries) is [var word, var others] ? (word, others) : (text, "");
+
+    public static (string Name, IEnumerable<string> Choices) SplitDefinition(string keyword, string text) =>
+        text.Split('=', 2, StringSplitOptions.TrimEntries) is [var name, var choices]
+            ? (name, TableLines.Split(choices, "|"))
+            : throw new FormatException($"the choices are missing: write {keyword} NAME = ONE | ANOTHER");
 
     /// <summary>One row for each alternative.</summary>
     public static IEnumerable<string> Expand(string row, int depth = 0)
@@ -117,31 +119,31 @@ internal sealed partial class TableReader
         return request;
     }
 
-    private void AddLine(string line, RowOrigin? origin)
+    private void AddLine(TableStatement statement, RowOrigin? origin)
     {
-        var (keyword, rest) = SplitWord(line);
+        var (keyword, rest) = (statement.Keyword, statement.Text);
         if (keyword == "protocol")
         {
-            BeginProtocol(rest.ToLowerInvariant());
+            BeginProtocol(statement.Protocol);
             return;
         }
 
         var table = _table ?? throw new FormatException("no protocol is named: begin with a line like protocol redis");
         switch (keyword)
         {
+            case not "let" when statement.IsAmongRaces:
+                _entries++;
+                break;
             case "section":
                 table.Sections.TryAdd(rest, new RequestSection());
                 _section = table.Sections[rest];
                 break;
             case "let" or "pin" or "subject":
-                if (rest.Split('=', 2, StringSplitOptions.TrimEntries) is not [var name, var text])
-                    throw new FormatException($"the choices are missing: write {keyword} NAME = ONE | ANOTHER");
-                var choices = TableLines.SplitChoices(text).SelectMany(one => Expand(one));
-                table.Rules.Add((keyword, _variables[table].Define(name, choices.Select(one => Requote(table, one)))));
+                Define(table, keyword, rest);
                 _entries++;
                 break;
             case "first" or "any" or "last":
-                var section = _section ?? throw new FormatException("the row has no section: write section NAME above");
+                var section = _section ?? throw new FormatException(NoSection);
                 var target = keyword switch { "first" => section.First, "any" => section.Any, _ => section.Last };
                 var rows = ParseRows(table, rest)
                     .Select((row, at) => origin is null ? row : row with { Origin = origin with { Alternative = at } })
@@ -155,14 +157,29 @@ internal sealed partial class TableReader
                 states[state].AddRange(step == Request.First ? [new Request(step, "")] : ParseRows(table, step));
                 break;
             case "race" or "watch":
-                throw new FormatException("twins sends one request at a time: add races to the suite's races.txt");
-            case var rule when Rules.Contains(rule):
+                throw new FormatException(NoSection);
+            case var rule when TableStatement.Rules.Contains(rule):
                 var names = rest.Split(' ', StringSplitOptions.RemoveEmptyEntries);
                 table.Rules.UnionWith(names.Select(one => (rule, one)));
                 _entries += names.Length;
                 break;
             default:
-                throw new FormatException($"{keyword} is not a keyword: begin a row with first, any or last");
+                throw new FormatException($"{keyword} is not a keyword: begin a row with first, any, race or last");
+        }
+    }
+
+    private void Define(RequestTable table, string keyword, string definition)
+    {
+        var (name, choices) = SplitDefinition(keyword, definition);
+        try
+        {
+            var expanded = choices.SelectMany(one => Expand(one)).Select(one => Requote(table, one));
+            table.Rules.Add((keyword, _variables[table].Define(name, expanded)));
+        }
+        catch (FormatException failure) when (keyword == "let" && _hasRaces)
+        {
+            // It may be meant for races, which have other placeholders.
+            _variables[table].Refuse(name, failure.Message);
         }
     }
 

@@ -11,6 +11,7 @@ internal sealed class TableVariables(RequestTable table)
     private readonly Dictionary<string, string> _own = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, Extent> _extents = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
     private long _text;
 
     /// <summary>Returns its name in the table.</summary>
@@ -25,10 +26,15 @@ internal sealed class TableVariables(RequestTable table)
         return unique;
     }
 
+    /// <summary>Makes each use of a variable fail for this reason.</summary>
+    public void Refuse(string name, string reason) => _refused[name] = reason;
+
     /// <summary>Gives the variables in a text the names that they have in the table.</summary>
     /// <exception cref="FormatException">One is not defined, or they expand to too much.</exception>
     public string Resolve(string text)
     {
+        if (Placeholders.List(text).FirstOrDefault(_refused.ContainsKey) is { } refused)
+            throw new FormatException($"in ${{{refused}}}, {_refused[refused]}");
         var resolved = Placeholders.Replace(text, name => $"${{{_own.GetValueOrDefault(name, name)}}}");
         var extent = Measure(resolved);
         _text += extent.Text;

@@ -44,7 +44,7 @@ internal sealed class ServiceCheck(
         return shared;
     }
 
-    private static bool IsOutsideModel(Exception e) => e is NotSupportedException or JsonException or FormatException
+    public static bool IsOutsideModel(Exception e) => e is NotSupportedException or JsonException or FormatException
         or InvalidOperationException or OverflowException or ArgumentException;
 
     /// <summary>Each value ends with a number of its own, so that the search takes no two calls for equal.</summary>

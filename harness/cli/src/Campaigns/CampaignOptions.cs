@@ -57,6 +57,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         HelpName = "file|revision",
     };
 
+    private readonly RequestsOption _requests = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
@@ -69,7 +70,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
     public IEnumerable<Option> All =>
     [
-        _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _allowSkip,
+        _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
         .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff,
     ];
 
@@ -89,9 +90,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var required = _required.Read(parsed);
         var known = _known.Read(parsed);
         var setup = _setup.Read(parsed);
+        var files = _requests.Read(parsed);
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
         ImmutableArray<CampaignSubject> subjects =
-            [.. named.Select(subject => subject with { Setup = setup, Known = known })];
+            [.. named.Select(subject => subject with { Setup = setup, Requests = files, Known = known })];
         var budget = Budget(parsed);
         var change = await ReadChangeAsync(parsed, stop);
         var against = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], repeats: false);

@@ -188,6 +188,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         // --groups 1 only keeps swarm plans from drawing more. A part that asks for several still gets them.
         var common = subject.WordsFor(plan.Settings.Upgrades)
             .Where(word => word != "--groups=1" || name == SwarmGenerator.Name);
-        return new(name, subject.DriverName, plan, ShellWords.Join([Executable.Name, .. words, .. common]));
+        var command = ShellWords.Join([Executable.Name, .. words, .. common, .. subject.Requests.ListArguments(plan)]);
+        return new(name, subject.DriverName, subject.Requests.AddTo(plan), command);
     }
 }

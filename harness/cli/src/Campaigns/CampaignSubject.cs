@@ -17,6 +17,8 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     /// <summary>The options that change how every node is started.</summary>
     public Overrides Setup { get; init; } = Overrides.None;
 
+    public RequestFiles Requests { get; init; } = new([]);
+
     public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
 
     /// <summary>What the node supports; null if it was not probed.</summary>

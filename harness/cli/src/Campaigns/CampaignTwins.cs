@@ -37,7 +37,8 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
         var usesBase = name == CampaignCatalogue.PullRequest || (name == CampaignCatalogue.Nightly
             && !order.Campaign.RequiredPromises.Contains(AnswerPromise.Unchanged.Id));
         var (subject, against) = (order.Subjects[0], usesBase ? order.Against : null);
-        var asked = options.Read(parsed, subject.Node, against?.Node, subject.SetupFor(scenario: null)) with
+        var files = subject.Requests;
+        var asked = options.Read(parsed, files, subject.Node, against?.Node, subject.SetupFor(scenario: null)) with
         {
             Known = order.KnownIssues.Issues,
             Touched = TwinSchedule.FindTouched(order.Change?.Paths ?? []),
@@ -57,8 +58,14 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
             },
             _ => null,
         };
-        if (chosen is null && options.All.Any(option => ProjectOptions.IsTyped(parsed, option)))
-            throw new BadInputException("this campaign compares no answers: leave out --requests, or run twins.");
+        var needsTwins = options.All.Any(option => ProjectOptions.IsTyped(parsed, option))
+            || (files.AreTyped && !order.AllRuns.Any(run => files.AreSentBy(run.Plan)));
+        if (chosen is null && needsTwins)
+        {
+            throw new BadInputException(
+                "this campaign compares no answers: leave out --requests, or run twins, or rollout --dense for races.");
+        }
+
         return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output)
         {
             RunsEarly = name == CampaignCatalogue.PullRequest && order.Jobs > 1,

@@ -54,6 +54,7 @@ internal static class CampaignCommand
             });
             var name = parsed.GetRequiredValue(options.Argument);
             order = order with { Points = await PointTargets.ChooseAsync(order, name, faults, output, stop) };
+            order.Subjects[0].Requests.WarnOfUnsent([.. order.AllRuns.Select(run => run.Plan)], output);
             await using var twins = ReadTwins(order);
             var (comparison, cost) = (new CampaignComparison(order, faults, output, signals), ReadCost(order));
             order = order with { Afterwards = twins.Afterwards + (cost.Choose()?.Duration ?? TimeSpan.Zero) };

@@ -62,12 +62,13 @@ internal sealed class TwinsCommand
     };
 
     private readonly TwinOptions _twins = new();
+    private readonly RequestsOption _requests = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly KnownIssueOptions _known = new();
 
     private IEnumerable<Option> All =>
     [
-        _binary, _image, _against, _protocols, _duration, _seed, _output, _dryRun, .. _twins.All,
+        _binary, _image, _against, _protocols, _duration, _seed, _output, _dryRun, _requests, .. _twins.All,
         .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
         .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
     ];
@@ -123,8 +124,11 @@ internal sealed class TwinsCommand
             throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs, s3 or admin.");
         var node = Subjects.Name(driver, parsed.GetValue(_binary), image, commit: null);
         var known = _known.Read(parsed).Issues;
+        var files = _requests.Read(parsed);
+        files.WarnOfUnsent([], parsed.InvocationConfiguration.Output);
         var request = _twins.Read(
             parsed,
+            files,
             node,
             against is null ? null : Subjects.Name(driver, against, against, commit: null),
             _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known, node, null)));

@@ -16,7 +16,7 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("known-issues", ProjectValue.Paths),
         new("accept-known", ProjectValue.Flag),
         new("drop-known", ProjectValue.Texts, "--known-issues"),
-        new("requests", ProjectValue.Paths),
+        new("requests", ProjectValue.Paths, "--plan"),
         new("same-answers", ProjectValue.Flag) { Scope = ProjectScope.Comparison },
         new("approved-changes", ProjectValue.Path) { Scope = ProjectScope.Comparison },
         new("settings-file", ProjectValue.Path, "--plan"),

@@ -32,7 +32,7 @@ internal static class ProjectTemplates
           // A pull request fails if it changes an answer, unless the change is approved.
           "same-answers": true,
           "approved-changes": "{{ApprovedChanges}}",
-          // Your own tables of requests to compare.
+          // Your own tables of requests to compare, and of races.
           "requests": [],
 
           // Optional settings for every node, such as "tso".

@@ -27,6 +27,7 @@ internal static class PlanText
         var notes = isFile ? ExplainAfter(plan) : [];
         notes = notes.Concat(plan.Settings.NodeSettings.Select(row =>
             $"setting {row.Name} on {(row.Nodes.IsEmpty ? "all nodes" : string.Join(", ", row.Nodes))}. {row.Weakens}"));
+        notes = notes.Concat(plan.Settings.Races.Select(file => $"with the races of {file.Name}"));
         if (AvoidanceForecast.Describe(AvoidanceForecast.Find(plan)) is { } removal)
             notes = notes.Append($"Warning: {removal}");
         return string.Join('\n', notes.Prepend(line).Select(PrintableText.Of));

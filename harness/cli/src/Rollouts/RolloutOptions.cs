@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -19,11 +20,12 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         MachineAbilities.OfContainers with { PowerObstacle = "the nodes run on other hosts", ClockObstacle = "the nodes run on other hosts" };
 
     private readonly ClusterOptions _cluster = new();
+    private readonly RequestsOption _requests = new();
     private readonly RandomPlanOptions _random = new(faults);
     private readonly Option<string?> _plan = new("--plan") { Description = "Replays the plan.json of an earlier run instead of generating a plan from a seed." };
     private readonly Option<string> _name = new("--name") { Description = "Name of the run's folder in the store.", DefaultValueFactory = _ => "rollout" };
 
-    public IEnumerable<Option> All => [.. _random.All, _plan, _name, .. _cluster.All];
+    public IEnumerable<Option> All => [.. _random.All, _requests, _plan, _name, .. _cluster.All];
 
     /// <summary>What the machine and the node support; null to find out by starting a cluster.</summary>
     public (MachineAbilities Machine, NodeSupport Node)? Abilities { get; init; }
@@ -43,7 +45,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 
     private Plan ReadPlan(ParseResult parsed, string file)
     {
-        foreach (var option in _random.All)
+        foreach (var option in _random.All.Append(_requests))
         {
             if (ProjectOptions.IsTyped(parsed, option))
                 throw new BadInputException($"{option.Name} is already set by the plan {file}: leave it out, or edit the plan.");
@@ -51,6 +53,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 
         // The admin tool of a plan from another machine gives way to the project's, or the one beside the node.
         var plan = PlanFile.Read(file, faults);
+        UserRaces.Check(plan.Settings.Races);
         return plan.Settings.AdminBinary is null || File.Exists(plan.Settings.AdminBinary)
             ? plan
             : plan with { Settings = plan.Settings with { AdminBinary = parsed.GetValue<string>("--admin-binary") } };
@@ -67,10 +70,13 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
         if (_cluster.EngineCount(parsed) is > 0 and var engines)
             wanted = wanted with { Load = wanted.Load.Then(settings => settings with { Nodes = engines }) };
         wanted.Check(driver.Driver, faults);
+        var files = _requests.Read(parsed);
         var (machine, node) = wanted.NeedsProbe
             ? Abilities ?? await ProbeAsync(parsed, driver, wanted.Settings, stop)
             : (MachineAbilities.OfProcesses, NodeSupport.Everything);
-        return wanted.Generate(driver.Driver, machine, node, faults);
+        var plan = wanted.Generate(driver.Driver, machine, node, faults);
+        files.CheckUsedBy(plan, parsed.InvocationConfiguration.Output);
+        return files.AddTo(plan);
     }
 
     private async Task<(MachineAbilities Machine, NodeSupport Node)> ProbeAsync(

@@ -17,6 +17,7 @@ internal sealed class ScenarioOptions
 
     private readonly Argument<string> _scenario = new("name") { Description = $"A built-in scenario ({Executable.Name} scenarios lists them), a scenario file (FILE.json), or a planted defect, which runs its scenario." };
     private readonly ClusterOptions _cluster = new();
+    private readonly RequestsOption _requests = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the choices of the clients and the scenario. [default: the file's seed, otherwise random]" };
 
@@ -31,7 +32,7 @@ internal sealed class ScenarioOptions
 
     public Argument<string> Argument => _scenario;
 
-    public IEnumerable<Option> All => [_seed, _timeLimit, Repeat.Option, .. _setup.All, .. _cluster.All];
+    public IEnumerable<Option> All => [_seed, _timeLimit, Repeat.Option, .. _setup.All, _requests, .. _cluster.All];
 
     /// <summary>What every scenario runs on, unless it wants something else.</summary>
     public static PlanSettings Usual { get; } = new()
@@ -59,7 +60,11 @@ internal sealed class ScenarioOptions
         var setup = _setup.Read(parsed).Avoiding(_cluster.Avoidances(parsed, driver, scenario.Name));
         if (defect is not null && setup.ApplyTo(Usual).Defect is null && !_cluster.NamesNode(parsed))
             setup = setup.Then(defect.PlantIn);
-        return [.. Enumerable.Range(0, repeat).Select(run => _cluster.Read(parsed, driver, scenario.PlanOf(unchecked(first + (ulong)run), setup), scenario.Name))];
+        var files = _requests.Read(parsed);
+        var plans = Enumerable.Range(0, repeat)
+            .Select(run => files.AddTo(scenario.PlanOf(unchecked(first + (ulong)run), setup))).ToList();
+        files.CheckUsedBy(plans[0], parsed.InvocationConfiguration.Output);
+        return plans.ConvertAll(plan => _cluster.Read(parsed, driver, plan, scenario.Name));
     }
 
     /// <summary>The scenario of this name, or that of a defect of this name with the defect. A node that the user names has it, or has it not, by itself.</summary>

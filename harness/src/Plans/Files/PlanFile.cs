@@ -54,7 +54,7 @@ public static class PlanFile
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
             and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false, Dense: false }
-            and { NodeSettings.IsEmpty: true }
+            and { NodeSettings.IsEmpty: true, Races.IsEmpty: true }
             ? plan
             : plan with { Version = Math.Max(plan.Version, Plan.CurrentVersion) };
 

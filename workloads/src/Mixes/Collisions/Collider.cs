@@ -22,7 +22,11 @@ internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededR
         if (workload.Collisions is null || random.NextDouble() >= (settings.Dense ? DenseShare : UsualShare))
             return null;
         if (!_rounds.TryGetValue(kind.Letter, out var rounds))
-            _rounds[kind.Letter] = rounds = new(workload, new WorkloadTools(kind, random.Fork(), codec), settings.Avoid);
+        {
+            var tools = new WorkloadTools(kind, random.Fork(), codec);
+            _rounds[kind.Letter] = rounds = new(workload, tools, settings.Avoid, settings.Races);
+        }
+
         return rounds.TryNext(slot, admits);
     }
 

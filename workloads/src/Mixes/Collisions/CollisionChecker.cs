@@ -11,7 +11,8 @@ namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 /// Counts the writes that overlapped another of their key, and in a dense run the pairs that did. A history in which
 /// writers never meet is linearizable on a store without any concurrency control. Never finds a violation.
 /// </summary>
-internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableArray<Avoidance> avoid, bool isDense)
+internal sealed class CollisionChecker(
+    ImmutableArray<MixPart> parts, ImmutableArray<Avoidance> avoid, ImmutableArray<RaceFile> races, bool isDense)
     : IChecker
 {
     private const int MostNamed = 5;
@@ -29,6 +30,10 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
         {
             var name = part.Kind.Name;
             var requests = ListRequests(OwnHistory.Of(run.History, part.Kind.Letter));
+            var pairs = isDense || !races.IsEmpty ? CollisionPair.ListAll(part.Workload, avoid, races) : [];
+            var unsent = ListUntestedRows(part.Workload, pairs, requests);
+            untested.AddRange(unsent);
+            doubts.AddRange(unsent.Where(row => row.Reason == UntestedReason.NotReached).Select(CreateDoubt));
             var writes = requests.FindAll(request => request is { IsOk: true, Writes: true });
             if (writes.Count == 0)
                 continue;
@@ -36,10 +41,10 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
             counts[PairCounts.Writes(name)] = writes.Count;
             if ((counts[PairCounts.Overlapping(name)] = met.Distinct().Count()) == 0)
                 lonely.Add(name);
-            if (!isDense || CollisionPair.ListAll(part.Workload, avoid) is not { Count: > 0 } pairs)
+            if (!isDense || pairs.Count == 0)
                 continue;
             var wanted = pairs.Select(pair => pair.Name).Distinct().ToList();
-            var missed = wanted.Except(ListMet(requests, part.Workload)).ToList();
+            var missed = wanted.Except(ListMet(requests, part.Workload).Select(one => one.Name)).ToList();
             counts[PairCounts.Pairs(name)] = wanted.Count;
             counts[PairCounts.Met(name)] = wanted.Count - missed.Count;
             if (missed.Count > 0)
@@ -66,6 +71,33 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
         return new CheckResult(Name, verdict, [.. doubts], counts.ToImmutable()) { NotTested = [.. untested] };
     }
 
+    /// <summary>The user's rows that never got an answer while they overlapped another request.</summary>
+    private List<Untested> ListUntestedRows(MixedWorkload workload, List<CollisionPair> pairs, List<Request> requests)
+    {
+        if (races.IsEmpty || workload.Collisions is not { } table)
+            return [];
+        var (added, planned) = (new AddedPairs(pairs), pairs.SelectMany(pair => pair.Rows).ToHashSet());
+        var answered =
+            from meeting in ListMet(requests, workload)
+            let pair = added.Find(meeting.Group)
+            where pair?.Name == meeting.Name && (meeting.AreBothOk || pair.Rows.Length == 1)
+            from row in pair.Rows
+            select row;
+        return
+        [
+            .. from row in RaceTable.Read(table, races).SelectMany(subject => subject.Rows).Except(answered)
+               where row.Origin is not null
+               let place = FormattableString.Invariant($"{row.Origin!.File}:{row.Origin.Line}")
+               let request = CallText.Shorten(row.Request)
+               select planned.Contains(row)
+                   ? new Untested(UntestedReason.NotReached, place, $"{request} never succeeded in a race")
+                   : new Untested(UntestedReason.Avoided, place, $"known issues avoid every pair of {request}"),
+        ];
+    }
+
+    private static Finding CreateDoubt(Untested row) =>
+        new(CoverageKinds.RaceNotReached, $"{row.Name}: {row.Why}.") { IsDoubt = true, Subject = row.Name };
+
     private Finding? FindTooFew(ImmutableSortedDictionary<string, long>.Builder counts)
     {
         var (met, planned) = (Sum(PairCounts.Met), Sum(PairCounts.Pairs));
@@ -81,13 +113,14 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
         $"{missed.Count} of {wanted} pairs never overlapped, such as {string.Join("; ", missed.Take(MostNamed))}");
 
     /// <summary>The node may refuse one request of a pair for the conflict.</summary>
-    private static IEnumerable<PairName> ListMet(List<Request> requests, MixedWorkload workload) =>
+    private static IEnumerable<Meeting> ListMet(List<Request> requests, MixedWorkload workload) =>
         from both in FindOverlaps(requests.FindAll(request => Round.SubjectOf(request.Sent.Key) is not null))
         where both.First.IsOk || both.Second.IsOk
-        select PairName.Of(
+        let name = PairName.Of(
             Round.SubjectOf(both.First.Sent.Key)!,
             workload.CommandsOf(both.First.Sent)[0],
-            workload.CommandsOf(both.Second.Sent)[0]);
+            workload.CommandsOf(both.Second.Sent)[0])
+        select new Meeting(name, both.First.Sent.Key!, both.First.IsOk && both.Second.IsOk);
 
     private static IEnumerable<(Request First, Request Second)> FindOverlaps(List<Request> requests) =>
         from key in requests.SelectMany(KeysOf, (request, key) => (request, key)).GroupBy(x => x.key, x => x.request)
@@ -121,6 +154,8 @@ internal sealed class CollisionChecker(ImmutableArray<MixPart> parts, ImmutableA
 
         return requests;
     }
+
+    private sealed record Meeting(PairName Name, string Group, bool AreBothOk);
 
     private sealed record Request(Invocation Sent, long Begin, long End, bool IsOk, bool Writes);
 }

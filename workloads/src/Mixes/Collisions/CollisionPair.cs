@@ -14,8 +14,15 @@ internal sealed record CollisionPair(
 {
     public PairName Name { get; } = PairName.Of(Subject.Name, First.Kind.Name, Second.Kind.Name);
 
+    /// <summary>Its two rows, or the one that races itself.</summary>
+    public required ImmutableArray<CollisionRow> Rows { get; init; }
+
+    /// <summary>Whether a user wrote one of them.</summary>
+    public bool IsAdded => Rows.Any(row => row.Origin is not null);
+
     /// <summary>Every pair of a workload that known issues do not avoid.</summary>
-    public static List<CollisionPair> ListAll(MixedWorkload workload, ImmutableArray<Avoidance> avoid)
+    public static List<CollisionPair> ListAll(
+        MixedWorkload workload, ImmutableArray<Avoidance> avoid, ImmutableArray<RaceFile> races)
     {
         if (workload.Collisions is not { } table)
             return [];
@@ -24,7 +31,7 @@ internal sealed record CollisionPair(
         var kinds = new Dictionary<string, RequestKind>(StringComparer.Ordinal);
         return
         [
-            .. from subject in table.Subjects
+            .. from subject in RaceTable.Read(table, races)
                from first in subject.Rows.Index()
                from second in subject.Rows.Skip(first.Index)
                where !(first.Item.IsPassive && second.IsPassive)
@@ -46,7 +53,10 @@ internal sealed record CollisionPair(
                 [
                     .. subject.After.Select(request => Step(request)).Concat(reads.OfType<CollisionStep>())
                         .DistinctBy(step => (step.Request, step.IsCrossed)),
-                ]);
+                ])
+            {
+                Rows = first == second ? [first] : [first, second],
+            };
         }
 
         CollisionStep? ReadOf(CollisionRow row, bool isCrossed) => row.Read is null ? null : Step(row.Read, isCrossed);
@@ -54,7 +64,7 @@ internal sealed record CollisionPair(
         CollisionStep Step(string request, bool isCrossed = false)
         {
             if (!kinds.TryGetValue(request, out var kind))
-                kinds[request] = kind = workload.KindOf(table.Create("sample", request, _ => "1"));
+                kinds[request] = kind = workload.KindOf(table.Create(RaceSample.Group, request, RaceSample.Fill));
             return new CollisionStep(request, kind, isCrossed);
         }
     }

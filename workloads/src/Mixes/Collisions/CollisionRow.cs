@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Workloads.Requests;
+
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>One kind of request that can be half of a pair.</summary>
@@ -7,4 +9,7 @@ internal sealed record CollisionRow(string Request, string? Read = null)
 {
     /// <summary>Whether it reads or waits, so that it is only paired with a request that does not.</summary>
     public bool IsPassive { get; init; }
+
+    /// <summary>Null for a shipped row.</summary>
+    public RowOrigin? Origin { get; init; }
 }

@@ -4,12 +4,17 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>The requests of one protocol that are released against each other.</summary>
-/// <param name="Subjects">What they meet on.</param>
+/// <param name="Protocol">Its name in the tables.</param>
 /// <param name="Create">
 /// Makes an operation from the name of its keys, a request, and the function that gives each placeholder's text.
 /// </param>
+/// <param name="Check">
+/// Throws a <see cref="FormatException"/> if the model could not check a request that a user adds to a subject.
+/// </param>
 internal sealed record CollisionTable(
-    ImmutableArray<CollisionSubject> Subjects, Func<string, string, Func<string, string>, Invocation> Create)
+    string Protocol,
+    Func<string, string, Func<string, string>, Invocation> Create,
+    Action<CollisionSubject, string> Check)
 {
     /// <summary>The kinds of names that the protocol does not allow.</summary>
     public ImmutableArray<string> IllegalNames { get; init; } = [];

@@ -1,85 +1,129 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>Reads one protocol of <c>races.txt</c>. Nothing is drawn: each choice of a variable makes a row.</summary>
-internal sealed class RaceTable
+/// <summary>Reads the races of one protocol: those of <c>races.txt</c>, and then the user's.</summary>
+internal sealed partial class RaceTable
 {
-    private const string Resource = "requests/races.txt";
+    private const string Resource = "requests/races.txt", Receipt = "${receipt}";
+    private const int MaxAdded = 300;
 
-    private static readonly string[] Keywords = ["protocol", "section", "let", "first", "race", "watch", "last"];
-
-    /// <summary>The placeholders that a <see cref="Round"/> fills.</summary>
-    private static readonly string[] OfRound =
-        ["group", "key", "other", "a", "b", "c", "value", "canary", "id", "size", "receipt"];
-
-    private readonly Dictionary<string, List<string>> _variables = new(StringComparer.Ordinal);
+    private readonly CollisionTable _table;
     private readonly List<CollisionSubject> _subjects = [];
+    private int _current, _added;
 
-    public static ImmutableArray<CollisionSubject> ReadShipped(string protocol)
+    private RaceTable(CollisionTable table) => _table = table;
+
+    /// <summary>A section's name becomes part of the names of keys, tables, queues and buckets.</summary>
+    [GeneratedRegex("^[a-z0-9][a-z0-9-]{0,29}(?<!-)$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex SectionName { get; }
+
+    private CollisionSubject Subject
     {
-        using var text = new StreamReader(typeof(RaceTable).Assembly.GetManifestResourceStream(Resource)!);
-        return Read(text.ReadToEnd(), protocol);
+        get => _subjects[_current];
+        set => _subjects[_current] = value;
     }
 
-    /// <exception cref="MalformedInputException">A line is wrong.</exception>
-    public static ImmutableArray<CollisionSubject> Read(string text, string protocol)
+    /// <exception cref="MalformedInputException">A line is wrong, or the model cannot check it.</exception>
+    public static ImmutableArray<CollisionSubject> Read(CollisionTable table, IEnumerable<RaceFile> files)
     {
-        var (table, current) = (new RaceTable(), "");
-        foreach (var (number, line) in TableLines.Read(text, Keywords.Contains))
+        using var text = new StreamReader(typeof(RaceTable).Assembly.GetManifestResourceStream(Resource)!);
+        var (reader, shipped) = (new RaceTable(table), new RaceVariables(shipped: null));
+        reader.Add(new RaceFile(Resource, text.ReadToEnd()), shipped, isShipped: true);
+        foreach (var file in files)
+            reader.Add(file, new RaceVariables(shipped), isShipped: false);
+        var lone = reader._subjects.Find(subject => subject.Rows.All(row => row.IsPassive))?.Rows[0].Origin;
+        return lone is null
+            ? [.. reader._subjects]
+            : throw new MalformedInputException(lone.File, lone.Line, "the row has nothing to watch: add a race row");
+    }
+
+    private void Add(RaceFile file, RaceVariables variables, bool isShipped)
+    {
+        var statements = TableStatement.ReadAll(file.Text)
+            .Where(one => one.Protocol == _table.Protocol && (one.IsAmongRaces || one.Keyword == "let"));
+        foreach (var statement in statements)
         {
-            var (keyword, rest) = TableReader.SplitWord(line);
             try
             {
-                if (keyword == "protocol" && RequestTable.Protocols.Contains(rest))
-                    current = rest;
-                else if (current == protocol)
-                    table.Add(keyword, rest);
+                Add(statement, variables, isShipped ? null : new RowOrigin(file.Name, statement.Line, 0));
             }
             catch (FormatException failure)
             {
-                throw new MalformedInputException(Resource, number, failure.Message, failure);
+                throw new MalformedInputException(file.Name, statement.Line, failure.Message, failure);
             }
         }
-
-        return [.. table._subjects];
     }
 
-    private void Add(string keyword, string rest)
+    private void Add(TableStatement statement, RaceVariables variables, RowOrigin? origin)
     {
-        switch (keyword, _subjects.LastOrDefault())
+        switch (statement.Keyword)
         {
-            case ("let", _) when rest.Split('=', 2, StringSplitOptions.TrimEntries) is [var name, var choices]:
-                _variables[name] = [.. TableLines.SplitChoices(choices).SelectMany(Expand)];
+            case "let":
+                variables.Define(statement.Text);
                 break;
-            case ("section", _)
-                when rest.Split(' ') is [var name, .. ([] or ["swapped"] or ["swapped", "apart"]) and var options]:
-                _subjects.Add(new(name, [], [], []) { IsCrossed = options is not [], SpansGroups = options is [_, _] });
+            case "section":
+                BeginSection(statement.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries));
                 break;
-            case ("first", { } subject):
-                _subjects[^1] = subject with { Setup = subject.Setup.AddRange(Expand(rest)) };
-                break;
-            case ("last", { } subject):
-                _subjects[^1] = subject with { After = subject.After.AddRange(Expand(rest)) };
-                break;
-            case ("race" or "watch", { } subject):
-                var rows = Expand(rest).Select(row => row.Split(" => ", 2)).Select(parts =>
-                    new CollisionRow(parts[0], parts.ElementAtOrDefault(1)) { IsPassive = keyword == "watch" });
-                _subjects[^1] = subject with { Rows = subject.Rows.AddRange(rows) };
+            case "first" or "race" or "watch" or "last":
+                foreach (var row in variables.Expand(statement.Text))
+                    AddRow(statement.Keyword, row, origin);
                 break;
             default:
-                throw new FormatException("the line is not one of a table of races: see docs/request-tables.md");
+                throw new FormatException($"{statement.Keyword} cannot stand in a section with races: "
+                    + "use first, race, watch or last, or move the line to another section");
         }
     }
 
-    private IEnumerable<string> Expand(string line) => TableReader.Expand(line).SelectMany(row =>
-        Placeholders.List(row).Except(OfRound, StringComparer.Ordinal).FirstOrDefault() switch
+    private void BeginSection(string[] words)
+    {
+        if (words is not [var name, .. ([] or ["swapped"] or ["swapped", "apart"]) and var options]
+            || !SectionName.IsMatch(name))
         {
-            null => [row],
-            var name when _variables.TryGetValue(name, out var choices) =>
-                choices.SelectMany(choice => Expand(Placeholders.Replace(row, one => one == name ? choice : null))),
-            var name => throw new FormatException($"${{{name}}} is not defined: define it above with let"),
-        });
+            throw new FormatException("the heading is wrong for races: write section NAME [swapped [apart]], "
+                + "with a name of up to 30 lower-case letters, digits and dashes");
+        }
+
+        var (isCrossed, spansGroups) = (options is not [], options is [_, _]);
+        if (!_subjects.Exists(subject => subject.Name == name))
+            _subjects.Add(new(name, [], [], []) { IsCrossed = isCrossed, SpansGroups = spansGroups });
+        _current = _subjects.FindIndex(subject => subject.Name == name);
+        if (isCrossed && (Subject.IsCrossed, Subject.SpansGroups) != (isCrossed, spansGroups))
+            throw new FormatException($"the section {name} exists with other options: choose another name");
+    }
+
+    private void AddRow(string keyword, string text, RowOrigin? origin)
+    {
+        var (requests, isPaired) = (TableLines.Split(text, " => ").ToList(), keyword is "race" or "watch");
+        if (requests.Count > (isPaired ? 2 : 1))
+            throw new FormatException("=> is misplaced: write it once, as in race REQUEST => READ");
+        if (origin is not null)
+            Check(requests, isPaired);
+        var row = new CollisionRow(requests[0], requests.ElementAtOrDefault(1))
+        {
+            IsPassive = keyword == "watch",
+            Origin = origin,
+        };
+        Subject = keyword switch
+        {
+            "first" => Subject with { Setup = Subject.Setup.Add(text) },
+            "last" => Subject with { After = Subject.After.Add(text) },
+            _ => Subject with { Rows = Subject.Rows.Add(row) },
+        };
+    }
+
+    private void Check(List<string> requests, bool isPaired)
+    {
+        if (++_added > MaxAdded)
+            throw new FormatException($"the races of {_table.Protocol} have over {MaxAdded} rows: remove some");
+        var hasReceipt = isPaired && Subject.Setup.Any(row => TableReader.SplitWord(row).Word == "ReceiveMessage");
+        if (requests.Skip(hasReceipt ? 1 : 0).Any(request => request.Contains(Receipt, StringComparison.Ordinal)))
+            throw new FormatException($"there is no {Receipt} here: use it in a race row below first ReceiveMessage");
+        foreach (var request in requests)
+            _table.Check(Subject, request);
+    }
 }

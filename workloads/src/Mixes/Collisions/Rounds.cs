@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Names;
@@ -21,6 +20,10 @@ internal sealed class Rounds
     /// <summary>Requests of one kind conflict most often, and crossed ones are few.</summary>
     private const int SameKindWeight = 3, CrossedWeight = 4;
 
+    /// <summary>One of so many rounds is for the user's races, if there are any.</summary>
+    private const int AddedOneIn = 3;
+
+    private readonly AddedPairs _added;
     private readonly CollisionTable _table;
     private readonly WorkloadTools _tools;
     private readonly List<CollisionPair> _deck;
@@ -33,11 +36,15 @@ internal sealed class Rounds
     private int _left;
     private int _begun;
     private int _finished;
+    private int _nextAdded = AddedPairs.FirstNumber;
 
-    public Rounds(MixedWorkload workload, WorkloadTools tools, ImmutableArray<Avoidance> avoid)
+    public Rounds(
+        MixedWorkload workload, WorkloadTools tools, ImmutableArray<Avoidance> avoid, ImmutableArray<RaceFile> races)
     {
         (_table, _tools) = (workload.Collisions!, tools);
-        var pairs = CollisionPair.ListAll(workload, avoid);
+        var pairs = CollisionPair.ListAll(workload, avoid, races);
+        _added = new AddedPairs(pairs);
+        pairs.RemoveAll(pair => pair.IsAdded);
         _deck = [.. pairs, .. pairs.SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair) - 1))];
         _left = pairs.Count;
         var unused = avoid.SelectMany(avoided => avoided.Names).Concat(_table.IllegalNames).ToList();
@@ -78,6 +85,12 @@ internal sealed class Rounds
 
     private Round? TryBegin(Func<RequestKind, bool> admits)
     {
+        if (!_added.IsEmpty && _tools.Random.Next(AddedOneIn) == 0)
+        {
+            var number = _nextAdded++;
+            return TryOpen(number, _added[number], admits);
+        }
+
         if (_deck.Count == 0)
             return null;
         if (_left == 0)
@@ -86,14 +99,19 @@ internal sealed class Rounds
         // A pair that this client may not begin stays for another, and does not hold up the rest.
         var place = _tools.Random.Next(_left);
         var pair = _deck[place];
-        var group = string.Create(CultureInfo.InvariantCulture, $"{_tools.Keys.Name(_begun)}-{pair.Subject.Name}");
-        var round = new Round(group, pair, _tools.Random.Pick(_names), _table, _tools);
-        if (!round.IsAdmitted(admits))
+        if (TryOpen(_begun, pair, admits) is not { } round)
             return null;
         _begun++;
         _left--;
         (_deck[place], _deck[_left]) = (_deck[_left], pair);
-        return _open[group] = round;
+        return round;
+    }
+
+    private Round? TryOpen(int number, CollisionPair pair, Func<RequestKind, bool> admits)
+    {
+        var group = $"{_tools.Keys.Name(number)}-{pair.Subject.Name}";
+        var round = new Round(group, pair, _tools.Random.Pick(_names), _table, _tools);
+        return round.IsAdmitted(admits) ? _open[group] = round : null;
     }
 
     private void Finish(Round round)

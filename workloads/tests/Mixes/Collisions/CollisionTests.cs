@@ -13,6 +13,14 @@ public class CollisionTests
 {
     private const string Redis = "redis-model";
 
+    private static readonly RaceFile Added = new("mine", """
+        protocol redis
+        section string
+        race set ${key}  "a; é"
+        section own
+        race SETNX ${key} 'b => c' => GET ${key}
+        """);
+
     [TestCase(Redis, 6_000)]
     [TestCase("dynamodb-model", 800)]
     [TestCase("sqs-model", 800)]
@@ -71,7 +79,8 @@ public class CollisionTests
 
         Assert.That(
             driver.CheckModel().Findings.Select(finding => Round.SubjectOf(finding.Key)).Distinct(),
-            Is.SupersetOf(RedisCollisions.Table.Subjects.Select(subject => subject.Name).Except(["blocked-read"])));
+            Is.SupersetOf(RaceTable.Read(RedisCollisions.Table, [])
+                .Select(subject => subject.Name).Except(["blocked-read"])));
     }
 
     [Test]
@@ -114,6 +123,37 @@ public class CollisionTests
         Assert.That(
             CollisionNames.FindUnknown(new Avoidance { Pairs = [pair], Names = names is null ? [] : [names] }) is null,
             Is.EqualTo(isKnown));
+
+    [Test]
+    public void A_short_run_sends_each_added_row()
+    {
+        using var driver = new RoundDriver(Redis, [Added], []);
+        driver.Run(100, Acknowledge);
+
+        Assert.That(driver.History.Select(one => one.Value[0][2].Text), Is.SupersetOf(["a; é", "b => c"]));
+        Assert.That(driver.CountCollisions().NotTested.Select(item => item.Name), Has.None.StartsWith(Added.Name));
+    }
+
+    [Test]
+    public void An_added_row_that_always_fails_is_unknown_although_its_command_succeeds_in_other_rows()
+    {
+        using var driver = new RoundDriver(Redis, [Added], []) { Fails = one => one.Value[0][2].Text == "a; é" };
+        driver.Run(500, Acknowledge);
+
+        var doubt = driver.CountCollisions().Findings.Single();
+
+        Assert.That((doubt.Kind, doubt.Subject, doubt.IsDoubt), Is.EqualTo(("race-not-reached", "mine:3", true)));
+    }
+
+    [Test]
+    public void An_added_row_that_known_issues_avoid_is_listed()
+    {
+        using var driver = new RoundDriver(Redis, [Added], [new Avoidance { Commands = ["SETNX"] }]);
+
+        var avoided = driver.CountCollisions().NotTested.Where(item => item.Reason == UntestedReason.Avoided);
+
+        Assert.That(avoided.Select(item => item.Name), Is.EqualTo(["mine:5"]));
+    }
 
     private static OperationValue[] Acknowledge(Invocation[] requests) => Array.ConvertAll(requests, request =>
         WithReplies(request, _ => OperationValue.Of("""{"Messages":[{"ReceiptHandle":"r"}]}""")));

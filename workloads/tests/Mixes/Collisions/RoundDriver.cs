@@ -16,14 +16,20 @@ internal sealed class RoundDriver : IDisposable
 {
     private readonly CanaryCodec _codec = new(1);
     private readonly ImmutableArray<Avoidance> _avoid;
+    private readonly ImmutableArray<RaceFile> _races;
     private readonly MixPart _part;
 
     public RoundDriver(string workload, params ImmutableArray<Avoidance> avoid)
+        : this(workload, [], avoid)
+    {
+    }
+
+    public RoundDriver(string workload, ImmutableArray<RaceFile> races, ImmutableArray<Avoidance> avoid)
     {
         var kind = WorkloadCatalogue.Find(workload)[0];
         var tools = new WorkloadTools(kind, new SeededRandom(1), _codec);
-        (_avoid, _part) = (avoid, new MixPart(kind, kind.Create(tools)));
-        Rounds = new Rounds(_part.Workload, tools, avoid);
+        (_avoid, _races, _part) = (avoid, races, new MixPart(kind, kind.Create(tools)));
+        Rounds = new Rounds(_part.Workload, tools, avoid, races);
     }
 
     public Rounds Rounds { get; }
@@ -32,6 +38,8 @@ internal sealed class RoundDriver : IDisposable
 
     /// <summary>Whether the second request of a pair is sent before the first has its reply.</summary>
     public bool Overlaps { get; init; } = true;
+
+    public Predicate<Invocation> Fails { get; init; } = _ => false;
 
     private RunRecord Record => new() { History = new History(History) };
 
@@ -60,14 +68,15 @@ internal sealed class RoundDriver : IDisposable
     public CheckResult CheckModel() => _part.Workload.Checkers[0].Check(Record, CancellationToken.None);
 
     public CheckResult CountCollisions() =>
-        new CollisionChecker([_part], _avoid, isDense: true).Check(Record, CancellationToken.None);
+        new CollisionChecker([_part], _avoid, _races, isDense: true).Check(Record, CancellationToken.None);
 
     public void Dispose() => _codec.Dispose();
 
     private void Complete(int process, Invocation invocation, OperationValue reply)
     {
-        Add(process, OperationType.Ok, invocation, reply);
-        Rounds.Completed(invocation, new Completion(OperationType.Ok, reply));
+        var type = Fails(invocation) ? OperationType.Fail : OperationType.Ok;
+        Add(process, type, invocation, reply);
+        Rounds.Completed(invocation, new Completion(type, reply));
     }
 
     private void Add(int process, OperationType type, Invocation invocation, OperationValue value) =>

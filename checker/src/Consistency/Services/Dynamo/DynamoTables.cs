@@ -70,7 +70,7 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
         };
     }
 
-    private static IEnumerable<string> NamesIn(JsonObject request) => request["RequestItems"] is JsonObject batch
+    public static IEnumerable<string> NamesIn(JsonObject request) => request["RequestItems"] is JsonObject batch
         ? batch.Select(table => table.Key)
         : PartsOf(request).Select(part => part["TableName"]?.ToString()).OfType<string>();
 

@@ -1,0 +1,56 @@
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
+
+/// <summary>The variables of races, as one file sees them. Nothing is drawn: each choice makes a row.</summary>
+/// <param name="shipped">The variables that the file's own hide.</param>
+internal sealed class RaceVariables(RaceVariables? shipped)
+{
+    private const int MaxRows = 1000, MaxLength = 16 << 10, MaxDepth = 32;
+
+    /// <summary>Each has its choices, or the reason why only twins can use it.</summary>
+    private readonly Dictionary<string, (List<string>? Choices, string? Problem)> _own = new(StringComparer.Ordinal);
+
+    /// <summary>A wrong choice fails only where a race uses it, because the variable may be meant for twins.</summary>
+    public void Define(string definition)
+    {
+        var (name, choices) = TableReader.SplitDefinition("let", definition);
+        try
+        {
+            _own[name] = RaceSample.Find(name) is null && !_own.ContainsKey(name)
+                ? (Limit(choices.SelectMany(Expand)), null)
+                : (null, $"{name} is already defined: give your variable another name");
+        }
+        catch (FormatException failure)
+        {
+            _own[name] = (null, $"in ${{{name}}}, {failure.Message}");
+        }
+    }
+
+    /// <summary>The rows of a line, with only the placeholders that a <see cref="Round"/> fills.</summary>
+    /// <exception cref="FormatException">A variable is unknown or wrong, or there is too much.</exception>
+    public List<string> Expand(string line) => Limit(Substitute(line, depth: 0));
+
+    private static List<string> Limit(IEnumerable<string> rows) =>
+        rows.Take(MaxRows + 1).ToList() is { Count: <= MaxRows } all
+            ? all
+            : throw new FormatException($"the line makes over {MaxRows} rows: give it fewer choices");
+
+    private IEnumerable<string> Substitute(string line, int depth)
+    {
+        if (line.Length > MaxLength || depth > MaxDepth)
+            throw new FormatException($"the row has over 16 KiB or {MaxDepth} variables: shorten it");
+        return TableReader.Expand(line).SelectMany(row =>
+            Placeholders.List(row).FirstOrDefault(IsVariable) is not { } name
+                ? [row]
+                : Find(name).SelectMany(choice =>
+                    Substitute(Placeholders.Replace(row, one => one == name ? choice : null), depth + 1)));
+    }
+
+    private bool IsVariable(string name) => _own.ContainsKey(name) || RaceSample.Find(name) is null;
+
+    private List<string> Find(string name) => _own.TryGetValue(name, out var variable)
+        ? variable.Choices ?? throw new FormatException(variable.Problem)
+        : shipped?.Find(name) ?? throw new FormatException(
+            $"${{{name}}} is not defined for races: use ${{key}}, ${{other}} or ${{value}}, or define it with let");
+}
