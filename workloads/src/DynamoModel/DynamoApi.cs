@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -32,7 +33,7 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private static readonly Paging Pages = new("Limit", "ExclusiveStartKey", "LastEvaluatedKey", "Items");
 
-    private readonly JsonEndpoint _endpoint = new(server, "DynamoDB_20120810", limit);
+    private readonly JsonEndpoint _endpoint = new(server, RequestTable.Dynamo, limit);
 
     public static ServiceRequest Creation => new("CreateTable", JsonNode.Parse(Definition)!.AsObject());
 

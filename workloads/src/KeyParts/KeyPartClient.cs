@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Services;
 
@@ -15,8 +16,8 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
     private const string Table = "key-parts", Queue = "key-parts.fifo", Value = "1";
 
     private readonly IRedisClient _redis = RedisClients.Create(ClientKind.Raw, node.Redis, TimeProvider.System);
-    private readonly JsonEndpoint _dynamo = new(node.Dynamo, "DynamoDB_20120810", limit);
-    private readonly JsonEndpoint _sqs = new(node.Sqs, "AmazonSQS", limit);
+    private readonly JsonEndpoint _dynamo = new(node.Dynamo, RequestTable.Dynamo, limit);
+    private readonly JsonEndpoint _sqs = new(node.Sqs, RequestTable.Sqs, limit);
     private readonly Lazy<ObjectBucket> _bucket = new(() => new ObjectBucket(node.S3, limit));
 
     public bool IsUsable => !_redis.IsLost;

@@ -78,9 +78,6 @@ internal sealed class RequestFile
         return [.. parts, text[start..].Trim()];
     }
 
-    private static (string Word, string Others) SplitWord(string text) =>
-        text.Split(' ', 2, StringSplitOptions.TrimEntries) is [var word, var others] ? (word, others) : (text, "");
-
     private static int ParseNumber(string keyword, string text, int max) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= max
             ? number
@@ -92,7 +89,7 @@ internal sealed class RequestFile
 
     private void Add(string line)
     {
-        switch (SplitWord(line))
+        switch (TableReader.SplitWord(line))
         {
             case ("rounds", var count):
                 Rounds = ParseNumber("rounds", count, MaxRounds);
@@ -141,7 +138,7 @@ internal sealed class RequestFile
 
     private Request ParseRequest(string text)
     {
-        var (operation, arguments) = SplitWord(text);
+        var (operation, arguments) = TableReader.SplitWord(text);
         if (operation is "" || !operation.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '_'))
             throw new FormatException("a request has no operation: begin it with one, such as GET or PutItem");
         var unknown = Placeholders.List(text)

@@ -49,8 +49,7 @@ internal sealed class RowSender(INode node, TimeProvider time) : IAsyncDisposabl
 
     private static async Task<JsonNode?> SendRedisAsync(RespClient client, List<Request> side, CancellationToken stop)
     {
-        var commands = side.ConvertAll(request => new RespCommand(
-            [.. RedisWords.List(request).Select(word => new ReadOnlyMemory<byte>(Encoding.Latin1.GetBytes(word)))]));
+        var commands = side.ConvertAll(request => RedisWords.Encode(RedisWords.List(request)));
         var exchange = await client.ExchangeAsync(commands, Timeout, stop);
         stop.ThrowIfCancellationRequested();
         return exchange is RespExchange.Answered answered

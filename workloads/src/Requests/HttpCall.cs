@@ -100,7 +100,8 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
     private static IEnumerable<(string Name, string Value)> List(JsonNode? members, string prefix) =>
         (members as JsonObject ?? []).Select(member => (prefix + member.Key, $"{member.Value}"));
 
-    private static HttpCall CreateS3(string operation, JsonObject json)
+    /// <exception cref="FormatException">The operation or a parameter is unknown.</exception>
+    public static HttpCall CreateS3(string operation, JsonObject json)
     {
         if (!S3Calls.TryGetValue(operation, out var form))
             throw new FormatException($"the S3 operation {operation} is unknown: send it in an HTTP row");

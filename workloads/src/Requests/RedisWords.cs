@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
@@ -59,6 +60,9 @@ internal static partial class RedisWords
             : $"\"{string.Concat(word.Select(Escape))}\"";
 
     public static List<string> List(Request request) => [request.Operation, .. Split(request.Arguments)];
+
+    public static RespCommand Encode(List<string> words) =>
+        new([.. words.Select(word => new ReadOnlyMemory<byte>(Encoding.Latin1.GetBytes(word)))]);
 
     /// <summary>The commands that carry one group of requests. Keys are the words with the namespace.</summary>
     public static List<List<string>> Wrap(List<Request> group, string space)

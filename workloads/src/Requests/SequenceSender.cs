@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Workloads.Aws;
@@ -66,8 +65,7 @@ internal sealed class SequenceSender(
 
     private async Task<IEnumerable<Reply>> SendRedisAsync(RespClient redis, List<Request> group, CancellationToken stop)
     {
-        var commands = RedisWords.Wrap(group, space).ConvertAll(words =>
-            new RespCommand([.. words.Select(word => new ReadOnlyMemory<byte>(Encoding.Latin1.GetBytes(word)))]));
+        var commands = RedisWords.Wrap(group, space).ConvertAll(RedisWords.Encode);
         var exchange = await redis.ExchangeAsync(commands, Timeout, stop);
         if (exchange is not RespExchange.Answered { Reply: var whole })
             return group.Select(one => Reply.Lose(one, (exchange as RespExchange.NoAnswer)?.Reason ?? "no connection"));

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.S3;
 using Elastickv.Jepsen.Workloads.Aws;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.Services;
 
@@ -27,14 +28,7 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
     private static readonly string[] Replies =
         [NoSuchKey, "InvalidRange", "PreconditionFailed", "InvalidRequest", "BucketAlreadyOwnedByYou"];
 
-    private static readonly (string Member, string Parameter)[] ListParameters =
-        [("Prefix", "prefix"), ("StartAfter", "start-after"), ("MaxKeys", "max-keys"), (Token, "continuation-token")];
-
     private static readonly Paging Pages = new("MaxKeys", Token, $"Next{Token}", "Contents");
-
-    private static readonly (string Member, string Header, string Prefix)[] Headers =
-        [("Range", "Range", ""), ("IfNoneMatch", "If-None-Match", ""),
-            ("CopySource", "x-amz-copy-source", $"/{Bucket}/")];
 
     public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
         Pages.AskAsync(request, page => AskOnceAsync(page, isRead, cancellationToken));
@@ -110,27 +104,17 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private HttpRequestMessage ToHttp(ServiceRequest request)
     {
-        var body = request.Body;
-        var query = ListParameters.Where(one => body[one.Member] is not null)
-            .Select(one => $"&{one.Parameter}={Uri.EscapeDataString($"{body[one.Member]}")}");
-        var key = string.Join('/', $"{body["Key"]}".Split('/').Select(Uri.EscapeDataString));
-        var (method, target) = request.Operation switch
-        {
-            "CreateBucket" => (HttpMethod.Put, ""),
-            "DeleteBucket" => (HttpMethod.Delete, ""),
-            "ListObjectsV2" => (HttpMethod.Get, $"?list-type=2{string.Concat(query)}"),
-            "GetObject" => (HttpMethod.Get, $"/{key}"),
-            "HeadObject" => (HttpMethod.Head, $"/{key}"),
-            "DeleteObject" => (HttpMethod.Delete, $"/{key}"),
-            _ => (HttpMethod.Put, $"/{key}"),
-        };
-        var message = new HttpRequestMessage(method, new Uri($"http://{server}/{body["Bucket"] ?? Bucket}{target}"));
-        foreach (var (member, header, prefix) in Headers.Where(one => body[one.Member] is not null))
-            message.Headers.Add(header, $"{prefix}{body[member]}");
+        var body = request.Body.DeepClone().AsObject();
+        body.Remove("Body", out var text);
+        body.Remove("Size", out var size);
+        body[S3Bucket.Member] ??= Bucket;
+        if (body["CopySource"] is { } source)
+            body["CopySource"] = $"/{Bucket}/{source}";
+        var message = HttpCall.CreateS3(request.Operation, body).CreateMessage(server);
 
         // HttpClient resends a request without content if its connection breaks, so even a deletion has some.
-        if (method == HttpMethod.Put || method == HttpMethod.Delete)
-            message.Content = new ByteArrayContent(S3Bodies.Create($"{body["Body"]}", 0, (int?)body["Size"] ?? 0));
+        if (message.Method == HttpMethod.Put || message.Method == HttpMethod.Delete)
+            message.Content = new ByteArrayContent(S3Bodies.Create($"{text}", 0, (int?)size ?? 0));
         return message;
     }
 }

@@ -1,11 +1,10 @@
 using System.Net;
-using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Aws;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
@@ -14,9 +13,9 @@ namespace Elastickv.Jepsen.Workloads.Services;
 /// SDK's object model.
 /// </summary>
 /// <param name="server">Where the node speaks it.</param>
-/// <param name="target">What precedes an operation's name in <c>X-Amz-Target</c>.</param>
+/// <param name="protocol"><see cref="RequestTable.Dynamo"/> or <see cref="RequestTable.Sqs"/>.</param>
 /// <param name="limit">How long it waits for an answer.</param>
-internal sealed class JsonEndpoint(IPEndPoint server, string target, TimeSpan limit)
+internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan limit)
 {
     /// <param name="request">What to send.</param>
     /// <param name="isRead">Whether it changes nothing.</param>
@@ -36,26 +35,13 @@ internal sealed class JsonEndpoint(IPEndPoint server, string target, TimeSpan li
                 : ServiceAnswer.Failed(JsonOutcome.Of(error, isRead), error),
         cancellationToken);
 
-    private static JsonObject? Parse(string text)
-    {
-        try
-        {
-            return JsonNode.Parse(text, documentOptions: new() { AllowDuplicateProperties = false }) as JsonObject;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-
     private async Task<JsonObject> PostAsync(ServiceRequest request, CancellationToken cancellationToken)
     {
-        using var message = new HttpRequestMessage(HttpMethod.Post, new Uri($"http://{server}/"));
-        message.Headers.Add("X-Amz-Target", $"{target}.{request.Operation}");
-        message.Content = new StringContent(
-            ServiceHistory.Format(request.Body).Text!, Encoding.UTF8, "application/x-amz-json-1.0");
+        var call = HttpCall.CreateJson(protocol, new(request.Operation, ServiceHistory.Format(request.Body).Text!));
+        using var message = call.CreateMessage(server);
+        message.Content!.Headers.ContentType!.CharSet = "utf-8";
         using var response = await DirectHttp.Client.SendAsync(message, cancellationToken);
-        var body = Parse(await response.Content.ReadAsStringAsync(cancellationToken));
+        var body = ReplyJson.Parse(await response.Content.ReadAsStringAsync(cancellationToken)) as JsonObject;
         if (response.IsSuccessStatusCode)
             return body ?? throw new IOException("the response is not a JSON object");
         throw new AmazonServiceException($"{body?["message"] ?? body?["Message"]}")

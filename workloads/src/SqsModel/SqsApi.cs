@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.SqsModel;
@@ -17,7 +18,7 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
 {
     private const string Url = "QueueUrl";
 
-    private readonly JsonEndpoint _endpoint = new(server, "AmazonSQS", limit);
+    private readonly JsonEndpoint _endpoint = new(server, RequestTable.Sqs, limit);
 
     /// <summary>The objects in a list of a reply.</summary>
     public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
