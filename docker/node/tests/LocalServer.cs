@@ -20,13 +20,7 @@ internal sealed class LocalServer(Process process, IPEndPoint address) : IDispos
         using var port = new ServerPort();
         var address = port.Address;
         var words = command.Replace("PORT", address.Port.ToString(CultureInfo.InvariantCulture)).Split(' ');
-        var program = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
-            .Select(folder => Path.Combine(folder, words[0]))
-            .FirstOrDefault(File.Exists);
-        if (program is null && string.IsNullOrEmpty(Environment.GetEnvironmentVariable(demand)))
-            Assert.Ignore($"{words[0]} is not on the PATH");
-
-        var started = Process.Start(new ProcessStartInfo(program ?? words[0], words[1..])
+        var started = Process.Start(new ProcessStartInfo(InstalledProgram.Require(words[0], demand), words[1..])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

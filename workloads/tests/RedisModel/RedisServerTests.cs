@@ -24,14 +24,7 @@ public sealed class RedisServerTests
     [TestCase(2ul, ClientKind.Strict)]
     public async Task A_real_Redis_gives_the_replies_of_the_model(ulong seed, ClientKind client)
     {
-        var program = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
-            .Select(folder => Path.Combine(folder, "redis-server"))
-            .FirstOrDefault(File.Exists);
-        if (program is null && Environment.GetEnvironmentVariable("ELASTICKV_JEPSEN_NEEDS_REDIS") is { Length: > 0 })
-            Assert.Fail("redis-server is not on the PATH");
-        if (program is null)
-            Assert.Ignore("redis-server is not on the PATH");
-
+        var program = InstalledProgram.RequireRedis();
         using var port = new ServerPort();
         var address = port.Address;
         string[] arguments =

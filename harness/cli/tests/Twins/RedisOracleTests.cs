@@ -1,5 +1,5 @@
-using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Twins;
@@ -13,10 +13,7 @@ internal sealed class RedisOracleTests
     [Test]
     public async Task Each_sequence_meets_an_empty_server_that_takes_no_admin_commands()
     {
-        var isRequired = Environment.GetEnvironmentVariable("ELASTICKV_JEPSEN_NEEDS_REDIS") is { Length: > 0 };
-        if (!isRequired && (await Checkout.RunAsync("sh", "-c", "command -v redis-server")).Code != 0)
-            Assert.Ignore("There is no redis-server on the PATH");
-        var oracle = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
+        var oracle = new RedisOracle(Path.GetDirectoryName(InstalledProgram.RequireRedis()));
 
         await oracle.AskAsync(Sequence, default);
         var replies = await oracle.AskAsync(Sequence, default);

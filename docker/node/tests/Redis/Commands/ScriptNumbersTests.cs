@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
+using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Node.Tests.Redis.Commands;
 
@@ -25,7 +26,7 @@ public sealed class ScriptNumbersTests
     public async Task Generated_numbers_are_formatted_as_by_a_real_Redis()
     {
         using var server = await LocalServer.StartAsync(
-            "redis-server --bind 127.0.0.1 --port PORT", "Ready to accept", "ELASTICKV_JEPSEN_NEEDS_REDIS");
+            $"{InstalledProgram.Redis} --bind 127.0.0.1 --port PORT", "Ready to accept", InstalledProgram.RedisDemand);
         using var client = new TcpClient();
         await client.ConnectAsync(server.Address);
         using var replies = new StreamReader(client.GetStream());
