@@ -1,5 +1,10 @@
+using System.Collections.Concurrent;
+using System.Net;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Derived;
+using Elastickv.Jepsen.Workloads.Tests.Redis;
 using Elastickv.Jepsen.Workloads.Twins;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Requests;
 
@@ -17,6 +22,8 @@ internal sealed class NoiseRuleTests
     [TestCase("admin", "", "{'error':'got 2 want 9'}", "{'error':'got 2 want 11'}", "{'error':'got 2'}")]
     [TestCase("admin", "", "{'error':'collision for dek_id=1 n=1'}", "{'error':'collision for dek_id=2 n=1'}",
         "{'error':'collision for dek_id=1 n=2'}")]
+    [TestCase("admin", "", "{'leader_address':'localhost'}", "{'leader_address':'127.0.0.1:9'}", "{}")]
+    [TestCase("s3", "", "{'UploadId':'a'}", "{'UploadId':'b'}", "{}")]
     public void A_rule_hides_noise_but_not_a_change(
         string protocol, string operation, string reply, string noisy, string changed)
     {
@@ -54,6 +61,68 @@ internal sealed class NoiseRuleTests
         Assert.That(candidate.Except(baseline, minClusters: 2), Is.Empty);
     }
 
-    private static ReplyFilter Create(string protocol) =>
-        new(Shipped.Single(table => table.Protocol == protocol), "tw0000001", "127.0.0.1:9");
+    [TestCase("Retry-After", ExpectedResult = false)]
+    [TestCase("Location", ExpectedResult = false)]
+    [TestCase("ETag", ExpectedResult = true)]
+    public bool Headers_with_delays_or_upload_ids_are_not_compared(string header)
+    {
+        using var response = new HttpResponseMessage(HttpStatusCode.TemporaryRedirect);
+        response.Headers.TryAddWithoutValidation(header, "12345");
+
+        return $"{ReplyJson.From(response, [], isObject: false)}".Contains("12345", StringComparison.Ordinal);
+    }
+
+    [Test]
+    public async Task A_follower_catches_up_between_a_write_and_EXISTS()
+    {
+        using var server = new ScriptedServer();
+        var events = new ConcurrentQueue<string>();
+        var sequence = new RequestSequence(Find("redis"), [new("DEL", "k"), new("EXISTS", "k")]);
+        var sending = new SequenceSender(sequence, "tw0000001", server.Address, server.Address, new FakeTimeProvider())
+        {
+            CatchUp = stop => Task.Run(() => events.Enqueue("catch up"), stop),
+        }.SendAsync(CancellationToken.None);
+
+        using var connection = await server.AcceptAsync();
+        foreach (var name in sequence.Requests.Select(request => request.Operation))
+        {
+            await ScriptedServer.ExpectAsync(connection, $"*2\r\n${name.Length}\r\n{name}\r\n$1\r\nk\r\n");
+            events.Enqueue(name);
+            await ScriptedServer.SendAsync(connection, ":0\r\n");
+        }
+
+        await sending;
+        Assert.That(events, Is.EqualTo(["DEL", "catch up", "EXISTS"]));
+    }
+
+    [Test]
+    public void No_XREAD_of_existing_entries_has_or_derives_a_short_BLOCK()
+    {
+        var blocks =
+            from section in Find("redis").Sections
+            from words in section.Value.Rows.Select(RedisWords.List)
+            where words is ["XREAD", "BLOCK", not "x", .., not "$"]
+            select (words[2], Find("redis").Has("vary", section.Key));
+
+        Assert.That(blocks.Distinct(), Is.EqualTo([("1000", false)]));
+    }
+
+    [Test]
+    public void No_variant_changes_how_many_messages_are_received() => Assert.That(
+        new ArgumentVariants(Find("sqs")).List(new("ReceiveMessage", """{"MaxNumberOfMessages":10,"a":1}"""))
+            .Select(variant => variant.Arguments),
+        Is.Not.Empty.And.All.Contains("\"MaxNumberOfMessages\":10"));
+
+    [Test]
+    public void The_messages_of_a_large_batch_are_never_received()
+    {
+        var later = Find("sqs").Sections.Values.SelectMany(section =>
+            section.Rows.SkipWhile(row => !row.Arguments.Contains("${ten}", StringComparison.Ordinal)));
+
+        Assert.That(later.Select(row => row.Operation), Has.Member("SendMessageBatch").And.No.Member("ReceiveMessage"));
+    }
+
+    private static RequestTable Find(string protocol) => Shipped.Single(table => table.Protocol == protocol);
+
+    private static ReplyFilter Create(string protocol) => new(Find(protocol), "tw0000001", "127.0.0.1:9");
 }

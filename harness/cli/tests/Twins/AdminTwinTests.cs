@@ -14,25 +14,42 @@ internal sealed class AdminTwinTests
     [Test]
     public async Task A_lifecycle_uses_reflection_and_masks_what_belongs_to_one_cluster()
     {
-        using var folder = new TestFolder();
-        var reader = TableReader.ReadShipped();
-        reader.Add("mine", """
-            protocol admin
-            section mine
+        var replies = await SendAsync("""
             first grpc.reflection.v1alpha.ServerReflection.ServerReflectionInfo {"list_services":"*"}
             first EncryptionAdmin.BootstrapEncryption {${deks},${ids},${batch}}
             first RaftAdmin.Configuration {}
             first RESTART without kekFile
             """);
-        var lifecycle = Lifecycle.List(reader.Tables[^1], new SeededRandom(1)).Single(one => one.Name == "mine");
-        var node = new RunSubject(RunSubject.ProcessDriver, BuiltPrograms.Node);
-
-        var replies = await new AdminTwin(node, RandomPlans.Defaults, folder.At("cluster"))
-            .SendAsync(lifecycle.Sequence, Placeholders.ShownNamespace, default);
 
         Assert.That(replies[1].Text, Does.Contain("{\"name\":\"RaftAdmin\"}"));
         Assert.That(replies[2].Text, Is.EqualTo("""{"body":{"applied_index":"*"}}"""));
         Assert.That(replies[3].Text, Does.Contain("\"address\":\"n1:group1\""));
         Assert.That(replies[4].Text, Does.Contain("StartRefused"));
+    }
+
+    [Test]
+    [Category("Slow")]
+    public async Task A_restarted_node_leads_and_has_registered_before_the_next_call()
+    {
+        var replies = await SendAsync("""
+            first ROLLOUT bootstrap enable-storage-envelope
+            first RESTART
+            first RaftAdmin.Status {}
+            first EncryptionAdmin.GetSidecarState {}
+            """);
+
+        Assert.That(replies[3].Text, Does.Contain("\"leader_id\":\"n1\""));
+        Assert.That(replies[4].Text, Does.Contain("\"writer_registry_for_caller\":{\"1\":1,"));
+    }
+
+    private static async Task<List<Reply>> SendAsync(string rows)
+    {
+        using var folder = new TestFolder();
+        var reader = TableReader.ReadShipped();
+        reader.Add("mine", $"protocol admin\nsection mine\n{rows}");
+        var lifecycle = Lifecycle.List(reader.Tables[^1], new SeededRandom(1)).Single(one => one.Name == "mine");
+        var node = new RunSubject(RunSubject.ProcessDriver, BuiltPrograms.Node);
+        return await new AdminTwin(node, RandomPlans.Defaults, folder.At("cluster"))
+            .SendAsync(lifecycle.Sequence, Placeholders.ShownNamespace, default);
     }
 }
