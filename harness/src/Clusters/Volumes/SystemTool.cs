@@ -16,6 +16,7 @@ internal static class SystemTool
         using var process = new Process();
         process.StartInfo = new ProcessStartInfo(tool, arguments)
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
