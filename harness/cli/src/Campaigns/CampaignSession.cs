@@ -48,12 +48,7 @@ internal static class CampaignSession
         await AnnounceAsync(order, folder, journal, output);
         if (!folder.IsResumed && refusal is not null)
             await output.WriteLineAsync(refusal);
-        var campaign = await PrepareAsync(order, output);
-        if (campaign.FillsBudget)
-            campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, signals.Stop) };
-        campaign = campaign with { Tested = await DescribeAsync(order, folder, signals.Stop) };
-        SubjectFile.Write(folder, campaign.Tested);
-        await output.WriteLineAsync(Subjects.Announce(campaign.Tested));
+        var campaign = await BeginAsync(order, folder, output, signals.Stop);
         var shared = CampaignIdentity.SharedByShards(order, identity);
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
@@ -102,6 +97,19 @@ internal static class CampaignSession
             ShardFile.KeepVerdict(folder, judged.Folder);
             return judged;
         }
+    }
+
+    /// <summary>Puts the runs in order, and records what they test.</summary>
+    private static async Task<Campaign> BeginAsync(
+        CampaignOrder order, CampaignFolder folder, TextWriter output, CancellationToken stop)
+    {
+        var campaign = await PrepareAsync(order, output);
+        if (campaign.FillsBudget)
+            campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, stop) };
+        campaign = campaign with { Tested = await DescribeAsync(order, folder, stop) };
+        SubjectFile.Write(folder, campaign.Tested);
+        await output.WriteLineAsync(Subjects.Announce(campaign.Tested));
+        return campaign;
     }
 
     private static async Task<Provenance> DescribeAsync(

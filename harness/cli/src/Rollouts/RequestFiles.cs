@@ -13,13 +13,14 @@ internal sealed class RequestFiles
 
     /// <summary>The files that have races, each named by its path.</summary>
     private readonly List<(RaceFile File, List<string> Workloads)> _races = [];
+    private readonly Lazy<TableReader> _twins = new(TableReader.ReadShipped);
 
     /// <exception cref="BadInputException">A file has no rows, or is too large for a plan.</exception>
     public RequestFiles(IReadOnlyList<(string Path, string Text)> files)
     {
         foreach (var (path, text) in files)
         {
-            if (Twins.Add(path, text) == 0)
+            if (_twins.Value.Add(path, text) == 0)
                 throw new BadInputException($"--requests {path} has no rows: add some, as in docs/request-tables.md.");
             Texts.Add(text);
             var file = new RaceFile(path, text);
@@ -38,7 +39,7 @@ internal sealed class RequestFiles
     public List<string> Texts { get; } = [];
 
     /// <summary>The shipped tables of the twins, with the user's rows.</summary>
-    public TableReader Twins => field ??= TableReader.ReadShipped();
+    public TableReader Twins => _twins.Value;
 
     /// <summary>The arguments that give a plan its races again; empty if it sends none.</summary>
     public IEnumerable<string> ListArguments(Plan plan) => ListSentBy(plan).Select(file => $"--requests={file.Name}");
