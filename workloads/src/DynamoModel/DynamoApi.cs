@@ -35,20 +35,20 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private readonly JsonEndpoint _endpoint = new(server, RequestTable.Dynamo, limit);
 
-    public static ServiceRequest Creation => new("CreateTable", JsonNode.Parse(Definition)!.AsObject());
+    public static Request Creation => new("CreateTable", JsonNode.Parse(Definition)!.AsObject());
 
     /// <summary>Creates the table, unless it exists.</summary>
     public Task<ServiceAnswer> CreateTableAsync(CancellationToken cancellationToken) =>
         CreateTableAsync(Creation, cancellationToken);
 
-    public Task<ServiceAnswer> CreateTableAsync(ServiceRequest request, CancellationToken cancellationToken) =>
+    public Task<ServiceAnswer> CreateTableAsync(Request request, CancellationToken cancellationToken) =>
         _endpoint.AskAsync(
             request, isRead: false, error => error.ErrorCode == "ResourceInUseException", cancellationToken);
 
     /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
-    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
+    public async Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken)
     {
-        var mayBeMissing = CollisionSubject.IsLifecycle((string?)request.Body["TableName"]);
+        var mayBeMissing = CollisionSubject.IsLifecycle((string?)request.ParseJson()["TableName"]);
         Predicate<AmazonServiceException> isReply = error => IsReply(error)
             || (mayBeMissing && error.ErrorCode is "ResourceNotFoundException" or "ResourceInUseException");
         var answer =

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -62,29 +63,29 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await new DynamoApi(node.Dynamo, PrepareLimit).CreateTableAsync(cancellationToken)).Error;
 
-    public override ServiceRequest? FindSetup(ServiceRequest first) => DynamoApi.Creation;
+    public override Request? FindSetup(Request first) => DynamoApi.Creation;
 
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
 
-    protected override IEnumerable<ServiceRequest> ReadAll(string group) => [ItemRequests.QueryAll(group)];
+    protected override IEnumerable<Request> ReadAll(string group) => [ItemRequests.QueryAll(group)];
 
     private Invocation Shared(
-        OperationSlot slot, string function, string group, Func<ItemRequests, ServiceRequest> draw) =>
-        ServiceRequest.Invoke(function, group, draw(new ItemRequests(tools, slot, group)));
+        OperationSlot slot, string function, string group, Func<ItemRequests, Request> draw) =>
+        ServiceSteps.Invoke(function, group, draw(new ItemRequests(tools, slot, group)));
 
     /// <summary>Reads the partition after each write. Some writes are retried, above all those with a token.</summary>
     private Invocation Sequence(OperationSlot slot, bool hasAllTypes)
     {
         var group = Groups.Private(slot);
         var requests = new ItemRequests(tools, slot, group) { IsPrivate = true };
-        List<ServiceRequest> writes = [hasAllTypes ? requests.PutAllTypes() : requests.Write()];
+        List<Request> writes = [hasAllTypes ? requests.PutAllTypes() : requests.Write()];
         while (writes.Count < PrivateWrites)
         {
-            var retries = tools.Random.Next(6) < (writes[^1].Body.ContainsKey("ClientRequestToken") ? 4 : 1);
+            var retries = tools.Random.Next(6) < (writes[^1].ParseJson().ContainsKey("ClientRequestToken") ? 4 : 1);
             writes.Add(retries ? writes[^1] : requests.Write());
         }
 
-        return ServiceRequest.Invoke(
+        return ServiceSteps.Invoke(
             ServiceHistory.Sequence,
             group,
             [.. writes.SelectMany(write => new[] { write, ItemRequests.QueryAll(group) }), requests.Read()]);

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -73,21 +74,21 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
             ? $"{group}.index-key"
             : group;
 
-    public override ServiceRequest? FindSetup(ServiceRequest first) => TableRequests.Create(Table, "ALL");
+    public override Request? FindSetup(Request first) => TableRequests.Create(Table, "ALL");
 
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new DynamoApi(node.Dynamo, limit);
 
-    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+    protected override IEnumerable<Request> ReadAll(string group) =>
         [TableRequests.QueryAll(Table, group, byIndex: false), TableRequests.QueryAll(Table, group, byIndex: true)];
 
     private Invocation Shared(
-        OperationSlot slot, string function, string group, Func<TableRequests, ServiceRequest> draw) =>
-        ServiceRequest.Invoke(function, group, draw(new TableRequests(tools, slot, Table, group)));
+        OperationSlot slot, string function, string group, Func<TableRequests, Request> draw) =>
+        ServiceSteps.Invoke(function, group, draw(new TableRequests(tools, slot, Table, group)));
 
     private Invocation Sequence(OperationSlot slot)
     {
         var group = Groups.Private(slot);
         var requests = new TableRequests(tools, slot, $"jepsen-{group.Replace('.', '-')}", group);
-        return ServiceRequest.Invoke(ServiceHistory.Sequence, group, requests.UseOwnTable());
+        return ServiceSteps.Invoke(ServiceHistory.Sequence, group, requests.UseOwnTable());
     }
 }

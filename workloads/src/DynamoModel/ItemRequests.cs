@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -31,7 +32,7 @@ internal sealed class ItemRequests
 
     public bool IsPrivate { get; init; }
 
-    public static ServiceRequest QueryAll(string partition) => new("Query", new JsonObject
+    public static Request QueryAll(string partition) => new("Query", new JsonObject
     {
         ["TableName"] = DynamoApi.Table,
         ["KeyConditionExpression"] = "pk = :a",
@@ -39,14 +40,14 @@ internal sealed class ItemRequests
         ["ConsistentRead"] = true,
     });
 
-    public ServiceRequest Read() => _random.Next(3) switch
+    public Request Read() => _random.Next(3) switch
     {
-        0 => new ServiceRequest("GetItem", With(Address(SortKey()), "ConsistentRead", true)),
-        1 => new ServiceRequest("TransactGetItems", Transaction(key => new JsonObject { ["Get"] = Address(key) })),
+        0 => new Request("GetItem", With(Address(SortKey()), "ConsistentRead", true)),
+        1 => new Request("TransactGetItems", Transaction(key => new JsonObject { ["Get"] = Address(key) })),
         _ => Query(),
     };
 
-    public ServiceRequest Write() => _random.Next(10) switch
+    public Request Write() => _random.Next(10) switch
     {
         < 2 => Single("Put", "ALL_OLD"),
         < 3 => Single("Delete", "ALL_OLD"),
@@ -54,9 +55,9 @@ internal sealed class ItemRequests
         _ => TransactWrite(),
     };
 
-    public ServiceRequest Put() => PutOf(Item(SortKey()));
+    public Request Put() => PutOf(Item(SortKey()));
 
-    public ServiceRequest PutAllTypes()
+    public Request PutAllTypes()
     {
         var item = Key(SortKey());
         foreach (var type in ItemValues.Types)
@@ -64,7 +65,7 @@ internal sealed class ItemRequests
         return PutOf(item);
     }
 
-    private static ServiceRequest PutOf(JsonObject item) =>
+    private static Request PutOf(JsonObject item) =>
         new("PutItem", new JsonObject { ["TableName"] = DynamoApi.Table, ["Item"] = item });
 
     private static JsonObject With(JsonObject request, string name, JsonNode value)
@@ -88,7 +89,7 @@ internal sealed class ItemRequests
         return item;
     }
 
-    private ServiceRequest Query()
+    private Request Query()
     {
         var request = new JsonObject { ["TableName"] = DynamoApi.Table, ["ConsistentRead"] = true };
         var range = _random.Next(3);
@@ -100,17 +101,17 @@ internal sealed class ItemRequests
             request["ScanIndexForward"] = false;
         if (_random.Next(3) == 0)
             request["Limit"] = 1 + _random.Next(2);
-        return new ServiceRequest("Query", request);
+        return new Request("Query", request);
     }
 
-    private ServiceRequest Single(string action, string returned)
+    private Request Single(string action, string returned)
     {
         var request = Action(action, SortKey(), changesAll: returned.StartsWith("UPDATED", StringComparison.Ordinal));
-        return new ServiceRequest(
+        return new Request(
             $"{action}Item", _random.NextBoolean() ? With(request, "ReturnValues", returned) : request);
     }
 
-    private ServiceRequest TransactWrite()
+    private Request TransactWrite()
     {
         var request = Transaction(key =>
         {
@@ -119,7 +120,7 @@ internal sealed class ItemRequests
         });
         if (IsPrivate)
             request["ClientRequestToken"] = FormattableString.Invariant($"{_partition}.{_tokens++}");
-        return new ServiceRequest("TransactWriteItems", request);
+        return new Request("TransactWriteItems", request);
     }
 
     private JsonObject Transaction(Func<int, JsonObject> part)
@@ -135,7 +136,7 @@ internal sealed class ItemRequests
 
     private JsonObject Action(string action, int sortKey, bool changesAll)
     {
-        var request = action == "Put" ? PutOf(Item(sortKey)).Body : Address(sortKey);
+        var request = action == "Put" ? PutOf(Item(sortKey)).ParseJson() : Address(sortKey);
         var expressions = new ItemExpressions(_random, _values, request);
         if (action == "Update")
             request["UpdateExpression"] = changesAll ? expressions.ChangingUpdate() : expressions.Update();

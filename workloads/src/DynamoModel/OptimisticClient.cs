@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -104,6 +105,6 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
         string name, IEnumerable<JsonObject> items, CancellationToken cancellationToken)
     {
         var body = new JsonObject { ["TransactItems"] = new JsonArray([.. items]) };
-        return api.AskAsync(new ServiceRequest(name, body), isRead: name == Get, cancellationToken);
+        return api.AskAsync(new Request(name, body), isRead: name == Get, cancellationToken);
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
@@ -19,7 +20,7 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
 
     private int _canaries;
 
-    public static ServiceRequest Create(string table, string projection) => new("CreateTable", JsonNode.Parse($$"""
+    public static Request Create(string table, string projection) => new("CreateTable", JsonNode.Parse($$"""
         {
           "TableName": "{{table}}",
           "BillingMode": "PAY_PER_REQUEST",
@@ -36,7 +37,7 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         }
         """)!.AsObject());
 
-    public static ServiceRequest QueryAll(string table, string partition, bool byIndex) => new("Query", new JsonObject
+    public static Request QueryAll(string table, string partition, bool byIndex) => new("Query", new JsonObject
     {
         ["TableName"] = table,
         [byIndex ? "IndexName" : "ConsistentRead"] = byIndex ? Index : (JsonNode)true,
@@ -44,19 +45,17 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         ["ExpressionAttributeValues"] = new JsonObject { [":a"] = ItemValues.Of("S", partition) },
     });
 
-    public ServiceRequest Query()
+    public Request Query()
     {
         var query = QueryAll(table, partition, byIndex: tools.Random.Next(4) > 0);
         if (tools.Random.Next(3) == 0)
-            query.Body["ScanIndexForward"] = false;
-        if (tools.Random.Next(3) == 0)
-            query.Body["Limit"] = 1 + tools.Random.Next(2);
-        return query;
+            query = query.With("ScanIndexForward", false);
+        return tools.Random.Next(3) == 0 ? query.With("Limit", 1 + tools.Random.Next(2)) : query;
     }
 
-    public ServiceRequest Put() => On("PutItem", new() { ["Item"] = Item(tools.Random.Pick(SortKeys)) });
+    public Request Put() => On("PutItem", new() { ["Item"] = Item(tools.Random.Pick(SortKeys)) });
 
-    public ServiceRequest Write() => tools.Random.Next(8) switch
+    public Request Write() => tools.Random.Next(8) switch
     {
         < 2 => Put(),
         < 4 => Update("SET g = :g, r = :r", new() { [":g"] = ItemValues.Of("S", partition), [":r"] = Canary() }),
@@ -66,7 +65,7 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
     };
 
     /// <summary>The whole life of a table that no other operation uses, and of another one with its name.</summary>
-    public List<ServiceRequest> UseOwnTable()
+    public List<Request> UseOwnTable()
     {
         var create = Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY");
         var uses = tools.Random.NextBoolean()
@@ -75,7 +74,7 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         return [create, .. uses, On("DeleteTable", [])];
     }
 
-    private List<ServiceRequest> ChangeAndScan() =>
+    private List<Request> ChangeAndScan() =>
     [
         Batch(SortKeys, mayDelete: false),
         On("Scan", new() { ["Limit"] = 1, ["ExclusiveStartKey"] = Key(tools.Random.Pick(SortKeys)) }),
@@ -90,7 +89,7 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
     ];
 
     /// <summary>Items share keys of the index here, so that a page can end between equal ones.</summary>
-    private IEnumerable<ServiceRequest> ReadInPages()
+    private IEnumerable<Request> ReadInPages()
     {
         foreach (var item in SortKeys.Select(Item))
         {
@@ -98,50 +97,44 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
             yield return On("PutItem", new() { ["Item"] = item });
         }
 
-        foreach (var read in (ServiceRequest[])[Query(), Query(), Filtered(), .. ScanBoth()])
-        {
-            read.Body.Remove("Limit");
-            read.Body[Paging.PageSize] = 1 + tools.Random.Next(2);
-            yield return read;
-        }
+        foreach (var read in (Request[])[Query(), Query(), Filtered(), .. ScanBoth()])
+            yield return read.With("Limit", value: null).With(Paging.PageSize, 1 + tools.Random.Next(2));
 
-        var narrowed = Filtered();
         var (option, value) = tools.Random.Pick<(string, JsonNode)>(
             [("Select", "COUNT"), ("ProjectionExpression", "sk, v"), ("Limit", 2)]);
-        narrowed.Body[option] = value;
-        yield return narrowed;
+        yield return Filtered().With(option, value);
     }
 
-    private ServiceRequest[] ScanBoth() => [On("Scan", []), On("Scan", new() { ["IndexName"] = Index })];
+    private Request[] ScanBoth() => [On("Scan", []), On("Scan", new() { ["IndexName"] = Index })];
 
-    private ServiceRequest Filtered()
+    private Request Filtered()
     {
-        var query = QueryAll(table, partition, byIndex: false);
-        query.Body["FilterExpression"] = "r = :b";
-        query.Body["ExpressionAttributeValues"]![":b"] = ItemValues.Of("S", "x");
-        return query;
+        var query = QueryAll(table, partition, byIndex: false).ParseJson();
+        query["FilterExpression"] = "r = :b";
+        query["ExpressionAttributeValues"]![":b"] = ItemValues.Of("S", "x");
+        return new Request("Query", query);
     }
 
-    private ServiceRequest On(string operation, JsonObject body)
+    private Request On(string operation, JsonObject body)
     {
         body.Insert(0, "TableName", table);
-        return new ServiceRequest(operation, body);
+        return new Request(operation, body);
     }
 
-    private ServiceRequest Update(string expression, JsonObject values) => On("UpdateItem", new()
+    private Request Update(string expression, JsonObject values) => On("UpdateItem", new()
     {
         ["Key"] = Key(tools.Random.Pick(SortKeys)),
         ["UpdateExpression"] = expression,
         ["ExpressionAttributeValues"] = values,
     });
 
-    private ServiceRequest Batch(IEnumerable<int> keys, bool mayDelete)
+    private Request Batch(IEnumerable<int> keys, bool mayDelete)
     {
         var entries = keys.Select(key => mayDelete && tools.Random.Next(3) == 0
             ? new JsonObject { ["DeleteRequest"] = new JsonObject { ["Key"] = Key(key) } }
             : new JsonObject { ["PutRequest"] = new JsonObject { ["Item"] = Item(key) } });
         var tables = new JsonObject { [table] = new JsonArray([.. entries]) };
-        return new ServiceRequest("BatchWriteItem", new JsonObject { ["RequestItems"] = tables });
+        return new Request("BatchWriteItem", new JsonObject { ["RequestItems"] = tables });
     }
 
     private JsonObject Canary() => ItemValues.Of("S", tools.Value(slot, _canaries++));

@@ -72,7 +72,7 @@ internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl
     private static Task<ServiceAnswer> SendAsync(
         JsonEndpoint endpoint, string operation, string body, CancellationToken cancellationToken) =>
         endpoint.AskAsync(
-            new ServiceRequest(operation, JsonNode.Parse(body)!.AsObject()),
+            new Request(operation, JsonNode.Parse(body)!.AsObject()),
             isRead: false,
             refusal => refusal.ErrorCode == "ResourceInUseException",
             cancellationToken);

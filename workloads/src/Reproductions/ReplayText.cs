@@ -16,7 +16,7 @@ internal static class ReplayText
     public static IEnumerable<string> Format(string protocol, MixedWorkload workload, List<RecordedRequest> requests)
     {
         var group = requests[0].Operation.Key!;
-        var setup = (workload as ServiceWorkload)?.FindSetup(ServiceRequest.Parse(requests[0].Step));
+        var setup = (workload as ServiceWorkload)?.FindSetup(ServiceSteps.Parse(requests[0].Step));
         var lines = setup is null ? [] : PasteText.Format(protocol, [Convert(protocol, setup)], group).ToList();
         foreach (var wave in RecordedRequest.Group(requests))
         {
@@ -26,7 +26,7 @@ internal static class ReplayText
                     lines.Add($"# client {at + 1} of {wave.Count}, at the same moment:");
                 var rows = operation.Select(request => protocol == RequestTable.Redis
                     ? ConvertRedis(request)
-                    : Convert(protocol, ServiceRequest.Parse(request.Step)));
+                    : Convert(protocol, ServiceSteps.Parse(request.Step)));
                 lines.AddRange(PasteText.Format(protocol, rows, $"{group}."));
             }
 
@@ -53,9 +53,9 @@ internal static class ReplayText
     }
 
     /// <summary>Fills in what a history abbreviates.</summary>
-    private static Request Convert(string protocol, ServiceRequest request)
+    private static Request Convert(string protocol, Request request)
     {
-        var body = request.Body;
+        var body = request.ParseJson();
         if (protocol == RequestTable.S3)
             CompleteS3(body);
         else if (body.Remove(Paging.PageSize, out var size))

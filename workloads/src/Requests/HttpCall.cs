@@ -2,12 +2,15 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>A request to DynamoDB, SQS or S3 as HTTP. An SDK would refuse to send the invalid ones.</summary>
 internal sealed record HttpCall(string Method, string Path, List<(string Name, string Value)> Headers, string Body)
 {
+    public const string JsonType = "application/x-amz-json-1.0";
+
     private static readonly Dictionary<string, (string Method, string? Query)> S3Calls = new(StringComparer.Ordinal)
     {
         ["ListBuckets"] = ("GET", null),
@@ -53,6 +56,9 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         ["UploadId"] = "?uploadId",
     };
 
+    /// <summary>A body that is not text. It is sent in place of <see cref="Body"/>.</summary>
+    public byte[]? Bytes { get; init; }
+
     /// <exception cref="FormatException">The request cannot be expressed.</exception>
     public static HttpCall Create(string protocol, Request request)
     {
@@ -75,19 +81,28 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
     }
 
     /// <summary>A request to DynamoDB or SQS, whose arguments are the body.</summary>
-    public static HttpCall CreateJson(string protocol, Request request)
+    public static HttpCall CreateJson(string protocol, Request request, string type = JsonType)
     {
         var target = $"{(protocol == RequestTable.Sqs ? "AmazonSQS" : "DynamoDB_20120810")}.{request.Operation}";
-        var type = ("Content-Type", "application/x-amz-json-1.0");
-        return new("POST", "/", [("X-Amz-Target", target), type], request.Arguments);
+        return new("POST", "/", [("X-Amz-Target", target), ("Content-Type", type)], request.Arguments);
+    }
+
+    /// <summary>Sends it once. The caller sets the timeout.</summary>
+    public async Task<HttpAnswer> SendAsync(IPEndPoint server, CancellationToken stop)
+    {
+        using var message = CreateMessage(server);
+        var response = await DirectHttp.Client.SendAsync(message, stop);
+        return new(response, await response.Content.ReadAsByteArrayAsync(stop));
     }
 
     public HttpRequestMessage CreateMessage(IPEndPoint server)
     {
         var verbatim = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
         var message = new HttpRequestMessage(new HttpMethod(Method), new Uri($"http://{server}{Path}", verbatim));
-        if (Body.Length > 0 || Method is "PUT" or "POST")
-            message.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(Body));
+
+        // HttpClient resends a request without content if its connection breaks, so even a deletion has some.
+        if (Body.Length > 0 || Method is "PUT" or "POST" or "DELETE")
+            message.Content = new ByteArrayContent(Bytes ?? Encoding.UTF8.GetBytes(Body));
         foreach (var (name, value) in Headers)
         {
             if (!message.Headers.TryAddWithoutValidation(name, value))

@@ -1,6 +1,8 @@
+using System.Text.Json.Nodes;
+
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A row of a table, or a request drawn from it.</summary>
+/// <summary>A row of a table, a request drawn from it, or one that a workload generated.</summary>
 /// <param name="Operation">The Redis command or AWS operation.</param>
 /// <param name="Arguments">Words for Redis, and else JSON. <see cref="Placeholders"/> are filled on sending.</param>
 internal sealed record Request(string Operation, string Arguments)
@@ -9,6 +11,11 @@ internal sealed record Request(string Operation, string Arguments)
 
     /// <summary>Among the rows of a state, stands for the section's <c>first</c> rows.</summary>
     public const string First = "FIRST";
+
+    public Request(string operation, JsonObject parameters)
+        : this(operation, ReplyJson.Format(parameters))
+    {
+    }
 
     /// <summary>Whether the reply varies by design, so that only its type is compared.</summary>
     public bool Varies { get; init; }
@@ -34,6 +41,20 @@ internal sealed record Request(string Operation, string Arguments)
 
     /// <summary>Whether the arguments are a method, path, headers and body.</summary>
     public bool IsRawHttp => Operation.Split(':')[0] == "HTTP";
+
+    /// <summary>A copy of the arguments, which must be a JSON object.</summary>
+    public JsonObject ParseJson() => JsonNode.Parse(Arguments)!.AsObject();
+
+    /// <summary>Sets a parameter of an AWS request, or removes it if the value is null.</summary>
+    public Request With(string name, JsonNode? value)
+    {
+        var parameters = ParseJson();
+        if (value is null)
+            parameters.Remove(name);
+        else
+            parameters[name] = value.DeepClone();
+        return this with { Arguments = ReplyJson.Format(parameters) };
+    }
 
     /// <summary>Splits a sequence into what is sent at once.</summary>
     public static List<List<Request>> Group(IEnumerable<Request> requests)

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
-using Elastickv.Jepsen.Workloads.Aws;
 using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -96,11 +95,9 @@ internal sealed class SequenceSender(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stop);
         try
         {
-            using var message = HttpCall.Create(sequence.Table.Protocol, request).CreateMessage(server);
-            using var response = await DirectHttp.Client.SendAsync(message, either.Token);
-            var body = await response.Content.ReadAsByteArrayAsync(either.Token);
+            using var answer = await HttpCall.Create(sequence.Table.Protocol, request).SendAsync(server, either.Token);
             var isObject = request.Operation is "GetObject" or "HeadObject";
-            return _filter.Accept(request, ReplyJson.From(response, body, isObject));
+            return _filter.Accept(request, ReplyJson.From(answer.Response, answer.Body, isObject));
         }
         catch (FormatException failure)
         {

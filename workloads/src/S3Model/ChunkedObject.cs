@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.S3Model;
@@ -38,18 +39,17 @@ internal sealed class ChunkedObject(WorkloadTools tools)
 
     public bool IsWritten => _writtenPhase is not null;
 
-    public static bool IsUsedBy(ServiceRequest request) =>
-        $"{request.Body["Key"]}".EndsWith(Name, StringComparison.Ordinal);
+    public static bool IsUsedBy(JsonObject parameters) =>
+        $"{parameters["Key"]}".EndsWith(Name, StringComparison.Ordinal);
 
-    public ServiceRequest ReadWhole() => new("GetObject", new JsonObject { ["Key"] = Group + Name });
+    public Request ReadWhole() => new("GetObject", new JsonObject { ["Key"] = Group + Name });
 
     /// <summary>Reads a range that crosses the border between the chunks.</summary>
     public Invocation ReadAcross()
     {
-        var request = ReadWhole();
-        request.Body["Range"] = FormattableString.Invariant(
+        var range = FormattableString.Invariant(
             $"bytes={Chunk - 1 - tools.Random.Next(Margin)}-{Chunk + tools.Random.Next(Margin)}");
-        return ServiceRequest.Invoke(FunctionName.Read, Group, request);
+        return ServiceSteps.Invoke(FunctionName.Read, Group, ReadWhole().With("Range", range));
     }
 
     /// <summary>Its write; null if none is due.</summary>
@@ -60,7 +60,7 @@ internal sealed class ChunkedObject(WorkloadTools tools)
         if (!isWanted || !hasWaited || _isWriting || _unknown >= MaxUnknown * (slot.IsCoolDown ? 2 : 1))
             return null;
         var body = new JsonObject { ["Key"] = Group + Name, ["Body"] = tools.Value(slot, 0), ["Size"] = Size };
-        return ServiceRequest.Invoke(ServiceHistory.Request, Group, new ServiceRequest("PutObject", body));
+        return ServiceSteps.Invoke(ServiceHistory.Request, Group, new Request("PutObject", body));
     }
 
     public void Invoked(Invocation invocation, OperationSlot slot)

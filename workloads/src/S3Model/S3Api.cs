@@ -30,17 +30,18 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private static readonly Paging Pages = new("MaxKeys", Token, $"Next{Token}", "Contents");
 
-    public Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
-        Pages.AskAsync(request, page => AskOnceAsync(page, isRead, cancellationToken));
+    public Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken) =>
+        Pages.AskAsync(request, page => AskOnceAsync(page.Operation, page.ParseJson(), isRead, cancellationToken));
 
-    private Task<ServiceAnswer> AskOnceAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken) =>
+    private Task<ServiceAnswer> AskOnceAsync(
+        string operation, JsonObject parameters, bool isRead, CancellationToken cancellationToken) =>
         AwsCall.AskAsync(
-            ChunkedObject.IsUsedBy(request) ? limit * LargeTimeoutFactor : limit,
-            async stop => ServiceAnswer.Ok(await SendAsync(request, stop)),
+            ChunkedObject.IsUsedBy(parameters) ? limit * LargeTimeoutFactor : limit,
+            async stop => ServiceAnswer.Ok(await SendAsync(operation, parameters, stop)),
             error => error is AmazonServiceException refusal
                 && (Replies.Contains(refusal.ErrorCode, StringComparer.Ordinal)
                     || (refusal.ErrorCode is "NoSuchBucket" or "BucketNotEmpty"
-                        && CollisionSubject.IsLifecycle((string?)request.Body["Bucket"])))
+                        && CollisionSubject.IsLifecycle((string?)parameters["Bucket"])))
                 ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))
                 : ServiceAnswer.Failed(S3Outcome.Of(error, isRead).Type, error),
             cancellationToken);
@@ -77,24 +78,23 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
         };
 
     /// <summary>The response to HEAD has no body that could name its error.</summary>
-    private static AmazonServiceException ParseError(HttpMethod method, HttpStatusCode status, XElement? error) =>
+    private static AmazonServiceException ParseError(string method, HttpStatusCode status, XElement? error) =>
         new(Text(error, "Message") ?? AwsCall.NoMessage)
         {
             StatusCode = status,
-            ErrorCode = method == HttpMethod.Head && status == HttpStatusCode.NotFound
+            ErrorCode = method == "HEAD" && status == HttpStatusCode.NotFound
                 ? NoSuchKey
                 : Text(error, "Code"),
         };
 
-    private async Task<JsonObject> SendAsync(ServiceRequest request, CancellationToken cancellationToken)
+    private async Task<JsonObject> SendAsync(string operation, JsonObject parameters, CancellationToken stop)
     {
-        using var message = ToHttp(request);
-        using var response = await DirectHttp.Client.SendAsync(message, cancellationToken);
-        var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-        return request.Operation switch
+        var call = CreateCall(operation, parameters.DeepClone().AsObject());
+        using var answer = await call.SendAsync(server, stop);
+        var (response, body) = answer;
+        return operation switch
         {
-            _ when !response.IsSuccessStatusCode =>
-                throw ParseError(message.Method, response.StatusCode, ParseXml(body)),
+            _ when !response.IsSuccessStatusCode => throw ParseError(call.Method, response.StatusCode, ParseXml(body)),
             "GetObject" => S3Bodies.Describe(body),
             "HeadObject" => new JsonObject { ["Size"] = response.Content.Headers.ContentLength },
             "ListObjectsV2" => ParseListing(ParseXml(body)),
@@ -102,19 +102,14 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
         };
     }
 
-    private HttpRequestMessage ToHttp(ServiceRequest request)
+    private static HttpCall CreateCall(string operation, JsonObject body)
     {
-        var body = request.Body.DeepClone().AsObject();
         body.Remove("Body", out var text);
         body.Remove("Size", out var size);
         body[S3Bucket.Member] ??= Bucket;
         if (body["CopySource"] is { } source)
             body["CopySource"] = $"/{Bucket}/{source}";
-        var message = HttpCall.CreateS3(request.Operation, body).CreateMessage(server);
-
-        // HttpClient resends a request without content if its connection breaks, so even a deletion has some.
-        if (message.Method == HttpMethod.Put || message.Method == HttpMethod.Delete)
-            message.Content = new ByteArrayContent(S3Bodies.Create($"{text}", 0, (int?)size ?? 0));
-        return message;
+        var call = HttpCall.CreateS3(operation, body);
+        return call.Method == "PUT" ? call with { Bytes = S3Bodies.Create($"{text}", 0, (int?)size ?? 0) } : call;
     }
 }

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.S3Model;
@@ -34,6 +35,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
 
     /// <summary>One name begins with another, which a careless scan by prefix confuses.</summary>
     private static readonly ImmutableArray<string> Names = ["a", "ab", "c"];
+
+    private static readonly Request CreateBucket = new("CreateBucket", "{}");
 
     private readonly ChunkedObject _chunked = new(tools);
 
@@ -81,35 +84,35 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     }
 
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
-        (await Connect(node, PrepareLimit).AskAsync(new("CreateBucket", []), isRead: false, cancellationToken)).Error;
+        (await Connect(node, PrepareLimit).AskAsync(CreateBucket, isRead: false, cancellationToken)).Error;
 
     /// <summary>Of two plain writes either may win, so only a race of conditional ones can show much.</summary>
     internal override double RaceShare(Invocation invocation) =>
-        base.RaceShare(invocation) > 0 && ServiceRequest.Parse(invocation.Value[0]).Body.ContainsKey("IfNoneMatch")
+        base.RaceShare(invocation) > 0 && ServiceSteps.Parse(invocation.Value[0]).ParseJson().ContainsKey("IfNoneMatch")
             ? 1
             : base.RaceShare(invocation);
 
-    public override ServiceRequest? FindSetup(ServiceRequest first) => new("CreateBucket", []);
+    public override Request? FindSetup(Request first) => CreateBucket;
 
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new S3Api(node.S3, limit);
 
-    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+    protected override IEnumerable<Request> ReadAll(string group) =>
         group == _chunked.Group ? [_chunked.ReadWhole()] : Names.Select(name => On("GetObject", $"{group}/{name}"));
 
-    private static Invocation Shared(string function, string group, Func<string, ServiceRequest> draw) =>
-        ServiceRequest.Invoke(function, group, draw(group));
+    private static Invocation Shared(string function, string group, Func<string, Request> draw) =>
+        ServiceSteps.Invoke(function, group, draw(group));
 
-    private static ServiceRequest On(string operation, string key, string? option = null, string? value = null)
+    private static Request On(string operation, string key, string? option = null, string? value = null)
     {
         var body = new JsonObject { ["Key"] = key };
         if (option is not null)
             body[option] = value;
-        return new ServiceRequest(operation, body);
+        return new Request(operation, body);
     }
 
     private string Key(string group) => $"{group}/{tools.Random.Pick(Names)}";
 
-    private ServiceRequest Read(string group) => tools.Random.Next(10) switch
+    private Request Read(string group) => tools.Random.Next(10) switch
     {
         < 3 => On("GetObject", Key(group)),
         < 6 => On("GetObject", Key(group), "Range", Range()),
@@ -129,35 +132,31 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
         };
     }
 
-    private ServiceRequest List(string group)
+    private Request List(string group)
     {
         var body = new JsonObject { ["Prefix"] = $"{group}/" };
         if (tools.Random.Next(3) == 0)
             body["StartAfter"] = Key(group);
         if (tools.Random.Next(3) == 0)
             body["MaxKeys"] = 1 + tools.Random.Next(2);
-        return new ServiceRequest("ListObjectsV2", body);
+        return new Request("ListObjectsV2", body);
     }
 
-    private ServiceRequest Write(OperationSlot slot, string group, int number)
+    private Request Write(OperationSlot slot, string group, int number)
     {
         if (tools.Random.Next(4) == 0)
             return On("DeleteObject", Key(group));
         var put = Put(slot, group, number);
-        if (tools.Random.Next(4) == 0)
-            put.Body["IfNoneMatch"] = "*";
-        return put;
+        return tools.Random.Next(4) == 0 ? put.With("IfNoneMatch", "*") : put;
     }
 
-    private ServiceRequest Put(OperationSlot slot, string group, int number)
+    private Request Put(OperationSlot slot, string group, int number)
     {
         var canary = tools.Value(slot, number);
-        var put = On("PutObject", Key(group), "Body", canary);
-        put.Body["Size"] = canary.Length + tools.Random.Next(MaxPadding);
-        return put;
+        return On("PutObject", Key(group), "Body", canary).With("Size", canary.Length + tools.Random.Next(MaxPadding));
     }
 
-    private ServiceRequest CopyElsewhere(string group, string source)
+    private Request CopyElsewhere(string group, string source)
     {
         var name = tools.Random.Pick(Names.RemoveAll(other => $"{group}/{other}" == source));
         return On("CopyObject", $"{group}/{name}", "CopySource", source);
@@ -170,10 +169,10 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     private Invocation Sequence(OperationSlot slot)
     {
         var group = Groups.Private(slot);
-        List<ServiceRequest> writes = [Put(slot, group, 0)];
+        List<Request> writes = [Put(slot, group, 0)];
         var hasCopies = tools.Random.Next(4) > 0;
         if (hasCopies)
-            writes.Add(CopyElsewhere(group, $"{writes[0].Body["Key"]}"));
+            writes.Add(CopyElsewhere(group, $"{writes[0].ParseJson()["Key"]}"));
         while (writes.Count <= PrivateWrites)
         {
             writes.Add(hasCopies && tools.Random.Next(3) == 0
@@ -181,11 +180,9 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
                 : Write(slot, group, writes.Count));
         }
 
-        var steps = writes.SelectMany(write => new[] { write, On("GetObject", $"{write.Body["Key"]}") });
-        var pages = List(group);
-        pages.Body.Remove("MaxKeys");
-        pages.Body[Paging.PageSize] = 1;
-        return ServiceRequest.Invoke(ServiceHistory.Sequence, group, [.. steps, Read(group), pages]);
+        var steps = writes.SelectMany(write => new[] { write, On("GetObject", $"{write.ParseJson()["Key"]}") });
+        var pages = List(group).With("MaxKeys", value: null).With(Paging.PageSize, 1);
+        return ServiceSteps.Invoke(ServiceHistory.Sequence, group, [.. steps, Read(group), pages]);
     }
 
     private protected override bool IsLarge(Invocation invocation) => invocation.Key == _chunked.Group;

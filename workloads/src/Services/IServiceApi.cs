@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Workloads.Requests;
+
 namespace Elastickv.Jepsen.Workloads.Services;
 
 /// <summary>A service at one node. It sends each request once, and returns errors as answers.</summary>
@@ -6,5 +8,5 @@ internal interface IServiceApi
     /// <summary>False once every further request would fail.</summary>
     bool IsUsable => true;
 
-    Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken);
+    Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken);
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text;
 using System.Text.Json.Nodes;
 using Amazon.Runtime;
 using Elastickv.Jepsen.Checker.Consistency.Services;
@@ -22,7 +23,7 @@ internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan 
     /// <param name="isReply">Whether an error follows from the data, and not from the state of the cluster.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public Task<ServiceAnswer> AskAsync(
-        ServiceRequest request,
+        Request request,
         bool isRead,
         Predicate<AmazonServiceException> isReply,
         CancellationToken cancellationToken) => AwsCall.AskAsync(
@@ -35,18 +36,16 @@ internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan 
                 : ServiceAnswer.Failed(JsonOutcome.Of(error, isRead), error),
         cancellationToken);
 
-    private async Task<JsonObject> PostAsync(ServiceRequest request, CancellationToken cancellationToken)
+    private async Task<JsonObject> PostAsync(Request request, CancellationToken cancellationToken)
     {
-        var call = HttpCall.CreateJson(protocol, new(request.Operation, ServiceHistory.Format(request.Body).Text!));
-        using var message = call.CreateMessage(server);
-        message.Content!.Headers.ContentType!.CharSet = "utf-8";
-        using var response = await DirectHttp.Client.SendAsync(message, cancellationToken);
-        var body = ReplyJson.Parse(await response.Content.ReadAsStringAsync(cancellationToken)) as JsonObject;
-        if (response.IsSuccessStatusCode)
+        var call = HttpCall.CreateJson(protocol, request, $"{HttpCall.JsonType}; charset=utf-8");
+        using var answer = await call.SendAsync(server, cancellationToken);
+        var body = ReplyJson.Parse(Encoding.UTF8.GetString(answer.Body)) as JsonObject;
+        if (answer.Response.IsSuccessStatusCode)
             return body ?? throw new IOException("the response is not a JSON object");
         throw new AmazonServiceException($"{body?["message"] ?? body?["Message"]}")
         {
-            StatusCode = response.StatusCode,
+            StatusCode = answer.Response.StatusCode,
             ErrorCode = $"{body?["__type"]}".Split('#')[^1],
         };
     }

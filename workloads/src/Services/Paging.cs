@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
@@ -21,16 +22,15 @@ internal sealed record Paging(string Limit, string Start, string Next, string It
     /// </summary>
     private const int MaxPages = 12;
 
-    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, Func<ServiceRequest, Task<ServiceAnswer>> ask)
+    public async Task<ServiceAnswer> AskAsync(Request request, Func<Request, Task<ServiceAnswer>> ask)
     {
-        if ((int?)request.Body[PageSize] is not { } size)
+        if (request.ParseJson()[PageSize] is not { } size)
             return await ask(request);
-        var (body, items) = (request.Body.DeepClone().AsObject(), new JsonArray());
-        body.Remove(PageSize);
-        body[Limit] = size;
+        request = request.With(PageSize, value: null).With(Limit, size);
+        var items = new JsonArray();
         for (var page = 1; ; page++)
         {
-            var answer = await ask(request with { Body = body });
+            var answer = await ask(request);
             if (answer.Reply is not { } reply || reply.ContainsKey(ServiceHistory.ErrorMember))
                 return answer;
             foreach (var item in reply[Items] as JsonArray ?? [])
@@ -43,7 +43,7 @@ internal sealed record Paging(string Limit, string Start, string Next, string It
                 return answer;
             }
 
-            body[Start] = next.DeepClone();
+            request = request.With(Start, next);
         }
     }
 }

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
@@ -15,7 +16,7 @@ internal sealed class ServiceClient(IServiceApi api) : IClient
         var done = new List<OperationValue>();
         foreach (var step in invocation.Value.Items!.Value)
         {
-            var answer = await api.AskAsync(ServiceRequest.Parse(step), isRead, cancellationToken);
+            var answer = await api.AskAsync(ServiceSteps.Parse(step), isRead, cancellationToken);
             if (answer.Reply is null)
                 return (done.Count == 0 ? answer : answer with { Type = OperationType.Info })
                     .Complete(invocation.Value);

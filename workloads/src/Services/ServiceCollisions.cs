@@ -21,7 +21,7 @@ internal static class ServiceCollisions
     {
         var isRead = Reads.Any(start => request.StartsWith(start, StringComparison.Ordinal));
         var function = isRead ? FunctionName.Read : ServiceHistory.Request;
-        return ServiceRequest.Invoke(function, group, Parse(request, valueOf));
+        return ServiceSteps.Invoke(function, group, Parse(request, valueOf));
     }
 
     public static ServiceExchange CreateSample(string request)
@@ -87,12 +87,12 @@ internal static class ServiceCollisions
         _ => false,
     };
 
-    private static ServiceRequest Parse(string request, Func<string, string> valueOf)
+    private static Request Parse(string request, Func<string, string> valueOf)
     {
         var (operation, arguments) = TableReader.SplitWord(request);
         var json = Placeholders.Replace(arguments, name => JsonEncodedText.Encode(valueOf(name)).Value);
         return ReplyJson.Parse(json) is JsonObject body
-            ? new ServiceRequest(operation, body)
+            ? new Request(operation, body)
             : throw new FormatException("the row is not an operation and a JSON object: check its quotes and braces");
     }
 }

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
@@ -39,19 +40,19 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
     public override ImmutableArray<Invocation> ReadEverything() =>
     [
         .. _written.SelectMany(group =>
-            ReadAll(group).Select(request => ServiceRequest.Invoke(FunctionName.Read, group, request))),
+            ReadAll(group).Select(request => ServiceSteps.Invoke(FunctionName.Read, group, request))),
     ];
 
     public override IEnumerable<(string? Key, OperationValue Value)> Written(
         string? key, string function, OperationValue value) =>
         value.Items!.Value
-            .SelectMany(step => FindStrings(ServiceRequest.Parse(step).Body))
+            .SelectMany(step => FindStrings(ServiceSteps.Parse(step).ParseJson()))
             .Select(text => (KeyOf(key, text), OperationValue.Of(text.GetValue<string>())));
 
     public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
 
     /// <summary>What creates the table, queue or bucket of a group's first request, if no history has it.</summary>
-    public abstract ServiceRequest? FindSetup(ServiceRequest first);
+    public abstract Request? FindSetup(Request first);
 
     internal override double RaceShare(Invocation invocation) => generations.RaceShare(invocation);
 
@@ -70,7 +71,7 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
     protected abstract IServiceApi Connect(INode node, TimeSpan limit);
 
     /// <summary>The requests that show what is left in a group.</summary>
-    protected abstract IEnumerable<ServiceRequest> ReadAll(string group);
+    protected abstract IEnumerable<Request> ReadAll(string group);
 
     /// <summary>The key under which a string of a request is listed if it is a canary.</summary>
     protected virtual string? KeyOf(string? group, JsonNode text) => group;

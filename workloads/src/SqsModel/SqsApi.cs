@@ -23,26 +23,27 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     /// <summary>The objects in a list of a reply.</summary>
     public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
-    public static ServiceRequest DefineQueue(string queue) => new("CreateQueue", new JsonObject
+    public static Request DefineQueue(string queue) => new("CreateQueue", new JsonObject
     {
         ["QueueName"] = $"{queue}.fifo",
         ["Attributes"] = new JsonObject { ["FifoQueue"] = "true" },
     });
 
     public Task<ServiceAnswer> CreateQueueAsync(string queue, CancellationToken cancellationToken) =>
-        CreateQueueAsync(queue, DefineQueue(queue).Body, isRead: true, cancellationToken);
+        CreateQueueAsync(queue, DefineQueue(queue), isRead: true, cancellationToken);
 
-    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
+    public async Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken)
     {
-        if (request.Body["QueueName"] is { } name)
-            return await CreateQueueAsync($"{name}", request.Body, isRead, cancellationToken);
-        var queue = $"{request.Body[Url]}";
+        var parameters = request.ParseJson();
+        if (parameters["QueueName"] is { } name)
+            return await CreateQueueAsync($"{name}", request, isRead, cancellationToken);
+        var queue = $"{parameters[Url]}";
         if (!urls.ContainsKey(queue) && await CreateQueueAsync(queue, cancellationToken) is { Reply: null } failed)
             return failed with { Type = OperationType.Fail };
-        request.Body[Url] = urls[queue];
-        var takesReceipt = request.Body.ContainsKey("ReceiptHandle");
+        parameters[Url] = urls[queue];
+        var takesReceipt = parameters.ContainsKey("ReceiptHandle");
         var answer = await _endpoint.AskAsync(
-            request,
+            new Request(request.Operation, parameters),
             isRead,
             error => (takesReceipt && IsAboutReceipt(error.ErrorCode))
                 || (CollisionSubject.IsLifecycle(queue) && IsAboutQueue(error.ErrorCode)),
@@ -55,9 +56,9 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     }
 
     private async Task<ServiceAnswer> CreateQueueAsync(
-        string queue, JsonObject body, bool isRead, CancellationToken cancellationToken)
+        string queue, Request request, bool isRead, CancellationToken cancellationToken)
     {
-        var answer = await _endpoint.AskAsync(new("CreateQueue", body), isRead, _ => false, cancellationToken);
+        var answer = await _endpoint.AskAsync(request with { Operation = "CreateQueue" }, isRead, _ => false, cancellationToken);
         if (answer.Reply is not null)
             urls[queue] = $"{answer.Reply[Url]}";
         return answer;

@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.Mixes.Collisions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 using Elastickv.Jepsen.Workloads.Sqs;
 
@@ -79,22 +80,22 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         return draw switch
         {
             < 3 => Sequence(slot),
-            < 15 => ServiceRequest.Invoke(FunctionName.Read, queue, ReadAll(queue)),
+            < 15 => ServiceSteps.Invoke(FunctionName.Read, queue, ReadAll(queue)),
             < 20 when (draw < 18 ? _lastSend : _firstSend).TryGetValue(queue, out var sent) =>
                 new Invocation(ServiceHistory.Request, queue, sent),
-            < 34 => Request(Send, queue, Message(slot, 0)),
+            < 34 => Single(Send, queue, Message(slot, 0)),
             < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
-            < 64 => Request(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
+            < 64 => Single(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
             // With many clients, most queues retire before they have a receipt.
             _ when receipts.Length == 0 => Approach(slot, Delete),
-            < 78 => Request(Delete, queue, Use(Recent(receipts), Delete)),
+            < 78 => Single(Delete, queue, Use(Recent(receipts), Delete)),
             < 84 => InBatch(Delete, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Delete))),
-            < 95 => Request(Change, queue, Use(Recent(receipts), Change)),
+            < 95 => Single(Change, queue, Use(Recent(receipts), Change)),
             _ => InBatch(Change, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Change))),
         };
     }
 
-    public override Invocation Probe(OperationSlot slot) => Request(Send, Groups.Next(), Message(slot, 0));
+    public override Invocation Probe(OperationSlot slot) => Single(Send, Groups.Next(), Message(slot, 0));
 
     public override void Invoked(Invocation invocation, OperationSlot slot)
     {
@@ -115,7 +116,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
             .ToList();
         _receipts[invocation.Key!] =
             [.. _receipts.GetValueOrDefault(invocation.Key!, []).Concat(received).TakeLast(RecentReceipts)];
-        var timeout = (int?)ServiceRequest.Parse(invocation.Value[0]).Body["VisibilityTimeout"];
+        var timeout = (int?)ServiceSteps.Parse(invocation.Value[0]).ParseJson()["VisibilityTimeout"];
         if (timeout == Timeouts[^1] && received.FirstOrDefault() is { } receipt)
             _held = (invocation.Key!, receipt);
     }
@@ -123,12 +124,12 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await new SqsApi(node.Sqs, PrepareLimit, _urls).CreateQueueAsync(tools.Keys.Name(0), cancellationToken)).Error;
 
-    public override ServiceRequest? FindSetup(ServiceRequest first) =>
-        first.Body["QueueUrl"] is { } queue ? SqsApi.DefineQueue($"{queue}") : null;
+    public override Request? FindSetup(Request first) =>
+        first.ParseJson()["QueueUrl"] is { } queue ? SqsApi.DefineQueue($"{queue}") : null;
 
     protected override IServiceApi Connect(INode node, TimeSpan limit) => new SqsApi(node.Sqs, limit, _urls);
 
-    protected override IEnumerable<ServiceRequest> ReadAll(string group) =>
+    protected override IEnumerable<Request> ReadAll(string group) =>
     [
         new(Count, new JsonObject
         {
@@ -137,10 +138,10 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         }),
     ];
 
-    private static Invocation Request(string operation, string queue, JsonObject body)
+    private static Invocation Single(string operation, string queue, JsonObject body)
     {
         body.Insert(0, "QueueUrl", queue);
-        return ServiceRequest.Invoke(ServiceHistory.Request, queue, new ServiceRequest(operation, body));
+        return ServiceSteps.Invoke(ServiceHistory.Request, queue, new Request(operation, body));
     }
 
     private static Invocation InBatch(string operation, string queue, IEnumerable<JsonObject> entries)
@@ -152,7 +153,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
             list.Add((JsonNode)entry);
         }
 
-        return Request(operation + Batch, queue, new JsonObject { ["Entries"] = list });
+        return Single(operation + Batch, queue, new JsonObject { ["Entries"] = list });
     }
 
     /// <summary>
@@ -180,24 +181,24 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         var count = ReadAll(queue).Single();
         var receive = On(Receive, Take(1, Timeouts[^1]));
         var third = Message(slot, 2);
-        var create = new ServiceRequest("CreateQueue", new() { ["QueueName"] = queue, ["Attributes"] = attributes });
         if (tools.Random.NextBoolean())
         {
             attributes["ContentBasedDeduplication"] = "true";
             third.Remove("MessageDeduplicationId");
         }
 
+        var create = new Request("CreateQueue", new JsonObject { ["QueueName"] = queue, ["Attributes"] = attributes });
         var (repeated, last, delete) = (On(Send, third), On(Send, Message(slot, 3)), On("DeleteQueue", []));
-        return ServiceRequest.Invoke(ServiceHistory.Sequence, group,
+        return ServiceSteps.Invoke(ServiceHistory.Sequence, group,
         [
             create, On(Send, first), On(Send, twin), repeated, repeated, receive, count,
             On("PurgeQueue", []), count, last, receive, count, delete, create, last, count, delete,
         ]);
 
-        ServiceRequest On(string operation, JsonObject body)
+        Request On(string operation, JsonObject body)
         {
             body.Insert(0, "QueueUrl", queue);
-            return new ServiceRequest(operation, body);
+            return new Request(operation, body);
         }
     }
 
@@ -211,8 +212,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     {
         var (held, filled) = (_held, _filled);
         (_held, _filled) = (null, null);
-        return held is var (queue, receipt) ? Request(operation, queue, Use(receipt, operation))
-            : filled is not null ? Request(Receive, filled, Take(1, Timeouts[^1]))
+        return held is var (queue, receipt) ? Single(operation, queue, Use(receipt, operation))
+            : filled is not null ? Single(Receive, filled, Take(1, Timeouts[^1]))
             : Probe(slot);
     }
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Rehearsals;
@@ -13,9 +13,9 @@ internal sealed class MemoryServiceApi(string protocol, IRedisClient connection)
 {
     public bool IsUsable => !connection.IsLost;
 
-    public async Task<ServiceAnswer> AskAsync(ServiceRequest request, bool isRead, CancellationToken cancellationToken)
+    public async Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken)
     {
-        var json = Uri.EscapeDataString(ServiceHistory.Format(request.Body).Text!);
+        var json = Uri.EscapeDataString(request.Arguments);
         var command = RespCommand.Of(
             request.Operation.ToUpperInvariant(), ModelServices.Mark, protocol, request.Operation, json);
         return await connection.ExchangeAsync(command, TimeSpan.Zero, cancellationToken)

@@ -24,6 +24,7 @@ using Elastickv.Jepsen.Workloads.RawKv;
 using Elastickv.Jepsen.Workloads.Redis;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Registers;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.S3;
 using Elastickv.Jepsen.Workloads.S3Model;
 using Elastickv.Jepsen.Workloads.Scans;
@@ -220,7 +221,7 @@ public class WorkloadRehearsals
         using var codec = new CanaryCodec(7);
         var workload = new DynamoTablesWorkload(new(DynamoTablesWorkload.Kind, new(7), codec));
         var body = JsonNode.Parse("""{"Item": {"r": {"S": "a"}, "v": {"L": [{"S": "b\"c"}]}}, "Limit": 1}""")!;
-        var put = ServiceRequest.Invoke("request", "g1", new ServiceRequest("PutItem", body.AsObject()));
+        var put = ServiceSteps.Invoke("request", "g1", new Request("PutItem", body.AsObject()));
 
         Assert.That(
             workload.Written(put.Key, put.Function, put.Value).Select(one => $"{one.Key} {one.Value.Text}"),

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 using Elastickv.Jepsen.Workloads.Mixes;
 using Elastickv.Jepsen.Workloads.RedisModel;
 using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 using Elastickv.Jepsen.Workloads.SqsModel;
 
@@ -53,10 +55,10 @@ public sealed class RequestShrinkerTests
     [Test]
     public void SQS_commands_create_their_queue_and_hold_no_receipt_of_the_run()
     {
-        var delete = ServiceRequest.Invoke(
+        var delete = ServiceSteps.Invoke(
             "request",
             "u3",
-            new ServiceRequest("DeleteMessage", new() { ["QueueUrl"] = "u3", ["ReceiptHandle"] = "old" }));
+            new Request("DeleteMessage", new JsonObject { ["QueueUrl"] = "u3", ["ReceiptHandle"] = "old" }));
 
         var lines = Format(
             "sqs", SqsModelWorkload.Kind, RecordedRequest.Cut(Record([[delete]]), Sought with { Key = "u3" }));

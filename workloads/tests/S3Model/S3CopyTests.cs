@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Workloads.Mixes;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.S3Model;
@@ -19,12 +20,12 @@ public sealed class S3CopyTests
             mix.Completed(next, new Completion(OperationType.Fail, next.Value));
             if (next.Function != ServiceHistory.Sequence)
                 continue;
-            var requests = next.Value.Items!.Value.Select(ServiceRequest.Parse).ToList();
+            var requests = next.Value.Items!.Value.Select(ServiceSteps.Parse).ToList();
             if (requests.FindIndex(request => request.Operation == "CopyObject") is not (>= 0 and var at))
                 continue;
 
             copies++;
-            var (written, copy) = ($"{requests[0].Body["Key"]}", requests[at].Body);
+            var (written, copy) = ($"{requests[0].ParseJson()["Key"]}", requests[at].ParseJson());
             Assert.That(requests[..at].Select(request => request.Operation), Is.EqualTo(["PutObject", "GetObject"]));
             Assert.That($"{copy["CopySource"]}", Is.EqualTo(written).And.Not.EqualTo($"{copy["Key"]}"));
         }

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Tests.Services;
@@ -31,9 +32,10 @@ public sealed class PagingTests
         ServiceAnswer.Ok(new JsonObject { ["Items"] = new JsonArray(item), ["Count"] = 1, ["Next"] = next });
 
     private static Task<ServiceAnswer> ReadAsync(Func<int, ServiceAnswer> serve) =>
-        Pages.AskAsync(new ServiceRequest("List", new JsonObject { [Paging.PageSize] = 1 }), page =>
+        Pages.AskAsync(new Request("List", new JsonObject { [Paging.PageSize] = 1 }), page =>
         {
-            Assert.That(((int?)page.Body["Limit"], page.Body.ContainsKey(Paging.PageSize)), Is.EqualTo((1, false)));
-            return Task.FromResult(serve((int?)page.Body["Start"] ?? 0));
+            var body = page.ParseJson();
+            Assert.That(((int?)body["Limit"], body.ContainsKey(Paging.PageSize)), Is.EqualTo((1, false)));
+            return Task.FromResult(serve((int?)body["Start"] ?? 0));
         });
 }
