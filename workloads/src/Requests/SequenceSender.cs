@@ -51,7 +51,8 @@ internal sealed class SequenceSender(
             }
             else
             {
-                replies.Add(await SendHttpAsync(group[0], stop));
+                var drains = group[0].Operation == "ReceiveMessage" && replies.Exists(QueueNoise.CreatesPartitions);
+                replies.Add(await SendHttpAsync(group[0], drains, stop));
             }
 
             stop.ThrowIfCancellationRequested();
@@ -86,7 +87,7 @@ internal sealed class SequenceSender(
         }
     }
 
-    private async Task<Reply> SendHttpAsync(Request request, CancellationToken stop)
+    private async Task<Reply> SendHttpAsync(Request request, bool drains, CancellationToken stop)
     {
         var began = time.GetTimestamp();
         while (sequence.Table.Protocol == RequestTable.Sqs && time.GetElapsedTime(began) < MessageGap)
@@ -95,9 +96,7 @@ internal sealed class SequenceSender(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stop);
         try
         {
-            using var answer = await HttpCall.Create(sequence.Table.Protocol, request).SendAsync(server, either.Token);
-            var isObject = request.Operation is "GetObject" or "HeadObject";
-            return _filter.Accept(request, ReplyJson.From(answer.Response, answer.Body, isObject));
+            return _filter.Accept(request, await (drains ? QueueNoise.DrainAsync(request, AskAsync) : AskAsync(request)));
         }
         catch (FormatException failure)
         {
@@ -107,6 +106,12 @@ internal sealed class SequenceSender(
         catch (Exception failure) when (failure is HttpRequestException or IOException or OperationCanceledException)
         {
             return Reply.Lose(request, deadline.IsCancellationRequested ? "timeout" : "the connection failed");
+        }
+
+        async Task<JsonObject> AskAsync(Request one)
+        {
+            using var answer = await HttpCall.Create(sequence.Table.Protocol, one).SendAsync(server, either.Token);
+            return ReplyJson.From(answer.Response, answer.Body, isObject: one.Operation is "GetObject" or "HeadObject");
         }
     }
 }

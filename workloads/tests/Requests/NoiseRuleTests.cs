@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Derived;
 using Elastickv.Jepsen.Workloads.Tests.Redis;
@@ -120,6 +121,39 @@ internal sealed class NoiseRuleTests
             section.Rows.SkipWhile(row => !row.Arguments.Contains("${ten}", StringComparison.Ordinal)));
 
         Assert.That(later.Select(row => row.Operation), Has.Member("SendMessageBatch").And.No.Member("ReceiveMessage"));
+    }
+
+    [TestCase("{'Attributes':{'a':'x','b':'y'}}", "InvalidAttributeValue", ExpectedResult = true)]
+    [TestCase("{'MessageAttributes':{'a':{},'b':{}}}", "InvalidAttributeName", ExpectedResult = true)]
+    [TestCase("{'Attributes':{'a':'x'}}", "InvalidAttributeValue", ExpectedResult = false)]
+    [TestCase("{'Attributes':{'a':'x','b':'y'}}", "QueueNameExists", ExpectedResult = false)]
+    public bool Only_the_status_counts_if_any_of_several_attributes_may_be_reported(string arguments, string code)
+    {
+        Assert.That(Refuse(400, "a").Matches(Refuse(500, "a")), Is.False);
+        return Refuse(400, "a").Matches(Refuse(400, "b"));
+
+        Reply Refuse(int status, string name) => Create("sqs").Accept(
+            new("CreateQueue", arguments.Replace('\'', '"')),
+            ReplyJson.Parse($$$"""{"status":{{{status}}},"error":{"__type":"{{{code}}}","message":"{{{name}}}"}}"""));
+    }
+
+    /// <summary>Each word is what one receive returns, and a dash is nothing.</summary>
+    [TestCase(10, "abc -", ExpectedResult = "abc after 10 7")]
+    [TestCase(10, "- a bc -", ExpectedResult = "abc after 10 10 9 7")]
+    [TestCase(2, "a b c", ExpectedResult = "ab after 2 1")]
+    [TestCase(10, "- - a", ExpectedResult = " after 10 10")]
+    public async Task<string> A_receive_from_partitions_is_repeated_until_it_is_complete(int limit, string pieces)
+    {
+        var asked = new List<int>();
+        var reply = await QueueNoise.DrainAsync(new("ReceiveMessage", $$"""{"MaxNumberOfMessages":{{limit}}}"""), one =>
+        {
+            var messages = pieces.Split(' ')[asked.Count].Trim('-').Select(letter => (JsonNode)$"{letter}");
+            asked.Add((int)one.ParseJson()["MaxNumberOfMessages"]!);
+            var body = new JsonObject { ["Messages"] = new JsonArray([.. messages]) };
+            return Task.FromResult(new JsonObject { ["body"] = body });
+        });
+
+        return $"{string.Concat(reply["body"]!["Messages"]!.AsArray())} after {string.Join(' ', asked)}";
     }
 
     private static RequestTable Find(string protocol) => Shipped.Single(table => table.Protocol == protocol);

@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+
+namespace Elastickv.Jepsen.Workloads.Requests;
+
+/// <summary>The SQS replies that vary on one build of elastickv, and that no rule about a field covers.</summary>
+internal static class QueueNoise
+{
+    private const string Messages = "Messages", Limit = "MaxNumberOfMessages";
+
+    /// <summary>Attributes are checked in the order of a Go map, so any of several invalid ones is reported.</summary>
+    public static bool NamesAnyAttribute(Reply reply) =>
+        reply.IsError
+        && reply.Raw![ReplyJson.Error] is JsonObject error
+        && $"{error["__type"]}".Contains("InvalidAttribute", StringComparison.Ordinal)
+        && ReplyJson.Parse(reply.Sent.Arguments) is JsonObject request
+        && (request["Attributes"] ?? request["MessageAttributes"]) is JsonObject { Count: > 1 };
+
+    public static bool CreatesPartitions(Reply reply) => reply is { IsSuccess: true, Sent.Operation: "CreateQueue" }
+        && reply.Sent.Arguments.Contains("\"PartitionCount\"", StringComparison.Ordinal);
+
+    /// <summary>
+    /// A receive gives up on further partitions after 100 ms. This repeats it until it has all the messages that it
+    /// asked for, or a repeat finds none, and returns them as one reply.
+    /// </summary>
+    public static async Task<JsonObject> DrainAsync(Request receive, Func<Request, Task<JsonObject>> send)
+    {
+        var reply = await send(receive);
+        if (reply[ReplyJson.Body] is not JsonObject body)
+            return reply;
+        var wanted = receive.ParseJson()[Limit] is JsonValue limit && limit.TryGetValue(out int number) ? number : 1;
+        while (wanted - ((body[Messages] as JsonArray)?.Count ?? 0) is > 0 and var missing)
+        {
+            var next = await send(receive.With(Limit, missing));
+            if (next[ReplyJson.Body] is not JsonObject rest)
+                return next;
+            if (rest[Messages] is not JsonArray { Count: > 0 } more)
+                break;
+            body[Messages] = new JsonArray([.. (body[Messages] as JsonArray ?? []).Concat(more).Select(Copy)]);
+        }
+
+        return reply;
+
+        static JsonNode? Copy(JsonNode? message) => message?.DeepClone();
+    }
+}
