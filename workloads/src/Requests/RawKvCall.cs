@@ -10,6 +10,8 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>A row of the Redis table that goes to the gRPC service <c>RawKV</c>, which shares Redis's keys.</summary>
 internal sealed record RawKvCall(string Method, IMessage Message)
 {
+    private const int ScanLimit = 1000;
+
     /// <summary>Null for any other row. Missing words are empty.</summary>
     public static RawKvCall? Find(Request request)
     {
@@ -18,6 +20,7 @@ internal sealed record RawKvCall(string Method, IMessage Message)
             "RawPut" => new RawPutRequest { Key = Word(0), Value = Word(1) },
             "RawGet" => new RawGetRequest { Key = Word(0) },
             "RawDelete" => new RawDeleteRequest { Key = Word(0) },
+            "RawScanAt" => new RawScanAtRequest { StartKey = Word(0), EndKey = Word(1), Limit = ScanLimit },
             _ => null,
         };
         return message is null ? null : new RawKvCall($"RawKV/{request.Operation}", message);
@@ -34,6 +37,11 @@ internal sealed record RawKvCall(string Method, IMessage Message)
             return (await CallAsync(RawPutResponse.Parser)).Success;
         if (Message is RawDeleteRequest)
             return (await CallAsync(RawDeleteResponse.Parser)).Success;
+        if (Message is RawScanAtRequest)
+        {
+            var words = (await CallAsync(RawScanAtResponse.Parser)).Kv.SelectMany(pair => new[] { pair.Key, pair.Value });
+            return new JsonArray([.. words.Select(word => (JsonNode)word.ToString(Encoding.Latin1))]);
+        }
 
         var found = await CallAsync(RawGetResponse.Parser);
         return found.Exists ? found.Value.ToString(Encoding.Latin1) : null;

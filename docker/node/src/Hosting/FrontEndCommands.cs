@@ -21,5 +21,6 @@ internal static class FrontEndCommands
         RawCommands.Get,
         RawCommands.Put,
         RawCommands.Delete,
+        RawCommands.Scan,
         RawCommands.Swap);
 }

@@ -1,6 +1,8 @@
 using Elastickv.Node.Redis.Commands;
 using Elastickv.Node.Redis.Data;
 using Elastickv.Node.Redis.Protocol;
+using Elastickv.Proto;
+using Google.Protobuf;
 
 namespace Elastickv.Node.RawKv;
 
@@ -32,6 +34,18 @@ internal static class RawCommands
         if (isExpected)
             view.Put(Row(words), words[3]);
         reply.Bulk(isExpected ? "1"u8 : default);
+    });
+
+    /// <summary>First key, end (empty for none), limit. Answers with a <see cref="RawScanAtResponse"/>.</summary>
+    public static CommandSpec Scan { get; } = new("!raw|scan", 4, (ReadView view, Arguments words, RespWriter reply) =>
+    {
+        var (prefix, start, end) = (RowOf([]), words[1].ToArray(), words[2].ToArray());
+        var pairs =
+            from row in view.Scan(prefix)
+            let key = row.Key[prefix.Length..]
+            where key.SequenceCompareTo(start) >= 0 && (end is [] || key.SequenceCompareTo(end) < 0)
+            select new RawKVPair { Key = ByteString.CopyFrom(key), Value = ByteString.CopyFrom(row.Value) };
+        reply.Bulk(new RawScanAtResponse { Kv = { pairs.Take(BitConverter.ToInt32(words[3])) } }.ToByteArray());
     });
 
     public static byte[] RowOf(ReadOnlySpan<byte> key) => [.. "!raw|"u8, .. key];

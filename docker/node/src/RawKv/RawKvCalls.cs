@@ -44,6 +44,15 @@ internal sealed class RawKvCalls(
                 context),
         };
 
+    public override async Task<RawScanAtResponse> RawScanAt(RawScanAtRequest request, ServerCallContext context)
+    {
+        if (request.Limit is < 0 or > int.MaxValue)
+            throw new Transport.Rpc.RpcException(RpcCode.Unknown, "invalid request");
+        var found = await store.RunAsync(
+            RawCommands.Scan, request.StartKey.Memory, request.EndKey.Memory, BitConverter.GetBytes((int)request.Limit));
+        return RawScanAtResponse.Parser.ParseFrom(found.Span);
+    }
+
     private async Task<byte[]?> AskLeaderAsync(ByteString key) =>
         await store.RunAsync(RawCommands.Get, key.Memory) is { IsEmpty: false } found ? found[1..].ToArray() : null;
 
