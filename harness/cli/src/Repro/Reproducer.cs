@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
@@ -95,8 +96,23 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         return Heartbeat.Start($"running {name}", Output);
     }
 
+    /// <summary>Starts a cluster only if the plan needs what few builds have, such as points.</summary>
+    private async Task<Untested?> FindUnsupportedAsync(Plan plan, CancellationToken stop)
+    {
+        if (Find(NodeSupport.Everything) is null)
+            return null;
+        var probe = Template with { Plan = NodeSupport.EmptyPlan(plan.Settings) };
+        return Find(await NodeSupport.ProbeAsync(probe, TextWriter.Null, stop));
+
+        Untested? Find(NodeSupport node) => PlanCoverage
+            .FindSkipped(plan, MachineAbilities.OfProcesses, node.Abilities, node.Profile)
+            .FirstOrDefault(item => item.Reason == UntestedReason.Unsupported);
+    }
+
     private async Task<ReproResult> RepeatScenarioAsync(KnownIssue issue, CancellationToken stop)
     {
+        if (await FindUnsupportedAsync(CreatePlan(issue, Template.Plan.Seed), stop) is { } lack)
+            return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}");
         var tally = new ScenarioTally(issue, Repeat);
         for (var number = 0u; ; number++)
         {
