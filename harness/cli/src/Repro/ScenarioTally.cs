@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
@@ -36,7 +37,8 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         if (FindProof(verdict) is not null)
             return new(Verdict.Invalid, $"it showed in run {_clean + _misses + 1}");
         var own = verdict.Issues.FirstOrDefault(outcome => outcome.Id == issue.Id) ?? new IssueOutcome(issue.Id);
-        var skipped = verdict.NotTested.FirstOrDefault(item => faults.Contains(item.Name, StringComparer.Ordinal));
+        var skipped = verdict.NotTested.FirstOrDefault(item =>
+            faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
         _hasSigns |= own.HasSigns;
         if (DescribeMiss(verdict, own, skipped) is { } miss)
         {
@@ -50,6 +52,10 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         Progress = $"no sign of it after {TextLayout.Count(done, unit)} ({needed} needed)";
         return done < needed ? null : new(Verdict.Valid, Progress);
     }
+
+    /// <summary>A run also lists a fault that is avoided only at times when its plan does not have it.</summary>
+    private static bool WasLeftOut(RunVerdict verdict, Untested fault) => fault.Reason != UntestedReason.Avoided
+        || verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(fault.Name)));
 
     /// <summary>A cause that no entry explains may be this bug in another form.</summary>
     private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -39,6 +40,18 @@ internal sealed class ScenarioTallyTests
     public void A_fault_that_the_build_lacks_ends_the_search() => Assert.That(
         Repeat(new RunVerdict([Passed with { NotTested = [new(UntestedReason.Unsupported, "pause", "")] }])),
         Is.EqualTo((Verdict.Unknown, 1)));
+
+    [TestCase("pause", ExpectedResult = Verdict.Unknown)]
+    [TestCase("kill", ExpectedResult = Verdict.Valid)]
+    public Verdict A_fault_that_is_avoided_at_times_spoils_a_run_only_if_it_was_left_out(string leftOut)
+    {
+        var coverage = Passed with
+        {
+            NotTested = [new(UntestedReason.Avoided, "pause", "not injected until the end of bootstrap")],
+            Looked = Passed.Looked.Add(CoverageChecker.AvoidedCount(leftOut), 1),
+        };
+        return Repeat(new RunVerdict([coverage]) { Issues = [new(Issue.Id) { Triggers = 8 }] }).Verdict;
+    }
 
     private static (Verdict Verdict, int Runs) Repeat(RunVerdict run)
     {
