@@ -25,21 +25,25 @@ internal static class SmallFiles
     {
         if (file.Length > MaximumLength)
             return false;
-        using var stream = file.Open();
-        var bytes = new byte[file.Length];
-        var content = bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
         var finalName = file.Name.EndsWith(TemporarySuffix, StringComparison.Ordinal) ? file.Name[..^TemporarySuffix.Length] : file.Name;
         return finalName switch
         {
             // The mark is not flushed, so a power loss may leave it empty, or with its length and without its bytes.
-            Mark => content.SequenceEqual("etcd\n"u8) || !content.ContainsAnyExcept((byte)0),
-            RaftPeers.FileName => RaftPeers.IsWhole(content),
-            var name when name.EndsWith(".snap", StringComparison.Ordinal) => SnapshotToken.IsWhole(content),
-            var name when name.StartsWith(Settings, StringComparison.Ordinal) => AreSettings(content),
+            Mark => Read(file) is var mark && (mark.SequenceEqual("etcd\n"u8) || !mark.ContainsAnyExcept((byte)0)),
+            RaftPeers.FileName => RaftPeers.IsWhole(Read(file)),
+            var name when name.EndsWith(".snap", StringComparison.Ordinal) => SnapshotToken.IsWhole(Read(file)),
+            var name when name.StartsWith(Settings, StringComparison.Ordinal) => AreSettings(Read(file)),
             var name when name.EndsWith(".encode_info.json", StringComparison.Ordinal) =>
-                content.IndexOf("\"output_fsm_sha256\""u8) >= 0,
+                Read(file).IndexOf("\"output_fsm_sha256\""u8) >= 0,
             _ => false,
         };
+    }
+
+    private static ReadOnlySpan<byte> Read(DiskFile file)
+    {
+        using var stream = file.Open();
+        var bytes = new byte[file.Length];
+        return bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
     }
 
     /// <summary>Lines of a name and a value, in sections with a name.</summary>
