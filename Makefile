@@ -58,6 +58,11 @@ PACKAGING := CONFIGURATION=$(CONFIGURATION) harness/packaging
 build: ## Build artifacts/bin/elastickv-jepsen and artifacts/bin/elastickv-node, if their sources changed
 	@$(PACKAGING)/build
 
+# For a target that starts the suite once. A build that make build has left is used as it is.
+.PHONY: quick-build
+quick-build:
+	@$(PACKAGING)/build --quick
+
 .PHONY: points-node
 points-node: ## Build the reference node with points, as artifacts/bin/elastickv-node-points
 	@CONFIGURATION=$(CONFIGURATION) docker/node/points/build
@@ -81,10 +86,10 @@ SUITE_IMAGE ?= elastickv-jepsen/suite
 dist: ## Build the tarball, NuGet packages and checksums in artifacts/dist, and the suite's image; RUNTIMES="linux-x64 linux-arm64"
 	@$(PACKAGING)/dist $(BASE_IMAGE) $(SUITE_IMAGE) $(RUNTIMES)
 
-doctor: build ## Check this machine for a run: Docker Engine, images, kernel, disk and memory
+doctor: quick-build ## Check this machine for a run: Docker Engine, images, kernel, disk and memory
 	@$(JEPSEN) doctor
 
-rollout: build ## Run a three-node cluster through the encryption rollout under faults, and check the result
+rollout: quick-build ## Run a three-node cluster through the encryption rollout under faults, and check the result
 	@$(JEPSEN) rollout $(options)
 
 repro: build ## List the known bugs, scenarios and planted defects that make repro-NAME can run
