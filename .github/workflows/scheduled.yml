@@ -26,7 +26,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [trouble, upstream-like, topologies, install, defects, signals, compatibility, thorough]
+        part: [trouble, upstream-like, topologies, install, defects, points, signals, compatibility, thorough]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
