@@ -17,6 +17,13 @@ internal static class ReplyPattern
         _ => JsonNode.DeepEquals(pattern, reply),
     };
 
+    /// <summary>The reply without the fields that the pattern does not look at. It is whole if it lacks one.</summary>
+    public static JsonNode? Narrow(JsonNode? pattern, JsonNode? reply) =>
+        pattern is JsonObject { Count: > 0 } wanted && reply is JsonObject given
+        && wanted.All(one => given.ContainsKey(one.Key))
+            ? new JsonObject(wanted.Select(one => KeyValuePair.Create(one.Key, Narrow(one.Value, given[one.Key]))))
+            : reply?.DeepClone();
+
     public static bool HasError(JsonNode? reply) => reply switch
     {
         JsonArray items => items.Any(HasError),

@@ -28,6 +28,11 @@ internal sealed record RequestRow(string Protocol, string Text, List<List<Reques
     public static string Fill(string text, string space) =>
         Placeholders.Replace(text, name => name == "ns" ? space : null);
 
+    /// <summary>The part of a wrong reply that the row checks, so that a long one is not cut just there.</summary>
+    public JsonNode? Narrow(JsonNode? reply, string space) => Right is [var only] && !ReplyPattern.HasError(reply)
+        ? ReplyPattern.Narrow(ReplyJson.Parse(Fill(only, space)), reply)
+        : reply;
+
     /// <summary>An error that the row does not name may have any reason, so it proves nothing either way.</summary>
     public Verdict Judge(JsonNode? reply, string space)
     {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Twins;
@@ -41,6 +42,8 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
         return await new RequestTrial(file, cluster.Nodes[0], sender).RepeatAsync(rounds ?? file.Rounds, stop);
     }
 
+    private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
+
     private async Task<ReproResult> RepeatAsync(int needed, CancellationToken stop)
     {
         var (clean, misses) = (0, 0);
@@ -68,14 +71,18 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
             try
             {
                 var (reply, overlapped) = await sender.SendAsync(row, space, stop);
-                var text = TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
                 hasRaced &= overlapped;
                 if (row.HalfCloses && ReplyPattern.HasError(reply))
                     break;
                 if (row.Judge(reply, space) is not Verdict.Valid and var verdict)
-                    return End(verdict, verdict == Verdict.Invalid ? "a reply was wrong" : "a request failed", text);
+                {
+                    return verdict == Verdict.Invalid
+                        ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
+                        : End(verdict, "a request failed", Format(reply));
+                }
+
                 if (row.Sides is not [[{ IsSleep: true }]])
-                    lines.Add($"  {TextLayout.Clip(text)}");
+                    lines.Add($"  {TextLayout.Clip(Format(reply))}");
             }
             catch (IOException failure)
             {

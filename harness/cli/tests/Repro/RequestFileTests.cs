@@ -24,6 +24,12 @@ internal sealed class RequestFileTests
     public Verdict A_reply_is_right_wrong_or_proves_nothing(string row, string reply) =>
         RequestFile.Parse($"{row}\nPING => 1", "file").Rows[0].Judge(JsonNode.Parse(reply), "x");
 
+    [TestCase("""{"a":{"b":2,"c":3},"d":4}""", ExpectedResult = """{"a":{"b":2}}""")]
+    [TestCase("""{"a":{"c":3},"d":4}""", ExpectedResult = """{"a":{"c":3}}""")]
+    [TestCase("""{"a":{"b":2},"error":4}""", ExpectedResult = """{"a":{"b":2},"error":4}""")]
+    public string? A_wrong_reply_is_shown_with_the_fields_that_its_row_checks(string reply) =>
+        RequestFile.Parse("""GET k => {"a":{"b":1}}""", "f").Rows[0].Narrow(JsonNode.Parse(reply), "x")?.ToJsonString();
+
     [Test]
     public void Separators_in_quotes_are_text_and_deeper_lines_continue_a_row()
     {
