@@ -8,6 +8,16 @@ internal interface ITwin
     /// <summary>Returns a reply for each request, up to the first that got none.</summary>
     Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop);
 
+    /// <summary>The same for several direct sequences, which may overlap. A lost reply need not name an exit.</summary>
+    async Task<List<Reply>[]> SendTogetherAsync(
+        IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
+    {
+        var replies = new List<Reply>[batch.Count];
+        foreach (var (at, (sequence, space)) in batch.Index())
+            replies[at] = await SendAsync(sequence, space, stop);
+        return replies;
+    }
+
     /// <summary>Removes the cluster, so that the next sequence goes to a new one.</summary>
     Task DiscardAsync();
 

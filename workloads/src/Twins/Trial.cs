@@ -14,6 +14,9 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     /// <summary>The requests that got different replies, or ended both nodes.</summary>
     public IEnumerable<int> Findings => Enumerable.Range(0, Baseline.Count).Where(at => Differs(at) || EndsBoth(at));
 
+    /// <summary>Whether both sides answered every request, and alike.</summary>
+    public bool IsEqual => Comparable == Sequence.Requests.Length && !Findings.Any();
+
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);
 
     public bool EndsBoth(int at) =>

@@ -12,7 +12,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Each replay of a crash or a hang takes seconds.</summary>
     private const int FirstLossReplays = 1, FinalLossReplays = 2;
 
-    private const int MaxCausesPerSymptom = 3;
+    private const int MaxCausesPerSymptom = 3, BatchSize = 32;
 
     /// <summary>Larger clusters that keep failing would take all the time.</summary>
     private const int MaxRouteLosses = 2;
@@ -91,33 +91,58 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     {
         var (began, nextProgress) = (time.GetTimestamp(), ProgressInterval);
         var isComplete = await CompareUntilAsync(schedule.ListRequired(), duration + MaxOvertime);
-        if (time.GetElapsedTime(began) < duration)
-            await CompareUntilAsync(schedule.ListFurther(), duration);
+        await CompareUntilAsync(schedule.ListFurther(), duration);
         return isComplete;
 
         async Task<bool> CompareUntilAsync(IEnumerable<RequestSequence> sequences, TimeSpan end)
         {
-            foreach (var sequence in sequences.Where(one => _losses.GetValueOrDefault(one.Route) < MaxRouteLosses))
+            using var batches = sequences.Chunk(BatchSize).GetEnumerator();
+            while (time.GetElapsedTime(began) is var elapsed && elapsed < end)
             {
-                var elapsed = time.GetElapsedTime(began);
-                if (elapsed >= end)
-                    return false;
+                if (!batches.MoveNext())
+                    return true;
                 if (elapsed >= nextProgress)
                 {
                     nextProgress = elapsed + ProgressInterval;
                     Progress($"{elapsed.TotalSeconds:0} s: {_ledger.Equal} equal replies");
                 }
 
-                await CompareAsync(sequence, stop);
+                foreach (var sequence in await ScreenAsync(batches.Current, stop))
+                {
+                    if (_losses.GetValueOrDefault(sequence.Route) < MaxRouteLosses)
+                        await CompareAsync(sequence, stop);
+                }
             }
 
-            return true;
+            return false;
         }
     }
 
+    /// <summary>
+    /// Sends the derived sequences for a single node together, and counts those with equal replies. All others are
+    /// returned, to be sent alone, so overlapping requests never cause a finding or a doubt.
+    /// </summary>
+    private async Task<List<RequestSequence>> ScreenAsync(RequestSequence[] batch, CancellationToken stop)
+    {
+        var (left, shared) = (batch.ToList(), Array.FindAll(batch, one => one.IsDerived && one.Route == Route.Direct));
+        foreach (var (sequence, trial) in shared.Zip(await pair.SendTogetherAsync(shared.Select(Reduce), stop)))
+        {
+            if (!trial.IsEqual)
+                continue;
+            _ledger.Count(trial);
+            Added.Count(trial);
+            left.Remove(sequence);
+        }
+
+        return left;
+    }
+
+    private RequestSequence Reduce(RequestSequence sequence) =>
+        sequence.Without(request => IsLeftOut(sequence.Table, request));
+
     private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
     {
-        var trial = await pair.SendAsync(sequence.Without(request => IsLeftOut(sequence.Table, request)), stop);
+        var trial = await pair.SendAsync(Reduce(sequence), stop);
         var known = Judge.FindKnownExit(new Suspect(trial, trial.Comparable));
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.

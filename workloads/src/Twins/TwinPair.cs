@@ -17,11 +17,20 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         var space = Placeholders.FormatNamespace(++_spaces);
         var replies = await Task.WhenAll(
             baseline.SendAsync(sequence, space, stop), candidate.SendAsync(sequence, space, stop));
-
-        // A node that gave no answer may be stuck. Both are replaced, so that they keep having the same contents.
-        if (replies.Any(side => side is [.., { IsLost: true }]))
-            await Task.WhenAll(baseline.DiscardAsync(sequence.Route), candidate.DiscardAsync(sequence.Route));
+        await DiscardAfterLossAsync(sequence.Route, replies);
         return new Trial(sequence, replies[0], replies[1]);
+    }
+
+    /// <summary>Faster than one by one, but a difference or a loss may be the doing of another sequence.</summary>
+    public async Task<List<Trial>> SendTogetherAsync(IEnumerable<RequestSequence> direct, CancellationToken stop)
+    {
+        var batch = direct.Select(sequence => (sequence, Placeholders.FormatNamespace(++_spaces))).ToList();
+        if (batch is [])
+            return [];
+        var replies =
+            await Task.WhenAll(baseline.SendTogetherAsync(batch, stop), candidate.SendTogetherAsync(batch, stop));
+        await DiscardAfterLossAsync(Route.Direct, replies.SelectMany(side => side));
+        return [.. batch.Select((one, at) => new Trial(one.sequence, replies[0][at], replies[1][at]))];
     }
 
     public Task RenewAsync() => Task.WhenAll(baseline.DiscardAsync(), candidate.DiscardAsync());
@@ -90,4 +99,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
         return null;
     }
+
+    /// <summary>A node that gave no answer may be stuck. Both are replaced, so that they keep equal contents.</summary>
+    private Task DiscardAfterLossAsync(Route route, IEnumerable<List<Reply>> replies) =>
+        replies.Any(side => side is [.., { IsLost: true }])
+            ? Task.WhenAll(baseline.DiscardAsync(route), candidate.DiscardAsync(route))
+            : Task.CompletedTask;
 }

@@ -12,6 +12,9 @@ namespace Elastickv.Jepsen.Cli.Twins;
 /// <summary>A cluster of one node, so that no reply depends on an election or on forwarding.</summary>
 internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, string folder) : ITwin, IAsyncDisposable
 {
+    /// <summary>On two cores, elastickv refuses a fifth script at a time.</summary>
+    private const int Clients = 4;
+
     private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(40), Pause = TimeSpan.FromMilliseconds(500);
 
     private BenchCluster? _cluster;
@@ -56,8 +59,20 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
         var node = (await OpenAsync(stop)).Nodes[0];
-        var sender = new SequenceSender(sequence, space, FindPort(node, sequence), node.Admin, TimeProvider.System);
-        return await ExitWatcher.WatchAsync([node], sender.SendAsync(stop), stop);
+        return await ExitWatcher.WatchAsync([node], CreateSender(node, sequence, space).SendAsync(stop), stop);
+    }
+
+    public async Task<List<Reply>[]> SendTogetherAsync(
+        IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
+    {
+        var node = (await OpenAsync(stop)).Nodes[0];
+        var replies = new List<Reply>[batch.Count];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = Clients, CancellationToken = stop };
+        var sending = Parallel.ForAsync(0, batch.Count, options, async (at, token) =>
+            replies[at] = await CreateSender(node, batch[at].Sequence, batch[at].Space).SendAsync(token));
+        await ExitWatcher.LimitMemoryAsync([node], sending, stop);
+        await sending;
+        return replies;
     }
 
     public async Task DiscardAsync()
@@ -67,4 +82,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     }
 
     public async ValueTask DisposeAsync() => await DiscardAsync();
+
+    private static SequenceSender CreateSender(INode node, RequestSequence sequence, string space) =>
+        new(sequence, space, FindPort(node, sequence), node.Admin, TimeProvider.System);
 }

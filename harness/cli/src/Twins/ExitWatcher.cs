@@ -18,6 +18,23 @@ internal static class ExitWatcher
     public static async Task<List<Reply>> WatchAsync(
         IReadOnlyList<INode> running, Task<List<Reply>> sending, CancellationToken stop)
     {
+        var error = await LimitMemoryAsync(running, sending, stop);
+
+        // A dying node closes its connections before its exit is seen.
+        var replies = await sending;
+        for (var poll = 0; error is null && poll < MaxPolls && replies is [.., { IsLost: true }]; poll++)
+        {
+            await Task.Delay(Poll, TimeProvider.System, stop);
+            error = FindExit(running);
+        }
+
+        return replies.ConvertAll(one => one.IsLost && error is not null ? Lose(one.Sent, error) : one);
+    }
+
+    /// <summary>Watches until the sending ends. Returns the error of a node that it had to kill.</summary>
+    public static async Task<NodeError?> LimitMemoryAsync(
+        IReadOnlyList<INode> running, Task sending, CancellationToken stop)
+    {
         NodeError? error = null;
         while (await Task.WhenAny(sending, Task.Delay(Poll, TimeProvider.System, CancellationToken.None)) != sending)
         {
@@ -30,15 +47,7 @@ internal static class ExitWatcher
             }
         }
 
-        // A dying node closes its connections before its exit is seen.
-        var replies = await sending;
-        for (var poll = 0; error is null && poll < MaxPolls && replies is [.., { IsLost: true }]; poll++)
-        {
-            await Task.Delay(Poll, TimeProvider.System, stop);
-            error = FindExit(running);
-        }
-
-        return replies.ConvertAll(one => one.IsLost && error is not null ? Lose(one.Sent, error) : one);
+        return error;
     }
 
     /// <summary>The error of the first node that has ended by itself.</summary>

@@ -46,6 +46,10 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         }
     }
 
+    public Task<List<Reply>[]> SendTogetherAsync(
+        IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop) =>
+        Direct.SendTogetherAsync(batch, stop);
+
     public Task DiscardAsync() => Task.WhenAll(_larger.Keys.Append(Route.Direct).ToList().Select(DiscardAsync));
 
     public async Task DiscardAsync(Route route)
