@@ -30,6 +30,7 @@ internal sealed class DifferenceJudge
         return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], name, expected, actual)
         {
             Wrong = await FindObjectionAsync(suspect, stop),
+            Inside = suspect.Actual.Sent.Inside,
             SharedExit = suspect.EndsBoth ? FormatSignature(suspect.Actual) : null,
             Approval = suspect.Actual.IsLost ? null : ApprovedChanges.FormatLine(suspect.Cause, old, approved),
         };

@@ -221,6 +221,45 @@ internal sealed class TwinComparisonTests
         return (await comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, default)).Equal;
     }
 
+    [TestCase(null, ExpectedResult = Verdict.Valid)]
+    [TestCase("SISMEMBER", ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> What_differs_among_overlapping_sequences_counts_only_if_it_differs_alone(string? refused)
+    {
+        var (reader, time) = (new TableReader(), new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) });
+        reader.Add("table", """
+            protocol redis
+            vary sets
+            section sets
+            first SADD ${ns} needle
+            any SCARD ${ns}
+            last SMEMBERS ${ns}
+            state asked SISMEMBER ${ns} a
+            """);
+        var candidate = new Crowded(new SetStore { Error = name => name == refused ? "ERR" : null });
+        var comparison = new TwinComparison(new TwinPair(new SetStore(), candidate, time), reader.Tables, time)
+        {
+            Derives = true,
+        };
+
+        var report = await comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.FromMinutes(1), default);
+
+        Assert.That(candidate.Spoiled, Is.Positive);
+        Assert.That(report.NotCompared, Has.None.Contains("differed"));
+        return report.Verdict;
+    }
+
+    [Test]
+    public void Many_differences_inside_scripts_are_printed_as_a_few_examples()
+    {
+        var differences = Enumerable.Range(0, 20)
+            .Select(at => new TwinDifference($"cause {at}", [], "", "", "") { Inside = at < 15 ? "EVAL" : null });
+        var report = new TwinReport("base", "candidate", 1) { Differences = [.. differences] };
+
+        Assert.That(report.ListDetails(), Has.Exactly(3 + 5).StartsWith("FAILED cause"));
+        Assert.That(report.ListDetails(), Has.One.Contains("12 more"));
+        Assert.That(report.ListDetails(isWhole: true), Has.Exactly(20).StartsWith("FAILED cause"));
+    }
+
     private static Task<TwinReport> CompareAsync(
         SetStore baseline, SetStore candidate, DifferenceJudge? judge = null, params string[] avoided)
     {
@@ -233,6 +272,25 @@ internal sealed class TwinComparisonTests
         };
         var report = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
         return comparison.RunAsync(report, TimeSpan.Zero, CancellationToken.None);
+    }
+
+    /// <summary>Refuses every request that overlaps another.</summary>
+    private sealed class Crowded(SetStore store) : ITwin
+    {
+        public int Spoiled { get; private set; }
+
+        public Task DiscardAsync() => store.DiscardAsync();
+
+        public Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop) =>
+            store.SendAsync(sequence, space, stop);
+
+        public Task<List<Reply>[]> SendTogetherAsync(
+            IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
+        {
+            Spoiled += batch.Count;
+            ITwin busy = new SetStore { Error = _ => "BUSY" };
+            return busy.SendTogetherAsync(batch, stop);
+        }
     }
 
     private sealed class SetStore : ITwin

@@ -20,6 +20,9 @@ internal sealed record TwinDifference(
     /// <summary>The signature of the exit, if the request ends the nodes of both sides.</summary>
     public string? SharedExit { get; init; }
 
+    /// <summary><c>MULTI</c> or <c>EVAL</c> if the request differs only inside one.</summary>
+    public string? Inside { get; init; }
+
     /// <summary>The line that approves it; null for a crash or a hang.</summary>
     public string? Approval { get; init; }
 

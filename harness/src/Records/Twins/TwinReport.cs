@@ -16,6 +16,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 {
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
 
+    private const int MaxExamples = 3;
+
     private static readonly JsonSerializerOptions Json = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
@@ -114,11 +116,11 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ? $"CHANGED: {Describe()}. With --same-answers, each change fails until it is approved."
         : $"{Verdict.ToString().ToUpperInvariant()}: {Describe()}.";
 
-    /// <summary>What was compared, and each difference. Long lines are cut unless it is whole.</summary>
+    /// <summary>What was compared, and each difference. Long lines and lists are cut unless it is whole.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
         .Concat(Notes)
-        .Concat(Differences.SelectMany(difference => Format(difference, isWhole)))
+        .Concat(isWhole ? Differences.SelectMany(difference => Format(difference, isWhole)) : FormatExamples())
         .Select(line => PrintableText.Of(line));
 
     public bool Fails(TwinDifference difference) => difference.SharedExit is null
@@ -148,6 +150,23 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
         ? ["nothing was compared"]
         : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
+
+    /// <summary>One change to scripts or transactions makes every command in them differ.</summary>
+    private IEnumerable<string> FormatExamples()
+    {
+        var groups = Differences.GroupBy(one => (Label: Label(one), one.Inside, IsWrong: one.Wrong is not null));
+        foreach (var same in groups)
+        {
+            var shown = same.Key.Inside is null ? same.Count() : MaxExamples;
+            foreach (var line in same.Take(shown).SelectMany(difference => Format(difference, isWhole: false)))
+                yield return line;
+            if (same.Count() <= shown)
+                continue;
+            yield return "";
+            yield return $"{same.Key.Label.ToUpperInvariant()} {same.Count() - shown} more that show only inside "
+                + $"{same.Key.Inside}, perhaps for one reason: see {TextFileName}";
+        }
+    }
 
     private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
     {
