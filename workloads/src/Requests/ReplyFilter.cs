@@ -84,6 +84,8 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                 return $"{key}={Ignored}";
             case JsonObject map when table.Has("keys", name):
                 return string.Join(' ', map.Select(one => one.Key).Order(StringComparer.Ordinal));
+            case JsonValue lines when table.Has("keys", name):
+                return string.Join(' ', $"{lines}".Split("\r\n").Select(line => line.Split(':')[0]));
             case JsonObject members:
                 var kept = members.Where(one => !table.Has("omit", one.Key));
                 return new JsonObject(kept.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one =>

@@ -24,6 +24,7 @@ internal sealed class NoiseRuleTests
     [TestCase("admin", "", "{'error':'collision for dek_id=1 n=1'}", "{'error':'collision for dek_id=2 n=1'}",
         "{'error':'collision for dek_id=1 n=2'}")]
     [TestCase("admin", "", "{'leader_address':'localhost'}", "{'leader_address':'127.0.0.1:9'}", "{}")]
+    [TestCase("redis", "INFO", "'# A\\r\\nup:1'", "'# A\\r\\nup:2'", "'up:1'")]
     [TestCase("s3", "", "{'UploadId':'a'}", "{'UploadId':'b'}", "{}")]
     public void A_rule_hides_noise_but_not_a_change(
         string protocol, string operation, string reply, string noisy, string changed)
