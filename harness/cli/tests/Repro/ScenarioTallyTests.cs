@@ -53,6 +53,12 @@ internal sealed class ScenarioTallyTests
         return Repeat(new RunVerdict([coverage]) { Issues = [new(Issue.Id) { Triggers = 8 }] }).Verdict;
     }
 
+    [TestCase("PartitionCount", ExpectedResult = true)]
+    [TestCase("VisibilityTimeout", ExpectedResult = false)]
+    public bool Only_the_counts_of_a_partitioned_queue_are_tries_of_U32(string attribute) => KnownIssue
+        .Pattern(KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-32").Try!.Operation!)
+        .IsMatch($$"""ok [[CreateQueue {"{{attribute}}":"4"}] [GetQueueAttributes {"ApproximateNumberOfMessages":"1"}]]""");
+
     private static (Verdict Verdict, int Runs) Repeat(RunVerdict run)
     {
         var tally = new ScenarioTally(Issue, runs: null);
