@@ -47,5 +47,5 @@ internal sealed record Suspect(Trial Trial, int At)
         string.Join(' ', ListWords(one).Except(ListWords(other), StringComparer.Ordinal));
 
     private static IEnumerable<string> ListWords(Reply reply) =>
-        reply.Text.Split(' ', '"', ':', ',').Where(word => word.All(char.IsAsciiLetter));
+        reply.Text.Split(' ', '"', '\'', ':', ',').Where(word => word.All(char.IsAsciiLetter));
 }

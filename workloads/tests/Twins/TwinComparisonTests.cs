@@ -184,12 +184,13 @@ internal sealed class TwinComparisonTests
             new() { Error = name => failing.Split(' ').Contains(name) ? "ERR" : null, Status = status };
     }
 
-    [Test]
-    public async Task One_reworded_error_does_not_hide_another()
+    [TestCase("")]
+    [TestCase("'")]
+    public async Task One_reworded_error_does_not_hide_another(string quote)
     {
         var report = await CompareAsync(
             new SetStore { Error = name => name is "INFO" or "PING" ? "ERR no" : null },
-            new SetStore { Error = name => name is "INFO" or "PING" ? $"ERR no {name}" : null });
+            new SetStore { Error = name => name is "INFO" or "PING" ? $"ERR no {quote}{name}{quote}" : null });
 
         Assert.That(report.Differences.Select(one => one.Operation), Is.EquivalentTo(["INFO", "PING"]));
     }
