@@ -39,7 +39,8 @@ internal sealed record RawKvCall(string Method, IMessage Message)
             return (await CallAsync(RawDeleteResponse.Parser)).Success;
         if (Message is RawScanAtRequest)
         {
-            var words = (await CallAsync(RawScanAtResponse.Parser)).Kv.SelectMany(pair => new[] { pair.Key, pair.Value });
+            var scan = await CallAsync(RawScanAtResponse.Parser);
+            var words = scan.Kv.SelectMany(pair => new[] { pair.Key, pair.Value });
             return new JsonArray([.. words.Select(word => (JsonNode)word.ToString(Encoding.Latin1))]);
         }
 

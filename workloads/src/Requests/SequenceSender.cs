@@ -96,7 +96,8 @@ internal sealed class SequenceSender(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stop);
         try
         {
-            return _filter.Accept(request, await (drains ? QueueNoise.DrainAsync(request, AskAsync) : AskAsync(request)));
+            var asking = drains ? QueueNoise.DrainAsync(request, AskAsync) : AskAsync(request);
+            return _filter.Accept(request, await asking);
         }
         catch (FormatException failure)
         {

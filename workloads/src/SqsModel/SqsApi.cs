@@ -58,7 +58,8 @@ internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictio
     private async Task<ServiceAnswer> CreateQueueAsync(
         string queue, Request request, bool isRead, CancellationToken cancellationToken)
     {
-        var answer = await _endpoint.AskAsync(request with { Operation = "CreateQueue" }, isRead, _ => false, cancellationToken);
+        var create = request with { Operation = "CreateQueue" };
+        var answer = await _endpoint.AskAsync(create, isRead, _ => false, cancellationToken);
         if (answer.Reply is not null)
             urls[queue] = $"{answer.Reply[Url]}";
         return answer;

@@ -242,7 +242,7 @@ internal sealed class TwinComparisonTests
             Derives = true,
         };
 
-        var report = await comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.FromMinutes(1), default);
+        var report = await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.FromMinutes(1), default);
 
         Assert.That(candidate.Spoiled, Is.Positive);
         Assert.That(report.NotCompared, Has.None.Contains("differed"));

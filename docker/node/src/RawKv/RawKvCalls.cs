@@ -48,8 +48,8 @@ internal sealed class RawKvCalls(
     {
         if (request.Limit is < 0 or > int.MaxValue)
             throw new Transport.Rpc.RpcException(RpcCode.Unknown, "invalid request");
-        var found = await store.RunAsync(
-            RawCommands.Scan, request.StartKey.Memory, request.EndKey.Memory, BitConverter.GetBytes((int)request.Limit));
+        var limit = BitConverter.GetBytes((int)request.Limit);
+        var found = await store.RunAsync(RawCommands.Scan, request.StartKey.Memory, request.EndKey.Memory, limit);
         return RawScanAtResponse.Parser.ParseFrom(found.Span);
     }
 

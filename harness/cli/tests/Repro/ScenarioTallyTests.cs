@@ -57,7 +57,7 @@ internal sealed class ScenarioTallyTests
     [TestCase("VisibilityTimeout", ExpectedResult = false)]
     public bool Only_the_counts_of_a_partitioned_queue_are_tries_of_U32(string attribute) => KnownIssue
         .Pattern(KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-32").Try!.Operation!)
-        .IsMatch($$"""ok [[CreateQueue {"{{attribute}}":"4"}] [GetQueueAttributes {"ApproximateNumberOfMessages":"1"}]]""");
+        .IsMatch($$"""ok [[CreateQueue {"{{attribute}}":"4"}] [Get {"ApproximateNumberOfMessages":"1"}]]""");
 
     private static (Verdict Verdict, int Runs) Repeat(RunVerdict run)
     {
