@@ -49,7 +49,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         try
         {
             await SendRestAsync(sent, either.Token);
-            return new RespExchange.Answered(await ReceiveAsync(commands.Count, either.Token));
+            return new RespExchange.Answered(await ReceiveAsync(commands.Count, allowsMore: false, either.Token));
         }
         catch (Exception e) when (IsNetwork(e))
         {
@@ -61,6 +61,23 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
     {
         _socket?.Dispose();
         return ValueTask.CompletedTask;
+    }
+
+    /// <summary>Sends nothing, and reads the next message that the server pushes.</summary>
+    internal async Task<RespExchange> ReceivePushAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(timeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        if (_socket is null || IsLost)
+            return new RespExchange.NotSent("no connection");
+        try
+        {
+            return new RespExchange.Answered(await ReceiveAsync(1, allowsMore: true, either.Token));
+        }
+        catch (Exception e) when (IsNetwork(e))
+        {
+            return new RespExchange.NoAnswer(Lose(Describe(e)));
+        }
     }
 
     /// <summary>Null if connected, else why not.</summary>
@@ -120,7 +137,8 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
             sent += await _socket!.SendAsync(_output.WrittenMemory[sent..], cancellationToken);
     }
 
-    private async Task<ImmutableArray<RespReply>> ReceiveAsync(int count, CancellationToken cancellationToken)
+    private async Task<ImmutableArray<RespReply>> ReceiveAsync(
+        int count, bool allowsMore, CancellationToken cancellationToken)
     {
         var replies = ImmutableArray.CreateBuilder<RespReply>(count);
         while (true)
@@ -134,7 +152,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
                 throw new IOException("connection closed by the server");
             _received += read;
         }
-        return _received == 0
+        return _received == 0 || allowsMore
             ? replies.MoveToImmutable()
             : throw new RespProtocolException("more replies than commands");
     }

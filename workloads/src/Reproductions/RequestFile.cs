@@ -1,157 +1,115 @@
-using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>Requests for one node, with their right replies. The format is in docs/findings.md.</summary>
+/// <summary>Requests with their right replies. The format is in docs/requests.md.</summary>
 internal sealed class RequestFile
 {
-    private const string HalfClose = "half-close ";
-    private const int MaxRounds = 10_000, MaxSleep = 10_000;
+    private const int MaxRounds = 10_000;
 
-    private string _protocol = RequestTable.Redis;
+    private int? _rounds;
 
-    private RequestFile()
-    {
-    }
+    private RequestFile(string source) => Source = source;
+
+    public string Source { get; }
 
     /// <summary>How often all replies must be right, each time on new names.</summary>
-    public int Rounds { get; private set; } = 50;
+    public int Rounds => _rounds ?? (IsAdmin ? 1 : 50);
 
     public int? Groups { get; private set; }
 
+    public Route Route { get; private set; } = Route.Direct;
+
     public bool IsEncrypted { get; private set; }
+
+    /// <summary>Whether it has admin rows. Its first row then starts a cluster, in each round.</summary>
+    public bool IsAdmin { get; private set; }
+
+    /// <summary>Whether a round meets the data of the one before.</summary>
+    public bool SharesNames { get; private set; }
 
     public List<string> NodeArguments { get; } = [];
 
     public List<RequestRow> Rows { get; } = [];
+
+    /// <summary>The signs that mean nothing where they stand, each with its file and line.</summary>
+    public List<string> Warnings { get; } = [];
 
     public static bool IsPath(string name) => name.EndsWith(".txt", StringComparison.OrdinalIgnoreCase);
 
     /// <exception cref="MalformedInputException">A line is wrong, or none has an expected reply.</exception>
     public static RequestFile Parse(string text, string source)
     {
-        var (file, lines) = (new RequestFile(), text.Replace('\t', ' ').Split('\n'));
-        var margin = lines.Where(HasContent).Select(CountIndent).FirstOrDefault();
-        for (var at = 0; at < lines.Length; at++)
-        {
-            var (number, line) = (at + 1, lines[at].Trim());
-            if (!HasContent(line))
-                continue;
-            while (at + 1 < lines.Length && HasContent(lines[at + 1]) && CountIndent(lines[at + 1]) > margin)
-                line += $" {lines[++at].Trim()}";
-            try
-            {
-                file.Add(line);
-            }
-            catch (FormatException failure)
-            {
-                throw new MalformedInputException(source, number, failure.Message, failure);
-            }
-        }
-
-        return file.Rows.Exists(row => row.Right.Count > 0)
-            ? file
-            : throw new MalformedInputException(source, 0, "no reply is checked: end a row with => and its reply");
-
-        static bool HasContent(string line) => line.Trim() is not ("" or ['#', ..]);
-
-        static int CountIndent(string line) => line.Length - line.TrimStart().Length;
+        var (file, reader) = (new RequestFile(source), new TableReader());
+        file.Rows.AddRange(reader.ReadReproduction(source, text, file.TakeSetting));
+        file.Warnings.AddRange(reader.Warnings);
+        if (!file.Rows.Exists(row => row.Right.Count > 0))
+            throw new MalformedInputException(source, 0, "no reply is checked: end a row with => and its reply");
+        if (file.Rows.Find(row => row.Protocol == RequestTable.Admin) is { } admin)
+            file.BeginWithStart(admin.Table);
+        file.SharesNames =
+            !file.IsAdmin && !file.DrawRound(1).Exists(row => row.Text.Contains("${ns}", StringComparison.Ordinal));
+        return file;
     }
 
-    /// <summary>Splits at a word that stands outside quotes.</summary>
-    private static List<string> Split(string text, string word)
+    /// <summary>The rows with the values that their variables have in a round.</summary>
+    public List<RequestRow> DrawRound(int round)
     {
-        var (parts, start, isQuoted, separator) = (new List<string>(), 0, false, $" {word} ");
-        text = $" {text} ";
-        for (var at = 0; at < text.Length; at += text[at] == '\\' ? 2 : 1)
-        {
-            isQuoted ^= text[at] == '"';
-            if (isQuoted || !text.AsSpan(at).StartsWith(separator, StringComparison.Ordinal))
-                continue;
-            parts.Add(text[start..at].Trim());
-            start = at + separator.Length - 1;
-        }
-
-        return [.. parts, text[start..].Trim()];
+        var draws = Rows.Select(row => row.Table).Distinct()
+            .ToDictionary(table => table, table => new RequestDraw(table, new SeededRandom((ulong)round)));
+        return Rows.ConvertAll(row => row.Draw(draws[row.Table]));
     }
 
-    private static int ParseNumber(string keyword, string text, int max) =>
-        int.TryParse(text, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= max
-            ? number
-            : throw new FormatException($"{keyword} takes a number: give 1 to {max}");
+    /// <summary>The first round as it would be sent, with a line for each command.</summary>
+    public IEnumerable<string> ListSent() =>
+        from row in DrawRound(1)
+        from line in row.Sides.SelectMany(side =>
+                PasteText.Format(new RequestSequence(row.Table, [.. side.Select(one => one with { Connection = 0 })]))
+                    .Select(sent => row.Sides.Count > 1 || side[0].Connection > 0
+                        ? $"connection {side[0].Connection + 1}: {sent}"
+                        : sent))
+            .Concat(row.Right.Take(1).Select(_ => $"  expected: {row.Expected}"))
+        select TwinDifference.Shorten(RequestRow.Fill(line, Placeholders.ShownNamespace));
 
-    private static string CheckPattern(string text) => text == "null" || ReplyJson.Parse(text) is not null
-        ? text
-        : throw new FormatException($"the reply '{text}' is not JSON: write \"OK\", 1, null or {{\"error\":\"TEXT\"}}");
-
-    private void Add(string line)
+    private void BeginWithStart(RequestTable table)
     {
-        switch (TableReader.SplitWord(line))
+        IsAdmin = true;
+        if (IsEncrypted || Groups is not null || Route != Route.Direct)
         {
-            case ("rounds", var count):
-                Rounds = ParseNumber("rounds", count, MaxRounds);
-                break;
-            case ("groups", var count):
-                Groups = ParseNumber("groups", count, ShardLayout.MaxGroups);
-                break;
-            case ("node-arg", var argument):
-                NodeArguments.Add(argument);
-                break;
-            case ("encrypted", ""):
+            throw new MalformedInputException(
+                Source, 0, "admin rows make their own cluster: use START and ROLLOUT, not groups, route or encrypted");
+        }
+
+        if (Rows[0].Sides[0][0].Operation != AdminRow.Start || Rows[0].Table != table)
+            Rows.Insert(0, new(table, $"{AdminRow.Start} 1 1", [[new Request(AdminRow.Start, "1 1")]]));
+    }
+
+    private bool TakeSetting(string keyword, string text)
+    {
+        switch (keyword)
+        {
+            case "rounds":
+                _rounds = RowReader.ParseNumber(keyword, text, MaxRounds);
+                return true;
+            case "groups":
+                Groups = RowReader.ParseNumber(keyword, text, ShardLayout.MaxGroups);
+                return true;
+            case "route":
+                Route = Route.Parse(text);
+                return true;
+            case "node-arg":
+                NodeArguments.Add(text);
+                return true;
+            case "encrypted" when text is "":
                 IsEncrypted = true;
-                break;
-            case ("protocol", var name):
-                _protocol = RequestTable.Protocols.Contains(name, StringComparer.Ordinal)
-                    ? name
-                    : throw new FormatException($"the protocol {name} is unknown: use redis, dynamodb, sqs or s3");
-                break;
+                return true;
             default:
-                Rows.Add(ParseRow(line));
-                break;
+                return false;
         }
-    }
-
-    private RequestRow ParseRow(string line)
-    {
-        var parts = Split(line.TrimStart('~'), "=>");
-        var replies = parts.Count > 1 ? Split(parts[1], "not") : [];
-        if (parts.Count > 2 || replies.Count > 2)
-            throw new FormatException("=> or not is repeated: write REQUEST => RIGHT or RIGHT not WRONG");
-        var halfCloses = parts[0].StartsWith(HalfClose, StringComparison.Ordinal);
-        var sides = Split(halfCloses ? parts[0][HalfClose.Length..] : parts[0], "||")
-            .ConvertAll(side => Split(side, ";").ConvertAll(ParseRequest));
-        if (halfCloses && (_protocol == RequestTable.Redis || sides is not [[{ IsSleep: false }]]))
-            throw new FormatException("half-close takes one HTTP request: name its protocol above");
-        if (sides.Exists(side => side.Count > 1 && !side.TrueForAll(one => RowSender.IsRedis(_protocol, one))))
-            throw new FormatException("; joins only Redis commands: give this request a line of its own");
-        return new RequestRow(_protocol, parts[0], sides)
-        {
-            Right = replies is [var right, ..] ? Split(right, "or").ConvertAll(CheckPattern) : [],
-            Wrong = replies is [_, var wrong] ? CheckPattern(wrong) : null,
-            MayFail = line.StartsWith('~'),
-            HalfCloses = halfCloses,
-        };
-    }
-
-    private Request ParseRequest(string text)
-    {
-        var (operation, arguments) = TableReader.SplitWord(text);
-        if (operation is "" || !operation.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '_'))
-            throw new FormatException("a request has no operation: begin it with one, such as GET or PutItem");
-        var unknown = Placeholders.List(text)
-            .FirstOrDefault(name => !Placeholders.IsLate(name) || name.StartsWith("reply", StringComparison.Ordinal));
-        if (unknown is not null)
-            throw new FormatException($"${{{unknown}}} is unknown: use ${{ns}}, ${{fill:BYTES}} or ${{noise:BYTES}}");
-        var request = new Request(operation, arguments);
-        if (request.IsSleep)
-            _ = ParseNumber(operation, arguments, MaxSleep);
-        else if (_protocol == RequestTable.Redis)
-            _ = RedisWords.Split(arguments);
-        else
-            _ = HttpCall.Create(_protocol, Placeholders.FillSample(request));
-        return request;
     }
 }

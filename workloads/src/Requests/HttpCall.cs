@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
@@ -93,6 +95,33 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         using var message = CreateMessage(server);
         var response = await DirectHttp.Client.SendAsync(message, stop);
         return new(response, await response.Content.ReadAsByteArrayAsync(stop));
+    }
+
+    /// <summary>No HTTP client can do this. Only the status is read, and a closed connection is an error.</summary>
+    public async Task<JsonObject> HalfCloseAsync(IPEndPoint server, CancellationToken stop)
+    {
+        var text = $"{Method} {Path} HTTP/1.1\r\nHost: {server}\r\n"
+            + string.Concat(Headers.Select(header => $"{header.Name}: {header.Value}\r\n"))
+            + $"Content-Length: {Encoding.UTF8.GetByteCount(Body)}\r\n\r\n{Body}";
+        using var client = new TcpClient(server.AddressFamily);
+        string? line;
+        try
+        {
+            await client.ConnectAsync(server, stop);
+            using var reader = new StreamReader(client.GetStream());
+            await reader.BaseStream.WriteAsync(Encoding.UTF8.GetBytes(text), stop);
+            client.Client.Shutdown(SocketShutdown.Send);
+            line = await reader.ReadLineAsync(stop);
+        }
+        catch (IOException)
+        {
+            line = null;
+        }
+
+        return line?.Split(' ') is [_, ['2', _, _] code, ..]
+            && int.TryParse(code, CultureInfo.InvariantCulture, out var status)
+            ? new JsonObject { [ReplyJson.Status] = status }
+            : new JsonObject { [ReplyJson.Error] = line ?? "the connection was closed" };
     }
 
     public HttpRequestMessage CreateMessage(IPEndPoint server)

@@ -39,7 +39,8 @@ internal static class PasteText
         var commands = group[0].IsSleep
             ? [["BZPOPMIN", $"{space}pause", FormatSeconds(group[0])]]
             : RedisWords.Wrap(group, space);
-        return commands.Select(words => string.Join(' ', words.Select(RedisWords.Quote)));
+        var other = group[0].Connection > 0 ? $"# on connection {group[0].Connection + 1}: " : "";
+        return commands.Select(words => other + string.Join(' ', words.Select(RedisWords.Quote)));
     }
 
     private static string FormatSeconds(Request sleep) =>

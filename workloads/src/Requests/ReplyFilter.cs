@@ -36,6 +36,8 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         if (table.Protocol != RequestTable.Redis)
             Remember("", raw);
         var reply = new Reply(sent, raw, Value: null);
+        if (sent.MayFail)
+            return reply with { Value = "an error or an answer" };
         if (table.Protocol == RequestTable.Sqs && QueueNoise.NamesAnyAttribute(reply))
             return reply with { Value = $"status {raw![ReplyJson.Status]}, for one of the attributes" };
         var isSorted = table.Protocol == RequestTable.Redis && sent.Operation.StartsWith('Z');

@@ -9,6 +9,9 @@ internal sealed record Request(string Operation, string Arguments)
 {
     public const string Multi = "MULTI", Script = "EVAL", Sleep = "SLEEP";
 
+    /// <summary>Sends nothing, and reads the next message that Redis pushes to a subscriber.</summary>
+    public const string Receive = "RECEIVE";
+
     /// <summary>Among the rows of a state, stands for the section's <c>first</c> rows.</summary>
     public const string First = "FIRST";
 
@@ -19,6 +22,15 @@ internal sealed record Request(string Operation, string Arguments)
 
     /// <summary>Whether the reply varies by design, so that only its type is compared.</summary>
     public bool Varies { get; init; }
+
+    /// <summary>Whether both an error and an answer are right, so that its reply is not compared.</summary>
+    public bool MayFail { get; init; }
+
+    /// <summary>Whether the client closes its sending side at once, which cancels the request in a Go server.</summary>
+    public bool HalfCloses { get; init; }
+
+    /// <summary>The Redis connection that sends it, counted from 0.</summary>
+    public int Connection { get; init; }
 
     /// <summary><see cref="Multi"/> or <see cref="Script"/> if it is sent inside one.</summary>
     public string? Inside { get; init; }
@@ -41,6 +53,10 @@ internal sealed record Request(string Operation, string Arguments)
 
     /// <summary>Whether the arguments are a method, path, headers and body.</summary>
     public bool IsRawHttp => Operation.Split(':')[0] == "HTTP";
+
+    /// <summary>Whether it is a command that a Redis connection sends.</summary>
+    public bool IsRedisCommand(string protocol) =>
+        protocol == RequestTable.Redis && Operation is not (Sleep or Receive) && RawKvCall.Find(this) is null;
 
     /// <summary>A copy of the arguments, which must be a JSON object.</summary>
     public JsonObject ParseJson() => JsonNode.Parse(Arguments)!.AsObject();

@@ -19,6 +19,12 @@ internal sealed class RequestDraw(RequestTable table, SeededRandom random)
         return filled;
     }
 
+    /// <summary>A reply is JSON, so it spells the bytes of a Redis value differently.</summary>
+    public string FillPattern(string json) => Placeholders.Replace(json, name =>
+        Draw(name) is var value && value is not null && table.Protocol == RequestTable.Redis
+            ? ReplyJson.Escape(string.Join(' ', RedisWords.Split(value)))
+            : value);
+
     private string? Draw(string name)
     {
         if (_pinned.TryGetValue(name, out var value) || !table.Choices.TryGetValue(name, out var choices))

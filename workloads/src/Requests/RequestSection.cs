@@ -15,5 +15,8 @@ internal sealed class RequestSection
     /// <summary>Rows that follow the first ones in derived sequences, by the name of the state they make.</summary>
     public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The only routes that it takes; empty if it names none.</summary>
+    public List<Route> Routes { get; } = [];
+
     public IEnumerable<Request> Rows => First.Concat(Any).Concat(Last);
 }

@@ -29,7 +29,9 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
                     var draw = new RequestDraw(table, random);
                     ImmutableArray<Request> reads = [.. section.Last.Select(draw.Fill)];
                     var rows = section.First.Concat(hand.SelectMany(batch => batch));
-                    sequences.Add(new(table, [.. rows.Select(draw.Fill), .. reads]) { FinalReads = reads });
+                    var drawn = new RequestSequence(table, [.. rows.Select(draw.Fill), .. reads]);
+                    sequences.AddRange(section.Routes.DefaultIfEmpty(Route.Direct)
+                        .Select(route => drawn with { FinalReads = reads, Route = route }));
                 }
             }
         }

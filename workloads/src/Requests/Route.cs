@@ -1,10 +1,23 @@
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The cluster that a sequence goes to. Its last node gets the requests, and node N leads group N.</summary>
+/// <summary>The cluster that a sequence goes to. Its last node gets the requests.</summary>
+/// <param name="Name">What a <c>route</c> line calls it.</param>
 /// <param name="Description">What a cause says about it.</param>
-internal sealed record Route(int Nodes, int Groups, string Description)
+internal sealed record Route(string Name, int Nodes, int Groups, string Description)
 {
-    public static readonly Route Direct = new(1, 1, "");
-    public static readonly Route Follower = new(2, 1, " through a follower");
-    public static readonly Route SplitLeaders = new(2, 2, " at the leader of the second of two groups");
+    public static readonly Route Direct = new("direct", 1, 1, "");
+    public static readonly Route Follower = new("follower", 2, 1, " through a follower");
+    public static readonly Route TwoGroups = new("two-groups", 1, 2, " at the leader of two groups");
+
+    public static readonly Route SplitLeaders =
+        new("second-leader", 2, 2, " at the leader of the second of two groups");
+
+    public static readonly IReadOnlyList<Route> All = [Direct, Follower, SplitLeaders, TwoGroups];
+
+    /// <exception cref="FormatException">There is none of that name.</exception>
+    public static Route Parse(string name) => All.FirstOrDefault(route => route.Name == name)
+        ?? throw new FormatException($"the route is unknown: use {string.Join(", ", All.Select(one => one.Name))}");
+
+    /// <summary>The node, counted from 0, that leads a group.</summary>
+    public int FindLeader(int group) => Name == SplitLeaders.Name && group == 2 ? 1 : 0;
 }

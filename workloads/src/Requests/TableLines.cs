@@ -10,33 +10,51 @@ internal sealed partial class TableLines
     private int _number, _indent, _braces;
     private bool _isQuoted, _isHeading;
 
-    [GeneratedRegex(@"\G'(?>(\\'|[^'])*)'(?=[\s|}]|$)", RegexOptions.ExplicitCapture, 60_000)]
+    [GeneratedRegex(@"\G'(?>(\\'|[^'])*)'(?=[\s|};]|$)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex SingleQuoted { get; }
 
     /// <summary>Each statement with the number of its first line.</summary>
-    public static IEnumerable<(int Number, string Text)> Read(string text, Predicate<string> isKeyword)
+    /// <param name="isKeyword">Null for a reproduction, whose rows begin with no keyword.</param>
+    public static IEnumerable<(int Number, string Text)> Read(string text, Predicate<string>? isKeyword)
     {
         TableLines? open = null;
+        var (margin, previous, hasJson) = ((int?)null, 0, false);
         foreach (var (at, whole) in text.Split('\n').Index())
         {
             var line = whole.Trim();
             if (line is "" || (line[0] == '#' && open is not { _isQuoted: true }))
                 continue;
             var indent = whole.Length - whole.TrimStart().Length;
-            var word = line.Split([' ', '\t'], 2)[0];
-            if (open is null || !open.IsContinued(indent, isKeyword(word)))
+            var words = line.Split([' ', '\t'], 3, StringSplitOptions.RemoveEmptyEntries);
+            var word = words[0];
+            margin ??= indent;
+
+            // A brace in a Redis word need not be closed, and in a reproduction no keyword would end its row.
+            var continues = open is { _isHeading: false } && (isKeyword is null
+                ? (indent > margin && at == previous + 1) || (hasJson && open._braces > 0)
+                    || word is "=>" or "||" or "or" or "not"
+                : open.IsContinued(indent, isKeyword(word)));
+            if (open is null || !continues)
             {
                 if (open is not null)
                     yield return (open._number, open._text.ToString().Trim());
                 open = new() { _number = at + 1, _indent = indent, _isHeading = word is "protocol" or "section" };
+                if (words is ["protocol", var name, ..])
+                    hasJson = !name.Equals(RequestTable.Redis, StringComparison.OrdinalIgnoreCase);
             }
 
             open.Append(line);
+            previous = at;
         }
 
         if (open is not null)
             yield return (open._number, open._text.ToString().Trim());
     }
+
+    /// <summary>The places at which a sign stands outside quotes.</summary>
+    public static IEnumerable<int> Find(string text, string sign) => text.Contains(sign, StringComparison.Ordinal)
+        ? new TableLines().ListUnquoted(text).Where(at => text.AsSpan(at).StartsWith(sign, StringComparison.Ordinal))
+        : [];
 
     /// <summary>Splits at each separator outside quotes and braces.</summary>
     public static IEnumerable<string> Split(string text, string separator)
@@ -54,7 +72,7 @@ internal sealed partial class TableLines
     }
 
     private bool IsContinued(int indent, bool hasKeyword) =>
-        !_isHeading && (hasKeyword ? _isQuoted && indent > _indent : indent > _indent || _braces > 0);
+        hasKeyword ? _isQuoted && indent > _indent : indent > _indent || _braces > 0;
 
     private void Append(string line)
     {

@@ -1,23 +1,22 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Formats.Json;
-using Elastickv.Jepsen.Harness.Plans.Seeds;
-using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Reads the shipped tables, and users' additions to them. It skips the sections of races.</summary>
+/// <summary>Reads the statements of tables and reproductions. It skips the sections of races.</summary>
 internal sealed partial class TableReader
 {
-    private const int MaxRowsPerLine = 1000, MaxRows = 100_000, MaxSleep = 10_000;
+    private const int MaxRowsPerLine = 1000, MaxRows = 100_000, MaxWarnings = 20;
 
     /// <summary>Each set of alternatives at least doubles the rows of its line.</summary>
     private const int MaxAlternations = 9;
 
     private const string NoSection = "the row has no section: write section NAME above";
 
-    private readonly Dictionary<RequestTable, TableVariables> _variables = [];
-    private RequestTable? _table;
+    private readonly Dictionary<string, RowReader> _readers = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _warnings = new(StringComparer.Ordinal);
+    private RowReader? _rows;
+    private string _place = "";
     private RequestSection? _section;
     private int _entries;
     private bool _hasRaces;
@@ -27,7 +26,13 @@ internal sealed partial class TableReader
     /// <summary>The rows that are not shipped.</summary>
     public List<RowOrigin> Added { get; } = [];
 
-    [GeneratedRegex(@"\$\{(?<all>[^{}|]*\|[^{}]*)\}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    /// <summary>The signs that mean nothing where they stand, each with its file and line.</summary>
+    public IEnumerable<string> Warnings => _warnings.Count <= MaxWarnings
+        ? _warnings
+        : _warnings.Take(MaxWarnings).Append($"there are {_warnings.Count - MaxWarnings} more such warnings");
+
+    [GeneratedRegex(
+        @"\$\{(?<all>(?>(\$\{[^{}|]*\}|[^{}|])*)\|(?>(\$\{[^{}|]*\}|[^{}])*))\}", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Alternatives { get; }
 
     public static TableReader ReadShipped()
@@ -46,23 +51,39 @@ internal sealed partial class TableReader
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
     public int Add(string source, string text, bool isShipped = false)
     {
-        (_table, _section, _entries) = (null, null, 0);
-        _variables.Clear();
+        (_rows, _section, _entries) = (null, null, 0);
+        _readers.Clear();
         var statements = TableStatement.ReadAll(text);
         _hasRaces = statements.Exists(one => one.IsAmongRaces);
-        foreach (var statement in statements)
-        {
-            try
-            {
-                AddLine(statement, isShipped ? null : new RowOrigin(source, statement.Line, 0));
-            }
-            catch (FormatException failure)
-            {
-                throw new MalformedInputException(source, statement.Line, failure.Message, failure);
-            }
-        }
-
+        foreach (var one in statements)
+            Locate(source, one.Line, () => AddLine(one, isShipped ? null : new RowOrigin(source, one.Line, 0)));
         return _entries;
+    }
+
+    /// <summary>Returns the rows of a reproduction, which has no sections.</summary>
+    /// <param name="takeSetting">Gets each line's first word and the rest, and says whether that was a setting.</param>
+    /// <exception cref="MalformedInputException">A line is wrong.</exception>
+    public List<RequestRow> ReadReproduction(string source, string text, Func<string, string, bool> takeSetting)
+    {
+        var rows = new List<RequestRow>();
+        BeginProtocol(RequestTable.Redis);
+        foreach (var (number, line) in TableLines.Read(text.Replace('\t', ' '), isKeyword: null))
+            Locate(source, number, () => Read(number, line));
+        return rows;
+
+        void Read(int number, string line)
+        {
+            var (word, rest) = SplitWord(line);
+
+            // Redis has the commands keys and sort, which name a key.
+            var isMask = TableStatement.Masks.Contains(word) && rest.AsSpan().IndexOfAny("$*=\"") < 0;
+            if (isMask || word is "protocol" or "let" or "pin")
+                AddLine(new(number, rest.ToLowerInvariant(), word, rest), origin: null);
+            else if (word is "section" or "first" or "any" or "last" or "race")
+                throw new FormatException($"{word} belongs in a table: leave it out, or give the file to --requests");
+            else if (!takeSetting(word, rest))
+                rows.AddRange(ReadRows(line, isReproduction: true));
+        }
     }
 
     public static (string Word, string Others) SplitWord(string text) =>
@@ -86,38 +107,20 @@ internal sealed partial class TableReader
             : throw new FormatException($"the line makes over {MaxRowsPerLine} rows: draw some parts with let"));
     }
 
-    /// <summary>The values of variables are escaped for double quotes, so Redis words get those.</summary>
-    private static string Requote(RequestTable table, string text)
+    private void Locate(string source, int line, Action read)
     {
-        if (table.Protocol != RequestTable.Redis)
-            return text;
-        _ = RedisWords.Split(text);
-        return RedisWords.UseDoubleQuotes(text);
-    }
-
-    private static Request ParseRow(RequestTable table, string row)
-    {
-        var (operation, arguments) = SplitWord(row.TrimStart('~', ' '));
-        if (operation is ""
-            || !operation.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or ':' or '_'))
-            throw new FormatException("the row has no operation: begin it with one, such as GET or PutItem");
-        var request = new Request(operation, arguments) { Varies = row.StartsWith('~') };
-        if (request.IsSleep)
+        _place = $"{source}:{line}";
+        try
         {
-            return uint.TryParse(arguments, CultureInfo.InvariantCulture, out var time) && time <= MaxSleep
-                ? request
-                : throw new FormatException($"SLEEP takes milliseconds: give 0 to {MaxSleep}");
+            read();
         }
-
-        var sample = Placeholders.FillSample(new RequestDraw(table, new SeededRandom(0)).Fill(request));
-        if (table.Protocol == RequestTable.Admin)
-            return AdminRow.Parse(table, request, sample.Arguments);
-        if (table.Protocol == RequestTable.Redis)
-            _ = RedisWords.Split(sample.Arguments);
-        else
-            _ = HttpCall.Create(table.Protocol, sample);
-        return request;
+        catch (FormatException failure)
+        {
+            throw new MalformedInputException(source, line, failure.Message, failure);
+        }
     }
+
+    private void Warn(string warning) => _warnings.Add($"{_place}: {warning}");
 
     private void AddLine(TableStatement statement, RowOrigin? origin)
     {
@@ -128,33 +131,35 @@ internal sealed partial class TableReader
             return;
         }
 
-        var table = _table ?? throw new FormatException("no protocol is named: begin with a line like protocol redis");
+        var table = _rows?.Table
+            ?? throw new FormatException("no protocol is named: begin with a line like protocol redis");
         switch (keyword)
         {
             case not "let" when statement.IsAmongRaces:
+                if (TableLines.Split(rest, " || ").Skip(1).Any())
+                    Warn("|| is sent as data here: give each request a race row of its own");
                 _entries++;
                 break;
             case "section":
                 table.Sections.TryAdd(rest, new RequestSection());
                 _section = table.Sections[rest];
                 break;
+            case "route":
+                (_section ?? throw new FormatException(NoSection)).Routes.AddRange(rest.Split(' ').Select(Route.Parse));
+                if (table.Protocol == RequestTable.Admin)
+                    Warn("route means nothing here: name the node in each row");
+                break;
             case "let" or "pin" or "subject":
                 Define(table, keyword, rest);
                 _entries++;
                 break;
             case "first" or "any" or "last":
-                var section = _section ?? throw new FormatException(NoSection);
-                var target = keyword switch { "first" => section.First, "any" => section.Any, _ => section.Last };
-                var rows = ParseRows(table, rest)
-                    .Select((row, at) => origin is null ? row : row with { Origin = origin with { Alternative = at } })
-                    .ToList();
-                target.AddRange(rows);
-                Added.AddRange(rows.Select(row => row.Origin).OfType<RowOrigin>());
+                AddRows(_section ?? throw new FormatException(NoSection), keyword, rest, origin);
                 break;
             case "state":
                 var (states, (state, step)) = (_section?.States ?? table.States, SplitWord(rest));
                 states.TryAdd(state, []);
-                states[state].AddRange(step == Request.First ? [new Request(step, "")] : ParseRows(table, step));
+                states[state].AddRange(step == Request.First ? [new Request(step, "")] : ParseRows(step));
                 break;
             case "race" or "watch":
                 throw new FormatException(NoSection);
@@ -168,18 +173,29 @@ internal sealed partial class TableReader
         }
     }
 
+    private void AddRows(RequestSection section, string keyword, string line, RowOrigin? origin)
+    {
+        var rows = ParseRows(line)
+            .Select((row, at) => origin is null ? row : row with { Origin = origin with { Alternative = at } })
+            .ToList();
+        if (keyword == "any" && rows.Exists(row => row.Inside is not null))
+            throw new FormatException("an any row is a single command: use first, or list it under multi or script");
+        (keyword switch { "first" => section.First, "any" => section.Any, _ => section.Last }).AddRange(rows);
+        Added.AddRange(rows.Select(row => row.Origin).OfType<RowOrigin>());
+    }
+
     private void Define(RequestTable table, string keyword, string definition)
     {
         var (name, choices) = SplitDefinition(keyword, definition);
         try
         {
-            var expanded = choices.SelectMany(one => Expand(one)).Select(one => Requote(table, one));
-            table.Rules.Add((keyword, _variables[table].Define(name, expanded)));
+            var expanded = choices.SelectMany(one => Expand(one)).Select(_rows!.Requote);
+            table.Rules.Add((keyword, _rows.Variables.Define(name, expanded)));
         }
         catch (FormatException failure) when (keyword == "let" && _hasRaces)
         {
             // It may be meant for races, which have other placeholders.
-            _variables[table].Refuse(name, failure.Message);
+            _rows!.Variables.Refuse(name, failure.Message);
         }
     }
 
@@ -189,12 +205,15 @@ internal sealed partial class TableReader
             throw new FormatException($"the protocol is unknown: use {string.Join(", ", RequestTable.Protocols)}");
         if (!Tables.Exists(one => one.Protocol == name))
             Tables.Add(new RequestTable(name));
-        (_table, _section) = (Tables.Single(one => one.Protocol == name), null);
-        _variables.TryAdd(_table, new TableVariables(_table));
+        _readers.TryAdd(name, new RowReader(Tables.Single(one => one.Protocol == name), Warn));
+        (_rows, _section) = (_readers[name], null);
     }
 
-    private IEnumerable<Request> ParseRows(RequestTable table, string line) => Expand(line).Select(row =>
-        ++_entries > MaxRows
+    private IEnumerable<Request> ParseRows(string line) =>
+        ReadRows(line, isReproduction: false).SelectMany(row => row.Sides[0]);
+
+    private IEnumerable<RequestRow> ReadRows(string line, bool isReproduction) =>
+        _rows!.Read(line, isReproduction).Select(row => ++_entries > MaxRows
             ? throw new FormatException($"the file makes over {MaxRows} rows: draw some parts with let")
-            : ParseRow(table, _variables[table].Resolve(Requote(table, row))));
+            : row);
 }

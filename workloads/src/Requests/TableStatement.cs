@@ -7,14 +7,17 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <param name="Text">The other words.</param>
 internal sealed record TableStatement(int Line, string Protocol, string Keyword, string Text)
 {
+    /// <summary>The rules that say which parts of a reply count.</summary>
+    public static readonly string[] Masks = ["ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round"];
+
     /// <summary>The keywords of <see cref="RequestTable.Rules"/> that take a list of names.</summary>
-    public static readonly string[] Rules =
-    [
-        "ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round", "multi", "script", "vary", "keep", "time",
-    ];
+    public static readonly string[] Rules = [.. Masks, "multi", "script", "vary", "keep", "time"];
 
     private static readonly string[] Keywords =
-        ["protocol", "section", "let", "pin", "subject", "state", "first", "any", "last", "race", "watch", .. Rules];
+    [
+        "protocol", "section", "route", "let", "pin", "subject", "state", "first", "any", "last", "race", "watch",
+        .. Rules,
+    ];
 
     /// <summary>Whether its section has a <c>race</c> or <c>watch</c> row, and so is for dense runs.</summary>
     public bool IsAmongRaces { get; private init; }

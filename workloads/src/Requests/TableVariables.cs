@@ -58,7 +58,7 @@ internal sealed class TableVariables(RequestTable table)
         if (_extents.TryGetValue(name, out var known))
             return known;
         if (!table.Choices.TryGetValue(name, out var choices))
-            throw new FormatException($"${{{name}}} is not defined: define it with let, or see docs/request-tables.md");
+            throw new FormatException($"${{{name}}} is not defined: define it with let, or see docs/requests.md");
         var all = Array.ConvertAll(choices, Measure);
         return _extents[name] = new(all.Max(one => one.Text), all.Max(one => one.Filled), all.Max(one => one.Depth));
     }

@@ -80,10 +80,11 @@ internal sealed class NoiseRuleTests
         using var server = new ScriptedServer();
         var events = new ConcurrentQueue<string>();
         var sequence = new RequestSequence(Find("redis"), [new("DEL", "k"), new("EXISTS", "k")]);
-        var sending = new SequenceSender(sequence, "tw0000001", server.Address, server.Address, new FakeTimeProvider())
+        await using var sender = new RequestSender(_ => server.Address, new FakeTimeProvider())
         {
             CatchUp = stop => Task.Run(() => events.Enqueue("catch up"), stop),
-        }.SendAsync(CancellationToken.None);
+        };
+        var sending = sender.SendAsync(sequence, "tw0000001", CancellationToken.None);
 
         using var connection = await server.AcceptAsync();
         foreach (var name in sequence.Requests.Select(request => request.Operation))

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Reports;
@@ -13,11 +13,10 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Cli.Repro;
 
 /// <summary>Sends a request file to a new node, round after round, until a reply is wrong.</summary>
-internal sealed class RequestTrial(RequestFile file, INode node, RowSender sender)
+internal sealed class RequestTrial(RequestFile file, RequestHost host)
 {
     private const int MaxMissesInARow = 10, MaxReply = 300;
 
-    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(40), ExitTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private bool _hasLostAnswer;
@@ -26,20 +25,9 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
     public static async Task<ReproResult> RunAsync(
         RequestFile file, RunSubject build, PlanSettings settings, int? rounds, CancellationToken stop)
     {
-        settings = settings with
-        {
-            Unencrypted = !file.IsEncrypted,
-            Groups = file.Groups ?? settings.Groups,
-            NodeArgs = [.. file.NodeArguments, .. settings.NodeArgs],
-            SnapshotCount = 200_000,
-        };
         using var disk = TemporaryFolder.Create("repro");
-        await using var host = new ClusterTwin(build, settings, Path.Combine(disk.Path, "node"));
-        var cluster = await host.OpenAsync(stop);
-        for (var group = 2; group <= settings.GroupCount; group++)
-            await new ClusterControl(cluster, TimeProvider.System).ForGroup(group).FindLeaderAsync(LeaderTimeout, stop);
-        await using var sender = new RowSender(cluster.Nodes[0], TimeProvider.System);
-        return await new RequestTrial(file, cluster.Nodes[0], sender).RepeatAsync(rounds ?? file.Rounds, stop);
+        await using var host = new RequestHost(file, build, settings, disk.Path);
+        return await new RequestTrial(file, host).RepeatAsync(rounds ?? file.Rounds, stop);
     }
 
     private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
@@ -49,7 +37,9 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
         var (clean, misses) = (0, 0);
         for (var round = 1; clean < needed; round++)
         {
-            var result = await SendRoundAsync(Placeholders.FormatNamespace(round), stop);
+            var result = await SendRoundAsync(round, stop);
+            if (result.Verdict == Verdict.Invalid && !_hasLostAnswer)
+                RefuseLeftovers(round);
             (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
             if (result.Verdict == Verdict.Invalid || _hasLostAnswer)
                 return result with { Reason = $"{result.Reason} in round {round}" };
@@ -62,35 +52,42 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
         return new(Verdict.Valid, $"every reply was right in {TextLayout.Count(clean, "round")}");
     }
 
-    private async Task<ReproResult> SendRoundAsync(string space, CancellationToken stop)
+    /// <summary>Without new names, a later round proves nothing, unless it is a race that passed twice.</summary>
+    private void RefuseLeftovers(int round)
     {
-        var (lines, hasRaced) = (new List<string>(), true);
-        foreach (var row in file.Rows)
+        if (file.SharesNames && round > 1 && (round == 2 || file.Rows.TrueForAll(row => row.Sides.Count == 1)))
+        {
+            throw new BadInputException($"{file.Source}: round {round} met the data of earlier rounds: "
+                + "put ${ns} in each name, or write rounds 1.");
+        }
+    }
+
+    private async Task<ReproResult> SendRoundAsync(int round, CancellationToken stop)
+    {
+        var (lines, hasRaced, space) = (new List<string>(), true, Placeholders.FormatNamespace(round));
+        foreach (var row in file.DrawRound(round))
         {
             lines.Add($"> {RequestRow.Fill(row.Text, space)}");
-            try
+            var sent = await host.SendAsync(row, space, stop);
+            var exit = await host.FindExitAsync(waits: sent.Lost is not null, stop);
+            _hasLostAnswer = exit is not null || sent.Lost is not null;
+            if (exit is not null)
+                return End(Verdict.Invalid, "the node exited", exit);
+            if (sent.Lost?.Loss is { } loss)
+                return End(Verdict.Unknown, "a request got no answer", loss);
+            var reply = sent.Json;
+            hasRaced &= sent.Overlapped;
+            if (row.HalfCloses && ReplyPattern.HasError(reply))
+                break;
+            if (row.Judge(reply, space) is not Verdict.Valid and var verdict)
             {
-                var (reply, overlapped) = await sender.SendAsync(row, space, stop);
-                hasRaced &= overlapped;
-                if (row.HalfCloses && ReplyPattern.HasError(reply))
-                    break;
-                if (row.Judge(reply, space) is not Verdict.Valid and var verdict)
-                {
-                    return verdict == Verdict.Invalid
-                        ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
-                        : End(verdict, "a request failed", Format(reply));
-                }
+                return verdict == Verdict.Invalid
+                    ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
+                    : End(verdict, "a request failed", Format(reply));
+            }
 
-                if (row.Sides is not [[{ IsSleep: true }]])
-                    lines.Add($"  {TextLayout.Clip(Format(reply))}");
-            }
-            catch (IOException failure)
-            {
-                _hasLostAnswer = true;
-                return await AwaitExitAsync(stop) is { } exit
-                    ? End(Verdict.Invalid, "the node exited", exit)
-                    : End(Verdict.Unknown, "a request got no answer", failure.Message);
-            }
+            if (row.Sides is not [[{ IsSleep: true }]])
+                lines.Add($"  {TextLayout.Clip(Format(reply))}");
 
             ReproResult End(Verdict outcome, string reason, string actual) => new(outcome, reason)
             {
@@ -99,16 +96,5 @@ internal sealed class RequestTrial(RequestFile file, INode node, RowSender sende
         }
 
         return hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap");
-    }
-
-    /// <summary>A dying node closes its connections before its exit is seen.</summary>
-    private async Task<string?> AwaitExitAsync(CancellationToken stop)
-    {
-        for (var waited = TimeSpan.Zero; node.LastExit is null && waited < ExitTimeout; waited += Pause)
-            await Task.Delay(Pause, TimeProvider.System, stop);
-        if (node.LastExit is not { } exit)
-            return null;
-        var panic = exit.Output.FirstOrDefault(line => line.StartsWith("panic:", StringComparison.Ordinal));
-        return $"exit code {exit.ExitCode}: {panic ?? exit.LastLine}";
     }
 }

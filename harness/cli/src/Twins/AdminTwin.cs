@@ -18,18 +18,16 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
 
     public LogKinds Logs { get; } = new();
 
+    /// <summary>The nodes that should be running.</summary>
+    public IReadOnlyList<INode> Watched => _cluster?.Watched ?? [];
+
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
         var (filter, replies) = (new ReplyFilter(sequence.Table, space, "localhost"), new List<Reply>());
         try
         {
             foreach (var row in sequence.Requests.TakeWhile(_ => replies is not [.., { IsLost: true }]))
-            {
-                var request = Placeholders.Fill(row, Placeholders.ShownNamespace, filter.FindField);
-                replies.AddRange(
-                    await ExitWatcher.WatchAsync(_cluster?.Watched ?? [], TrySendAsync(request, filter, stop), stop));
-            }
-
+                replies.AddRange(await SendRowAsync(row, Placeholders.ShownNamespace, filter, stop));
             var logs = (_cluster?.Nodes ?? []).Select(node => node.ReadLogTailAsync(MaxLogLines, stop));
             Logs.Add((await Task.WhenAll(logs)).SelectMany(lines => lines));
             return replies;
@@ -39,6 +37,13 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
             await DiscardAsync();
         }
     }
+
+    /// <summary>The cluster stays until the next <c>START</c>.</summary>
+    public Task<List<Reply>> SendRowAsync(Request row, string space, ReplyFilter filter, CancellationToken stop) =>
+        ExitWatcher.WatchAsync(
+            row.Operation == AdminRow.Start ? [] : Watched,
+            TrySendAsync(Placeholders.Fill(row, space, filter.FindField), filter, stop),
+            stop);
 
     public async Task DiscardAsync()
     {

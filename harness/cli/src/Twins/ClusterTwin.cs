@@ -19,14 +19,6 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     private BenchCluster? _cluster;
 
-    public static IPEndPoint FindPort(INode node, RequestSequence sequence) => sequence.Table.Protocol switch
-    {
-        RequestTable.Redis => node.Redis,
-        RequestTable.Dynamo => node.Dynamo,
-        RequestTable.Sqs => node.Sqs,
-        _ => node.S3,
-    };
-
     /// <summary>Returns a cluster that has acknowledged a write.</summary>
     /// <exception cref="ClusterException">None can be started.</exception>
     public async Task<ICluster> OpenAsync(CancellationToken stop)
@@ -59,7 +51,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
         var node = (await OpenAsync(stop)).Nodes[0];
-        return await ExitWatcher.WatchAsync([node], CreateSender(node, sequence, space).SendAsync(stop), stop);
+        return await ExitWatcher.WatchAsync([node], SendToAsync(node, sequence, space, stop), stop);
     }
 
     public async Task<List<Reply>[]> SendTogetherAsync(
@@ -69,7 +61,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
         var replies = new List<Reply>[batch.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = Clients, CancellationToken = stop };
         var sending = Parallel.ForAsync(0, batch.Count, options, async (at, token) =>
-            replies[at] = await CreateSender(node, batch[at].Sequence, batch[at].Space).SendAsync(token));
+            replies[at] = await SendToAsync(node, batch[at].Sequence, batch[at].Space, token));
         await ExitWatcher.LimitMemoryAsync([node], sending, stop);
         await sending;
         return replies;
@@ -83,6 +75,10 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
 
     public async ValueTask DisposeAsync() => await DiscardAsync();
 
-    private static SequenceSender CreateSender(INode node, RequestSequence sequence, string space) =>
-        new(sequence, space, FindPort(node, sequence), node.Admin, TimeProvider.System);
+    private static async Task<List<Reply>> SendToAsync(
+        INode node, RequestSequence sequence, string space, CancellationToken stop)
+    {
+        await using var sender = new RequestSender(node, TimeProvider.System);
+        return await sender.SendAsync(sequence, space, stop);
+    }
 }

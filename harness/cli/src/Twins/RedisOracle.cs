@@ -40,8 +40,7 @@ internal sealed class RedisOracle(string? searchPath)
         var server = await ChildProcess.StartAsync(command, registry, _ => { });
         try
         {
-            var unused = new IPEndPoint(IPAddress.Loopback, 0);
-            var sender = new SequenceSender(sequence, Placeholders.ShownNamespace, unused, unused, TimeProvider.System)
+            await using var sender = new RequestSender(_ => new IPEndPoint(IPAddress.Loopback, 0), TimeProvider.System)
             {
                 UnixSocket = new UnixDomainSocketEndPoint(socket),
             };
@@ -49,8 +48,10 @@ internal sealed class RedisOracle(string? searchPath)
             {
                 var isBound = File.Exists(socket);
                 await Task.Delay(Poll, TimeProvider.System, stop);
-                if (isBound)
-                    return await sender.SendAsync(stop) is [{ IsLost: false }, ..] all ? all : Fail("it was silent");
+                if (!isBound)
+                    continue;
+                var replies = await sender.SendAsync(sequence, Placeholders.ShownNamespace, stop);
+                return replies is [{ IsLost: false }, ..] ? replies : Fail("it was silent");
             }
 
             return Fail($"it did not start: {server.LastLine}");

@@ -24,13 +24,12 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
             var cluster = await OpenAsync(sequence.Route, stop);
             var steering = new ClusterSteering(cluster);
             foreach (var group in Enumerable.Range(1, cluster.Groups))
-                await steering.LeadAsync(cluster.Nodes[group - 1], group, stop);
-            var (node, time) = (cluster.Nodes[^1], TimeProvider.System);
-            var sender = new SequenceSender(sequence, space, ClusterTwin.FindPort(node, sequence), node.Admin, time)
+                await steering.LeadAsync(cluster.Nodes[sequence.Route.FindLeader(group)], group, stop);
+            await using var sender = new RequestSender(cluster.Nodes[^1], TimeProvider.System)
             {
                 CatchUp = steering.ReplicateAsync,
             };
-            var replies = await ExitWatcher.WatchAsync(cluster.Nodes, sender.SendAsync(stop), stop);
+            var replies = await ExitWatcher.WatchAsync(cluster.Nodes, sender.SendAsync(sequence, space, stop), stop);
             if (replies.FindIndex(reply => reply.IsError) is not (>= 0 and var failed))
                 return replies;
 
@@ -63,7 +62,7 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
     public async ValueTask DisposeAsync() => await DiscardAsync();
 
     /// <summary>The rollout ends with the storage envelope, because the Raft envelope needs a single group.</summary>
-    private async Task<ICluster> OpenAsync(Route route, CancellationToken stop)
+    public async Task<ICluster> OpenAsync(Route route, CancellationToken stop)
     {
         if (_larger.TryGetValue(route, out var open) && open.Cluster.Nodes.All(node => node.State == NodeState.Running))
             return open.Cluster;
@@ -76,7 +75,7 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         _larger[route] = bench;
         var steering = new ClusterSteering(bench.Cluster);
         foreach (var group in Enumerable.Range(1, route.Groups))
-            await steering.LeadAsync(bench.Cluster.Nodes[group - 1], group, stop);
+            await steering.LeadAsync(bench.Cluster.Nodes[route.FindLeader(group)], group, stop);
         if (!settings.Unencrypted)
             await bench.RollOutAsync([RolloutAction.Bootstrap, RolloutAction.EnableStorageEnvelope], stop);
         await steering.SettleAsync(stop);

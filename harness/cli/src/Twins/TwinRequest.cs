@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -27,6 +28,18 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     /// <summary>Whether derived sequences follow the rows as they are written.</summary>
     public bool Derives { get; init; } = true;
+
+    /// <summary>Whether it also sends what is slow or depends on the stored layout.</summary>
+    public bool SendsAll { get; init; }
+
+    /// <summary>Whether it ends before its time once everything has been sent.</summary>
+    public bool EndsWhenSent { get; init; }
+
+    /// <summary>Where the results of this build of the base are kept; null to keep none.</summary>
+    public string? BaseFolder { get; init; }
+
+    /// <summary>The lists with their fixed entries and request files, to name the bug that a change fixes.</summary>
+    public KnownIssueChoice Catalogue { get; init; } = KnownIssueChoice.Nothing;
 
     /// <summary>The protocols whose source the change touches.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];

@@ -43,7 +43,7 @@ internal sealed class RequestFileTests
     [TestCase("GET k => OK", "not JSON")]
     [TestCase("GET k =>", "not JSON")]
     [TestCase("GET k || || GET k => 1", "no operation")]
-    [TestCase("GET ${key} => 1", "unknown")]
+    [TestCase("GET ${key} => 1", "not defined")]
     [TestCase("rounds 0", "give 1 to")]
     [TestCase("half-close GET k => 1", "HTTP")]
     [TestCase("SLEEP 1 ; GET k => 1", "only Redis")]

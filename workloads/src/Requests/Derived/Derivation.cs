@@ -35,7 +35,10 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     }
 
     private IEnumerable<(RequestSequence Sequence, bool IsEarly)> List() =>
-        section.Any is [] ? VaryScript() : CrossStates().Concat(VaryRows().Select(one => (one, false)));
+        (section.Any is [] ? VaryScript() : CrossStates().Concat(VaryRows().Select(one => (one, false))))
+        .Select(one => section.Routes is [] || section.Routes.Contains(one.Item1.Route)
+            ? one
+            : (one.Item1 with { Route = section.Routes[0] }, one.Item2));
 
     private IEnumerable<(RequestSequence, bool)> CrossStates()
     {

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Workloads.Requests;
 
-namespace Elastickv.Jepsen.Workloads.Reproductions;
+namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>Compares a reply with the JSON that a request file gives for it.</summary>
 internal static class ReplyPattern
