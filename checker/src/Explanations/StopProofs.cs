@@ -20,9 +20,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Checks a <see cref="StopProof"/>. What cannot be read here is reported by the disk checkers.</summary>
 internal static partial class StopProofs
 {
-    /// <summary>The opcodes of the log entries that hold clients' writes.</summary>
-    private const byte SingleWrite = 0, BatchWrite = 1;
-
     /// <summary>Returns null if the files that would tell were not captured, or cannot be read.</summary>
     public static bool? Check(StopProof proof, StoppedNode node) => proof switch
     {
@@ -82,7 +79,7 @@ internal static partial class StopProofs
         {
             if (OpenedEntries.EncryptionOf(entry, keys) is not null)
                 lastKeyEntry = Math.Max(lastKeyEntry, entry.Index);
-            else if (OpenedEntries.TryPlain(entry, keys, out var plain) && plain is [SingleWrite or BatchWrite, ..])
+            else if (OpenedEntries.TryPlain(entry, keys, out var plain) && EntryFormat.HasRequests(plain))
                 writes.Add(entry.Index);
         });
         var applied = Math.Min(meta.AppliedIndex ?? 0, log.Committed);

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -32,7 +33,7 @@ public static class PreparedTransactions
             locks.Take(row);
 
             // The newest version of a key comes first.
-            if (row.UserKey.Span.SequenceEqual("!txn|prepared"u8))
+            if (row.Layout?.Family == RowFamily.LockList)
                 list ??= row;
         }
 

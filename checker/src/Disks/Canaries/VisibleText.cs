@@ -2,6 +2,7 @@ using System.Collections;
 using System.Text;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
@@ -46,7 +47,7 @@ internal static class VisibleText
     private static IEnumerable<byte[]> Texts(RunRecord run)
     {
         foreach (var key in run.Canaries.Select(canary => canary.Key).Distinct(StringComparer.Ordinal))
-            yield return Encoding.UTF8.GetBytes($"!redis|str|{key}");
+            yield return StringValue.EncodeKey(Encoding.UTF8.GetBytes(key));
         yield return Encoding.UTF8.GetBytes(string.Join(' ', [.. SidecarReader.Words, .. StoreWords, .. run.Nodes]));
     }
 }

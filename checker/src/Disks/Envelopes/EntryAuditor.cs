@@ -147,8 +147,8 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
     private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
     {
-        if (EntryFormat.Unknown(plain) is { } format)
-            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format);
+        if (EntryFormat.Unknown(plain) is { } format && plain[0] is not (FirstReserved or LastReserved))
+            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format.What);
     }
 
     private bool OpensAsRaft(Envelope envelope) =>

@@ -75,8 +75,12 @@ internal sealed class LogWrites
     /// </summary>
     public ulong IdleBetween(ulong above, ulong last) => (ulong)_idle.Count(index => index > above && index <= last);
 
-    private static WriteRequest WithoutValues(WriteRequest request) =>
-        request with { Rows = [.. request.Rows.Select(row => row with { Value = null })] };
+    /// <summary>The keys are copied, so that the entry can be freed.</summary>
+    private static WriteRequest WithoutValues(WriteRequest request) => request with
+    {
+        Rows = [.. request.Rows.Select(row => new RequestedRow(row.UserKey.ToArray(), Value: null))],
+        Reads = [.. request.Reads.Select(key => new ReadOnlyMemory<byte>(key.ToArray()))],
+    };
 
     private static (ulong First, ulong Last) Widen((ulong First, ulong Last) range, ulong index) =>
         (Math.Min(range.First, index), Math.Max(range.Last, index));

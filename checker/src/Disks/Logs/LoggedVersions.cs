@@ -16,8 +16,6 @@ internal sealed class LoggedVersions
     /// <summary>Where a log begins that is held as a whole: a group is founded with a snapshot of index 1, or with a change of its configuration there.</summary>
     public const ulong First = 2;
 
-    private const byte LastOpcode = 5;
-
     private readonly CommittedLog _committed;
     private readonly ulong _last;
 
@@ -90,8 +88,8 @@ internal sealed class LoggedVersions
             return true;
         if (!OpenedEntries.TryPlain(entry, keys, out var plain) || EntryFormat.Unknown(plain) is not null)
             return false;
-        if (plain.IsEmpty || plain[0] > 1)
-            return plain.IsEmpty || plain[0] <= LastOpcode;
+        if (!EntryFormat.HasRequests(plain))
+            return true;
         var requests = WriteRequest.Of(plain.ToArray(), out var isWhole);
         foreach (var request in requests)
         {

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
@@ -8,8 +9,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Logs;
 /// <summary>Whether a key may have been retired, which removes it from the sidecars and its rows from the writer registry.</summary>
 internal static class Retirements
 {
-    /// <summary>Opcode, wire version and sub-tag of the entry that retires a key (spec §6).</summary>
-    private static ReadOnlySpan<byte> RetireEntry => [5, 1, 3];
+    private static ReadOnlySpan<byte> RetireEntry => EncryptionEntry.RetirePrefix;
 
     /// <summary>The timeline tells, or a log does: copied disks come without a timeline.</summary>
     public static bool AreIn(RunRecord run, DiskKeys keys) =>

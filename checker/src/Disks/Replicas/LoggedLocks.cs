@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
@@ -19,7 +20,7 @@ internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog com
     /// <summary>Whether a committed PREPARE above one index and up to another writes this lock or intent.</summary>
     public bool IsWrittenBetween(StoredRow row, ulong above, ulong last) =>
         !row.Header.IsTombstone
-        && Encoding.Latin1.GetString(row.UserKey.Span).Split('|', 3) is ["!txn", "lock" or "int", var key]
+        && RowKey.Parse(row.UserKey.Span) is { Family: RowFamily.Lock or RowFamily.Intent, Rest: var key }
         && Prepares[(key, row.CommitTimestamp)].Any(index => index > above && index <= last);
 
     private ILookup<(string Key, ulong Start), ulong> ReadPrepares()
@@ -35,8 +36,11 @@ internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog com
                     || !OpenedEntries.TryPlain(entry, keys, out var plain))
                     return;
                 seen.Add(entry.Index);
-                foreach (var (key, start) in PreparedKeys.Read(plain))
-                    found.Add((Encoding.Latin1.GetString(key), start, entry.Index));
+                found.AddRange(
+                    from request in DecodedEntry.Decode(plain.ToArray()).Requests
+                    where request.Phase == DecodedRequest.Prepare
+                    from row in request.Rows
+                    select (Encoding.Latin1.GetString(row.UserKey.Span), request.Start, entry.Index));
             });
         }
 

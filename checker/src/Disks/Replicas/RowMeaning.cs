@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Values;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
@@ -31,7 +32,7 @@ internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt1
     private static UInt128 Digest(StoredRow row, ReadOnlySpan<byte> plain)
     {
         const int ExpiryStart = 9, ExpiryEnd = 17;
-        return row.Key.Span.StartsWith("!txn|lock|"u8) && plain.Length >= ExpiryEnd
+        return row.Layout?.Family == RowFamily.Lock && plain.Length >= ExpiryEnd
             ? RowDigest.Of([.. plain[..ExpiryStart], .. plain[ExpiryEnd..]])
             : RowDigest.Of(plain);
     }

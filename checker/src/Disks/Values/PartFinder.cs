@@ -3,6 +3,7 @@ using System.Buffers.Text;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
@@ -49,14 +50,14 @@ internal sealed class PartFinder
     /// <summary>The values of one workload: its keys differ only in their numbers.</summary>
     public static string FamilyOf(WrittenValue value) => string.Concat(value.Key.TakeWhile(letter => !char.IsAsciiDigit(letter)));
 
-    public static PartRows KindOf(ReadOnlySpan<byte> key) => key switch
+    public static PartRows KindOf(ReadOnlySpan<byte> key) => Inventory.Current.FindLayout(key) switch
     {
-        _ when key.StartsWith("!lst|itm|"u8) || key.StartsWith("!stream|ent"u8) => PartRows.Item,
-        _ when key.StartsWith("!hs|fld|"u8) => PartRows.Field,
-        _ when key.StartsWith("!ddb|item|"u8) => PartRows.Document,
-        _ when key.StartsWith("!s3|"u8) => PartRows.Blob,
-        _ when key.StartsWith("!sqs|"u8) => PartRows.Message,
-        _ when key.StartsWith("!st|mem|"u8) || key.StartsWith("!zs|mem|"u8) => PartRows.Member,
+        { Type: RowLayout.S3 } => PartRows.Blob,
+        { Type: RowLayout.Sqs } => PartRows.Message,
+        { Family: RowFamily.ListItem or RowFamily.StreamEntry } => PartRows.Item,
+        { Family: RowFamily.HashField } => PartRows.Field,
+        { Family: RowFamily.Document } => PartRows.Document,
+        { Family: RowFamily.SetMember or RowFamily.Score } => PartRows.Member,
         _ => PartRows.None,
     };
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
@@ -15,24 +16,24 @@ internal sealed class PendingLocks
     public IEnumerable<string> Strings => Held.Select(StringKeyOf).OfType<string>();
 
     /// <summary>Whether a row of any collection is locked.</summary>
-    public bool HasParts => Held.Any(row => PartFinder.KindOf(row.UserKey.Span[Prefix.Length..]) != PartRows.None);
+    public bool HasParts => Held.Any(row => PartFinder.KindOf(LockedKeyOf(row)) != PartRows.None);
 
     public int Count => Held.Count();
-
-    private static ReadOnlySpan<byte> Prefix => "!txn|lock|"u8;
 
     private IEnumerable<StoredRow> Held => _newest.Values.Where(row => !row.Header.IsTombstone);
 
     /// <summary>Takes any version of the state.</summary>
     public void Take(StoredRow row)
     {
-        if (!row.UserKey.Span.StartsWith(Prefix))
+        if (row.Layout?.Family != RowFamily.Lock)
             return;
         var key = RowDigest.Of(row.UserKey.Span);
         if (!_newest.TryGetValue(key, out var known) || known.CommitTimestamp < row.CommitTimestamp)
             _newest[key] = row;
     }
 
+    private static ReadOnlySpan<byte> LockedKeyOf(StoredRow row) => row.UserKey.Span[row.Layout!.Prefix.Length..];
+
     private static string? StringKeyOf(StoredRow row) =>
-        StringValue.TryKey(row.UserKey.Span[Prefix.Length..], out var key) ? Encoding.UTF8.GetString(key) : null;
+        StringValue.TryKey(LockedKeyOf(row), out var key) ? Encoding.UTF8.GetString(key) : null;
 }

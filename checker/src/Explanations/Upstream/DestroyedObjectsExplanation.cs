@@ -1,5 +1,7 @@
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -11,8 +13,6 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 internal sealed record DestroyedObjectsExplanation : IssueExplanation
 {
-    private const string Head = "!s3|obj|head|", Chunk = "!s3|blob|";
-
     internal override ExplanationStage Stage => ExplanationStage.Weaken;
 
     internal override bool ExplainsFailures => true;
@@ -69,11 +69,13 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
     private static IEnumerable<Loss> FindInReplay(Corrections proof)
     {
         var (log, versions) = (proof.Log, proof.Replay.Requests.SelectMany(request => request.Written).ToList());
-        var deleted = versions.FindAll(one => one is { Row.Value: null, Previous: not null } && Is(one, Chunk));
-        foreach (var head in versions.Where(one => one.Row.Value is not null && Is(one, Head)))
+        var deleted = versions.FindAll(one =>
+            one is { Row.Value: null, Previous: not null } && RowName.Is(one.Row.Key, RowFamily.Chunk));
+        foreach (var head in versions.Where(one => one.Row.Value is not null
+            && RowKey.Parse(one.Row.Key).Layout?.Shape == KeyShape.Object))
         {
             var (name, span) = (RowName.Of(head.Row).Name, log.SpanOf(head.Writer));
-            var upload = Chunk + head.Row.Key[Head.Length..] + RowValues.Member(head.Row, "upload_id");
+            var upload = RowKey.Parse(head.Row.Key).Rest + RowValues.Member(head.Row, "upload_id");
             if (deleted.Find(one => Is(one, upload) && !(one.Writer.Order > head.Next?.Writer.Order)) is not { } chunk)
                 continue;
             var writers = log.OperationOf(chunk.Previous!.Writer) is { } known
@@ -85,7 +87,7 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
         }
 
         static bool Is(RowVersion version, string prefix) =>
-            version.Row.Key.StartsWith(prefix, StringComparison.Ordinal);
+            RowKey.Parse(version.Row.Key).Rest.StartsWith(prefix, StringComparison.Ordinal);
     }
 
     /// <summary>Without a Raft log: a node missed a chunk, and no write had yet replaced the failed one.</summary>

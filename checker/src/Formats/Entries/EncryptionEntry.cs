@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
@@ -19,6 +20,12 @@ public sealed record EncryptionEntry(
 {
     private const byte WireVersion = 1;
 
+    /// <summary>The operations are: rotate, rewrap, retire, and the two cutovers.</summary>
+    private const byte OperationTag = 5, Retire = 3, LastOperation = 5;
+
+    /// <summary>What the entry that retires a key begins with. The key's id follows.</summary>
+    internal static ReadOnlySpan<byte> RetirePrefix => [OperationTag, WireVersion, Retire];
+
     /// <summary>Parses the FSM bytes of an entry; null when it is none of these, or malformed.</summary>
     public static EncryptionEntry? Parse(ReadOnlySpan<byte> payload)
     {
@@ -29,11 +36,19 @@ public sealed record EncryptionEntry(
         {
             3 => ParseRegistration(ref cursor),
             4 => ParseBootstrap(ref cursor),
-            5 => ParseRotation(ref cursor),
+            OperationTag => ParseRotation(ref cursor),
             _ => null,
         };
         return cursor.IsEmpty ? entry : null;
     }
+
+    /// <summary>New cryptography needs new checks, so no line can list it.</summary>
+    internal static Unlisted? FindUnlisted(ReadOnlySpan<byte> payload) => payload switch
+    {
+        [_, > WireVersion and var version, ..] => new($"encryption entry version {version}"),
+        [OperationTag, WireVersion, (0 or > LastOperation) and var kind, ..] => new($"the key operation {kind:x2}"),
+        _ => null,
+    };
 
     /// <summary>The wrapped data keys that a bootstrap or a rotation carries.</summary>
     internal static List<byte[]> WrappedKeysOf(ReadOnlySpan<byte> payload)

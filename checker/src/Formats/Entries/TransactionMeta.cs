@@ -1,14 +1,16 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
 /// <summary>
-/// The value of a transaction's first mutation. Version 1 is 01 ‖ BE8 lock lifetime ‖ BE8 commit timestamp ‖ …; version
-/// 2, which retries use, is 02 ‖ flags ‖ BE8 length ‖ primary key, and one BE8 for each flag that is set.
+/// The value of a transaction's first mutation. Version 1 is 01 ‖ BE8 lock lifetime ‖ BE8 commit timestamp ‖ primary
+/// key; version 2, which retries use, is 02 ‖ flags ‖ primary key, and one BE8 for each flag that is set.
 /// </summary>
 /// <param name="Commit">The version that the transaction's rows get.</param>
 /// <param name="Previous">The commit timestamp of the attempt that it repeats, or 0.</param>
-internal readonly record struct TransactionMeta(ulong Commit, ulong Previous)
+/// <param name="Primary">The key whose commit decides the transaction. It is stored after a BE8 length.</param>
+internal readonly record struct TransactionMeta(ulong Commit, ulong Previous, ReadOnlyMemory<byte> Primary)
 {
     private const byte HasLockLifetime = 1;
     private const byte HasCommit = 2;
@@ -17,24 +19,43 @@ internal readonly record struct TransactionMeta(ulong Commit, ulong Previous)
     /// <summary>The key of the mutation. No row is stored under it.</summary>
     public static ReadOnlySpan<byte> Key => "!txn|meta|"u8;
 
-    /// <summary>Whether a value has a version, or flags, that are not known here.</summary>
-    public static bool IsOfUnknownFormat(ReadOnlySpan<byte> value) =>
-        value is [> 2, ..] or [2, > (HasLockLifetime | HasCommit | HasPrevious), ..];
+    /// <summary>The version, or the flags, of a value if they are not known here.</summary>
+    public static Unlisted? FindUnlisted(ReadOnlySpan<byte> value) => value switch
+    {
+        [> 0 and var version, ..] when Versions.Find(Versions.Transaction, version) is null =>
+            new($"transaction metadata version {version}", Versions.Suggest(Versions.Transaction, version)),
+        [var version, > (HasLockLifetime | HasCommit | HasPrevious) and var flags, ..]
+            when Versions.Find(Versions.Transaction, version) == 2 =>
+            new($"transaction metadata version {version} with the flags {flags:x2}"),
+        _ => null,
+    };
 
     /// <summary>Null if the value is malformed or of an unknown format.</summary>
-    public static TransactionMeta? Parse(ReadOnlySpan<byte> value)
+    /// <param name="value">The mutation's value.</param>
+    /// <param name="buffer">What holds the value; empty if the primary key is not needed.</param>
+    public static TransactionMeta? Parse(ReadOnlySpan<byte> value, ReadOnlyMemory<byte> buffer)
     {
         var cursor = new ByteCursor(value);
-        if (IsOfUnknownFormat(value) || !cursor.TryByte(out var version) || version == 0)
+        if (FindUnlisted(value) is not null || !cursor.TryByte(out var version) || version == 0)
             return null;
         ulong commit = 0, previous = 0;
-        if (version == 1)
-            return cursor.TryUInt64(out _) && cursor.TryUInt64(out commit) ? new TransactionMeta(commit, 0) : null;
-        var isRead = cursor.TryByte(out var flags)
-            && cursor.TryUInt64(out var length) && length <= int.MaxValue && cursor.TryTake((int)length, out _)
+        if (Versions.Find(Versions.Transaction, version) == 1)
+        {
+            return cursor.TryUInt64(out _) && cursor.TryUInt64(out commit)
+                ? new TransactionMeta(commit, 0, ReadKey(ref cursor, buffer) ?? default)
+                : null;
+        }
+
+        return cursor.TryByte(out var flags) && ReadKey(ref cursor, buffer) is { } primary
             && ((flags & HasLockLifetime) == 0 || cursor.TryUInt64(out _))
             && ((flags & HasCommit) == 0 || cursor.TryUInt64(out commit))
-            && ((flags & HasPrevious) == 0 || cursor.TryUInt64(out previous));
-        return isRead && cursor.IsEmpty ? new TransactionMeta(commit, previous) : null;
+            && ((flags & HasPrevious) == 0 || cursor.TryUInt64(out previous)) && cursor.IsEmpty
+            ? new TransactionMeta(commit, previous, primary)
+            : null;
     }
+
+    private static ReadOnlyMemory<byte>? ReadKey(ref ByteCursor cursor, ReadOnlyMemory<byte> buffer) =>
+        cursor.TryUInt64(out var length) && length <= int.MaxValue && cursor.TryTake((int)length, out var key)
+            ? ByteCursor.Within(buffer, key)
+            : (ReadOnlyMemory<byte>?)null;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -9,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// </summary>
 internal static class Derived
 {
-    private static readonly ConditionalWeakTable<object, ConcurrentDictionary<(Type, object?), Lazy<object>>> Facts = [];
+    private static readonly ConditionalWeakTable<object, ConcurrentDictionary<Key, Lazy<object>>> Facts = [];
 
     /// <param name="source">What the fact is about, compared by reference.</param>
     /// <param name="inputs">Everything else that it depends on, compared by value.</param>
@@ -17,12 +18,15 @@ internal static class Derived
     public static T From<T>(object source, object? inputs, Func<T> derive)
         where T : class =>
         (T)Facts.GetOrCreateValue(source)
-            .GetOrAdd((typeof(T), inputs), static (_, create) => new Lazy<object>(create), derive).Value;
+            .GetOrAdd(new(typeof(T), inputs, Inventory.Current), static (_, create) => new Lazy<object>(create), derive)
+            .Value;
 
     /// <summary>A fact that depends on several files, and on nothing else.</summary>
     public static T FromFiles<T>(IReadOnlyList<DiskFile> files, Func<T> derive)
         where T : class =>
         files.Count == 0 ? derive() : From(files[0], new FileList(files), derive);
+
+    private sealed record Key(Type Type, object? Inputs, Inventory Inventory);
 
     private sealed record FileList(IReadOnlyList<DiskFile> Files)
     {

@@ -12,8 +12,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
 {
-    private const int PrefixSize = 20;
-
     /// <summary>Where it stands in its file.</summary>
     public long Offset { get; init; }
 
@@ -23,7 +21,7 @@ public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort
     /// <summary>Parses a raw row of kind <see cref="RowKind.Registry"/>; null when it is malformed.</summary>
     public static RegistryRow? Parse(StoredRow row)
     {
-        var key = new ByteCursor(row.Key.Span[PrefixSize..]);
+        var key = new ByteCursor(row.Key.Span[(row.Layout?.Prefix.Length ?? 0)..]);
         var value = new ByteCursor(row.Value.Span);
         if (!key.TryUInt32(out var keyId) || !key.TryByte(out var bar) || bar != '|' || !key.TryUInt16(out var node) || !key.IsEmpty)
             return null;

@@ -1,13 +1,11 @@
 using System.Buffers.Binary;
-using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
 /// <summary>What the store notes about itself in rows of LE8 (spec §2.8).</summary>
 internal sealed class StoreMeta
 {
-    private static readonly string[] Names = ["_meta_applied_index", "_meta_last_commit_ts", "_meta_min_retained_ts", "_meta_pending_min_retained_ts", "_meta_encryption_applied_index"];
-
     private ulong _pendingMark;
 
     public ulong? AppliedIndex { get; private set; }
@@ -26,7 +24,8 @@ internal sealed class StoreMeta
     /// <summary>Whether a row of kind <see cref="RowKind.Meta"/> is one that stores keep about themselves: a number, or how far a rewrite of old values has come, which is a byte of 0 or 1 and a row's key.</summary>
     public static bool IsLegal(StoredRow row) => row.IsRewriteCursor
         ? row.Value.Length > 0 && row.Value.Span[0] <= 1
-        : row.Value.Length == sizeof(ulong) && Array.Exists(Names, name => Ascii.Equals(name, row.Key.Span));
+        : row.Layout is { Family: RowFamily.Metadata, Model: var line } layout && (row.Value.Length <= line.MaxBytes
+            || (line.ValueBytes.Contains(row.Value.Length) && row.Key.Length == layout.Prefix.Length));
 
     /// <summary>Whether a version must still be there.</summary>
     public bool Retains(ulong commitTimestamp) => RetainsAll || commitTimestamp > RetentionMark;
@@ -37,13 +36,14 @@ internal sealed class StoreMeta
         if (row.Value.Length != sizeof(ulong))
             return false;
         var value = BinaryPrimitives.ReadUInt64LittleEndian(row.Value.Span);
-        if (row.Key.Span.SequenceEqual("_meta_applied_index"u8))
+        var name = row.Layout?.ReadAs;
+        if (name == "_meta_applied_index")
             AppliedIndex = value;
-        else if (row.Key.Span.SequenceEqual("_meta_last_commit_ts"u8))
+        else if (name == "_meta_last_commit_ts")
             LastCommitTimestamp = value;
-        else if (row.Key.Span.SequenceEqual("_meta_min_retained_ts"u8))
+        else if (name == "_meta_min_retained_ts")
             MinimumRetainedTimestamp = value;
-        else if (row.Key.Span.SequenceEqual("_meta_pending_min_retained_ts"u8))
+        else if (name == "_meta_pending_min_retained_ts")
             _pendingMark = value;
         return true;
     }

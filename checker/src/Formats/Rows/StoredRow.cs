@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.ComponentModel;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
@@ -18,11 +19,6 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     /// <summary>When it was written in comparison to others of its store, where the file tells; 0 where it does not.</summary>
     public ulong Sequence { get; init; }
 
-    private static ReadOnlySpan<byte> RegistryPrefix => "!encryption|writers|"u8;
-
-    /// <summary>How far a node's own rewrite of old values has come.</summary>
-    private static ReadOnlySpan<byte> CursorPrefix => "!encryption|rewrite|cursor|"u8;
-
     private static ReadOnlySpan<byte> MetaPrefix => "_meta_"u8;
 
     public RowKind Kind
@@ -30,33 +26,37 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
         get
         {
             // A client may name a key like the node's own rows. Only the client's has a timestamp.
-            var hasTimestamp = Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
-            if (!hasTimestamp && Key.Span.StartsWith(RegistryPrefix))
+            if (!HasTimestamp && Layout?.Family == RowFamily.Registry)
                 return RowKind.Registry;
-            if (!hasTimestamp && (Key.Span.StartsWith(MetaPrefix) || Key.Span.StartsWith(CursorPrefix)))
+            if (!HasTimestamp && (Key.Span.StartsWith(MetaPrefix) || Layout is { HasVersions: false }))
                 return RowKind.Meta;
             return Key.Length >= TimestampSize && Value.Length >= RowHeader.Size ? RowKind.Version : RowKind.Unknown;
         }
     }
 
     /// <summary>Whether it says how far a node's own rewrite of old values has come.</summary>
-    public bool IsRewriteCursor => Key.Span.StartsWith(CursorPrefix);
+    public bool IsRewriteCursor => !HasTimestamp && Layout?.Family == RowFamily.RewriteCursor;
+
+    /// <summary>Null for a client's raw key, and for a prefix that is not listed.</summary>
+    internal RowLayout? Layout => Inventory.Current.FindLayout(Key.Span);
+
+    internal bool HasTimestamp => Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
 
     /// <summary>
     /// Whether it belongs to the catalog of routes. A node that finds none at its start writes one by itself, outside
     /// the log, at the version after the last of its own store.
     /// </summary>
-    internal bool IsRouteCatalog =>
-        Key.Span.StartsWith("!dist|meta|"u8) || Key.Span.StartsWith("!dist|route|"u8) || Key.Span.StartsWith("!dist|delta|"u8);
+    internal bool IsRouteCatalog => Layout?.Family == RowFamily.Routes;
 
     /// <summary>Whether a node writes it outside the log: its routes, or an S3 chunk that a peer pushed.</summary>
-    internal bool IsLocal => IsRouteCatalog || Key.Span.StartsWith("!s3|chunkblob|"u8);
+    internal bool IsLocal => Layout?.Family is RowFamily.Routes or RowFamily.Local;
 
     /// <summary>
     /// Whether it is a lock, intent or outcome of a two-phase transaction. Its version may be the transaction's start
     /// timestamp, which can equal the version of an earlier write.
     /// </summary>
-    internal bool IsTransactionRecord => Key.Span.StartsWith("!txn|"u8);
+    internal bool IsTransactionRecord =>
+        RowKey.IsReserved(Key.Span) || Layout?.Family is RowFamily.Lock or RowFamily.Intent or RowFamily.Outcome;
 
     /// <summary>The key without its version; for <see cref="RowKind.Version"/> rows.</summary>
     public ReadOnlyMemory<byte> UserKey => Key[..^TimestampSize];

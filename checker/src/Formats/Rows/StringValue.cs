@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
 /// <summary>A Redis string as the store holds it (spec §2.2): key <c>!redis|str|</c> ‖ user key; body FF 01 flags [BE8 expiry in ms] value.</summary>
@@ -6,15 +8,21 @@ internal static class StringValue
     private const byte HasExpiry = 1;
     private const int ExpirySize = 8;
 
-    private static ReadOnlySpan<byte> KeyPrefix => "!redis|str|"u8;
+    private static readonly byte[] KeyPrefix =
+        Inventory.Shipped.Layouts.First(layout => layout.Family == RowFamily.RedisString).Bytes;
+
+    public static byte[] EncodeKey(ReadOnlySpan<byte> key) => [.. KeyPrefix, .. key];
+
+    /// <summary>The body of a string that does not expire.</summary>
+    public static byte[] Encode(ReadOnlySpan<byte> value) => [0xFF, 1, 0, .. value];
 
     /// <summary>The user's key, when a row holds a Redis string.</summary>
     public static bool TryKey(ReadOnlySpan<byte> rowUserKey, out ReadOnlySpan<byte> key)
     {
         key = default;
-        if (!rowUserKey.StartsWith(KeyPrefix))
+        if (Inventory.Current.FindLayout(rowUserKey) is not { Family: RowFamily.RedisString } layout)
             return false;
-        key = rowUserKey[KeyPrefix.Length..];
+        key = rowUserKey[layout.Prefix.Length..];
         return true;
     }
 
@@ -22,7 +30,7 @@ internal static class StringValue
     public static bool TryValue(ReadOnlySpan<byte> body, out ReadOnlySpan<byte> value)
     {
         value = default;
-        if (body.Length < 3 || body[0] != 0xFF || body[1] != 1)
+        if (body.Length < 3 || body[0] != 0xFF || Versions.Find(Versions.RedisString, body[1]) is null)
             return false;
         var start = 3 + ((body[2] & HasExpiry) == 0 ? 0 : ExpirySize);
         if (body.Length < start)

@@ -15,7 +15,7 @@ public sealed class WriteRequestTests
     {
         Assert.That(Told([0, .. Put, .. Mutation(1, "d", []), .. Field(5, "r"u8)]), Is.EqualTo("whole: 0-0 k=v d deleted reads r"));
         Assert.That(Told([0, .. Field(1, 1), .. Field(2, 0), .. Meta(First + 3), .. Put]), Is.EqualTo("whole: 0-3 k=v reads "));
-        Assert.That(Told([0, .. Field(1, First), .. Meta(First), .. Put]), Is.EqualTo("whole: 0-0 k=v reads "));
+        Assert.That(Told([0, .. Field(1, First), .. Field(4, Field(1, 3))]), Is.EqualTo("part: "));
     }
 
     [Test]

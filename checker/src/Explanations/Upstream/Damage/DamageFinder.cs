@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;
@@ -28,8 +29,8 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
     /// <summary>A second creation gives a queue a new generation, without the messages of the first.</summary>
     private static bool CreatesQueueAgain(LoggedCommit commit, LoggedCommit missed) =>
         missed.Entries.SelectMany(entry => entry.Written).Any(one =>
-            one.Row.Key.StartsWith("!sqs|queue|meta|", StringComparison.Ordinal) && one.Previous?.Row.Value is null)
-        && FindChanged(commit).Any(row => row.StartsWith("!sqs|queue|gen|", StringComparison.Ordinal));
+            RowName.Is(one.Row.Key, RowFamily.Queue) && one.Previous?.Row.Value is null)
+        && FindChanged(commit).Any(row => RowName.Is(row, RowFamily.QueueGeneration));
 
     private IEnumerable<KeyDamage> FindInCommit(int position)
     {

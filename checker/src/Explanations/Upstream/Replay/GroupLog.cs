@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
@@ -77,8 +78,8 @@ internal sealed class GroupLog
             return [];
         if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return null;
-        if (RequestReader.Read(plain, entry.Index, entry.Term) is { } requests)
-            return requests;
+        if (DecodedEntry.Decode(plain.ToArray()) is { IsWhole: true } decoded)
+            return [.. decoded.Requests.Select(request => LoggedRequest.Create(request, entry.Index, entry.Term))];
         FirstUnknown ??= entry.Index;
         return [];
     }

@@ -1,3 +1,6 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Formats.Entries;
+
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>A request in a committed log entry, and what the replay made of it.</summary>
@@ -50,6 +53,26 @@ internal sealed class LoggedRequest
 
     /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
     public List<RowVersion> Written { get; private set; } = [];
+
+    public static LoggedRequest Create(DecodedRequest request, ulong index, ulong term) => new()
+    {
+        Index = index,
+        Term = term,
+        Phase = request.HasCommands ? RequestPhase.Commands : (RequestPhase)request.Phase,
+        Start = request.Start,
+        Commit = request is { Meta: { Primary.IsEmpty: false } meta, Phase: not DecodedRequest.Prepare }
+            ? meta.Commit : request.Start,
+        PreviousCommit = request.Meta?.Previous ?? 0,
+        Primary = Encoding.Latin1.GetString(request.Meta.GetValueOrDefault().Primary.Span),
+        NeedsRoutes = request.HasCommands || request.RouteVersion != 0,
+        RouteVersion = request.RouteVersion,
+        Reads = request.Reads.ConvertAll(key => Encoding.Latin1.GetString(key.Span)),
+
+        // The last mutation of a key counts.
+        Rows = request.HasCommands ? [] : [.. request.Rows.Select(row =>
+            new Mutation(Encoding.Latin1.GetString(row.UserKey.Span), row.Value?.ToArray()) { IsPrefix = row.IsPrefix })
+            .Reverse().DistinctBy(row => row.Key, StringComparer.Ordinal).Reverse()],
+    };
 
     /// <summary>The same request, for another replay.</summary>
     public LoggedRequest Copy()

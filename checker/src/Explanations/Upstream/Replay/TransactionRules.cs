@@ -1,3 +1,5 @@
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
@@ -66,7 +68,7 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
 
     private RequestOutcome Decide(LoggedRequest request)
     {
-        if (request.Rows.Exists(row => row.Key.StartsWith("!txn|", StringComparison.Ordinal)))
+        if (request.Rows.Exists(row => RowKey.IsReserved(row.Key)))
             return RequestOutcome.Refused;
         if (_rows.At(request.Primary, request.PreviousCommit) is not null)
             return RequestOutcome.AlreadyDone;

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
@@ -28,7 +29,7 @@ internal sealed class CommitIndex
                 (commit, key))
             .ToLookup(one => one.key, one => one.commit, StringComparer.Ordinal);
         HasTables = Replay.Requests.Any(request =>
-            request.Rows.Exists(row => row.Key.StartsWith(StoredItems.TablePrefix, StringComparison.Ordinal)));
+            request.Rows.Exists(row => RowName.Is(row.Key, RowFamily.Table)));
     }
 
     public LogReplay Replay => _log.Replay;

@@ -83,7 +83,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
                     one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
                 .Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored))
             from owner in RedisKeys.Of(attempt).Where(place.Commit!.Owners.Contains)
-            select new StoredKey(new RedisRows(owner, rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
+            select new StoredKey(new RedisRows(rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
     }
 
     private static IEnumerable<Finding> MergeKinds(List<Finding> findings, Predicate<Finding> isExcused)

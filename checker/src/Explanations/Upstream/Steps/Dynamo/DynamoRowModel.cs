@@ -5,6 +5,8 @@ using Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
@@ -54,13 +56,14 @@ internal sealed class DynamoRowModel : IRowModel
             return contents;
 
         var rows = stored.Owners.SelectMany(owner => stored[owner]).ToList();
-        var generations = rows.Where(row => row.Key.StartsWith(StoredItems.TablePrefix, StringComparison.Ordinal))
+        var generations = rows.Where(row => RowName.Is(row.Key, RowFamily.Table))
             .ToDictionary(
                 row => RowName.TableOf(row.Key)!, row => StoredItems.ReadGeneration(row.Value), StringComparer.Ordinal);
         contents = generations.Keys.Aggregate(Rows.Empty, (all, name) => all.With(DynamoTables.MarkPrefix + name, 1));
         foreach (var (key, value) in rows)
         {
-            if (key.Split('|', 5) is not [_, "item", _, var generation, _] || RowName.TableOf(key) is not { } name)
+            if (RowKey.Parse(key) is not { Family: RowFamily.Document, Table: { } name, Rest: var rest }
+                || rest.Split('|', 3) is not [_, var generation, _])
                 continue;
             var (table, item) =
                 (_tables.Find(name), _items.GetValueOrDefault(value) ?? (_items[value] = StoredItems.ReadItem(value)));

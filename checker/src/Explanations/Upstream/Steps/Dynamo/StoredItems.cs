@@ -7,8 +7,6 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <summary>Reads DynamoDB items and tables as elastickv stores them (proto/dynamodb_internal.proto).</summary>
 internal static class StoredItems
 {
-    public const string TablePrefix = "!ddb|meta|table|";
-
     /// <exception cref="InvalidDataException">The row has an unknown format.</exception>
     public static JsonObject ReadItem(byte[] row) => DynamoValues.Map(ReadMap(new StoredMessage(row, "\0DI\u0001"u8)));
 

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
@@ -19,7 +20,7 @@ internal sealed class NodeClock
         var ranges = (
             from request in log.Replay.Requests
             from version in request.Written
-            where version.Row.Key.StartsWith(RedisRows.DeadlinePrefix, StringComparison.Ordinal)
+            where RowName.Is(version.Row.Key, RowFamily.Deadline)
             let deadline = RedisRows.Read(version.Row.Value, 0)
             where deadline is not null
             from attempt in log.OperationsOn(version.Row)

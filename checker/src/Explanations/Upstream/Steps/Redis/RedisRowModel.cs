@@ -37,7 +37,7 @@ internal sealed class RedisRowModel : IRowModel
     public IReadOnlyList<ClientStep> Steps { get; }
 
     public StoredKey Read(RowSet rows, string owner) => _keys.GetValueOrDefault(rows[owner])
-        ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(owner, rows[owner]), _clock.ToRunTime));
+        ?? (_keys[rows[owner]] = new StoredKey(new RedisRows(rows[owner]), _clock.ToRunTime));
 
     public bool IsInvisible(RowSet before, RowSet after, long time)
     {

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
-using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
@@ -11,22 +11,17 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <summary>Reads the rows of one Redis key, as elastickv and the reference node lay them out.</summary>
 internal sealed class RedisRows
 {
-    public const string DeadlinePrefix = "!redis|ttl|";
-
     private const int Number = sizeof(long);
 
-    private readonly ILookup<string, (string Name, byte[] Value)> _rows;
+    private readonly ILookup<(RowFamily Family, string? Type), (string Name, byte[] Value)> _rows;
 
-    /// <param name="owner">The key, with one character for each byte.</param>
-    /// <param name="rows">Its live rows, in order.</param>
-    public RedisRows(string owner, IEnumerable<KeyValuePair<string, byte[]>> rows) => _rows = (
-        from row in rows
-        let at = row.Key.IndexOf(owner, row.Key.Length - row.Key.Split('|', 3)[^1].Length, StringComparison.Ordinal)
-        select (Prefix: row.Key[..Math.Max(0, at)].Split('\0')[0], Name: row.Key[(at + owner.Length)..], row.Value))
-        .ToLookup(row => row.Prefix, row => (row.Name, row.Value), StringComparer.Ordinal);
+    /// <param name="rows">The key's live rows, in order.</param>
+    public RedisRows(IEnumerable<KeyValuePair<string, byte[]>> rows) => _rows = rows
+        .Select(row => (Key: RowKey.Parse(row.Key), row.Value))
+        .ToLookup(row => (row.Key.Family, row.Key.Layout?.Type), row => (row.Key.Split().Part, row.Value));
 
     /// <summary>The deadline in the index of TTLs, which counts for a value that has none of its own.</summary>
-    public long IndexedDeadline => Read(Find(DeadlinePrefix), 0) ?? 0;
+    public long IndexedDeadline => Read(Find(RowFamily.Deadline), 0) ?? 0;
 
     /// <summary>A value for each type that has a row. A correct key has at most one.</summary>
     /// <exception cref="InvalidDataException">A row has an unknown format.</exception>
@@ -36,8 +31,8 @@ internal sealed class RedisRows
         {
             ReadString(), ReadList(),
             ReadElements(
-                RedisEntry.Hash, "!hs|", "fld|", row => [Decode(row.Name), Encoding.UTF8.GetString(row.Value)]),
-            ReadElements(RedisEntry.Set, "!st|", "mem|", row => [Decode(row.Name)]),
+                RedisEntry.Hash, RowFamily.HashField, row => [Decode(row.Name), Encoding.UTF8.GetString(row.Value)]),
+            ReadElements(RedisEntry.Set, RowFamily.SetMember, row => [Decode(row.Name)]),
             ReadSortedSet(),
             ReadWhole(RedisEntry.Hash, "\0RH\u0001"u8, all =>
                 all.Messages(1).Select(one => new[] { one.Text(1), one.Text(2) })),
@@ -85,17 +80,17 @@ internal sealed class RedisRows
         return fields;
     }
 
-    private byte[]? Find(string prefix) => _rows[prefix].FirstOrDefault().Value;
+    private byte[]? Find(RowFamily family, string type = "") => _rows[(family, type)].FirstOrDefault().Value;
 
-    private bool Has(string type, string element) =>
-        _rows.Contains(type + element) || _rows.Contains(type + "meta|") || _rows.Contains(type + "meta|d|");
+    private bool Has(string type, RowFamily element) => _rows.Contains((element, type))
+        || _rows.Contains((RowFamily.Header, type)) || _rows.Contains((RowFamily.Size, type));
 
-    private long Sum(string type, int field, int deltaField) => _rows[type + "meta|d|"].Aggregate(
-        Read(Find(type + "meta|"), field) ?? 0, (sum, row) => unchecked(sum + (Read(row.Value, deltaField) ?? 0)));
+    private long Sum(string type, int field, int delta) => _rows[(RowFamily.Size, type)].Aggregate(
+        Read(Find(RowFamily.Header, type), field) ?? 0, (sum, row) => unchecked(sum + (Read(row.Value, delta) ?? 0)));
 
     private StoredValue? ReadString()
     {
-        if (Find(RowName.StringPrefix) is not { } body)
+        if (Find(RowFamily.RedisString) is not { } body)
             return null;
         var hasHeader = StringValue.TryValue(body, out var text);
         var entry =
@@ -106,37 +101,36 @@ internal sealed class RedisRows
 
     private StoredValue? ReadList()
     {
-        if (!Has("!lst|", "itm|"))
+        if (!Has(RedisEntry.List, RowFamily.ListItem))
             return null;
-        var (head, length) = (Sum("!lst|", 0, 0), Sum("!lst|", 2, 1));
-        var items = _rows["!lst|itm|"].ToLookup(
+        var (head, length) = (Sum(RedisEntry.List, 0, 0), Sum(RedisEntry.List, 2, 1));
+        var items = _rows[(RowFamily.ListItem, RedisEntry.List)].ToLookup(
             row => unchecked((Read(row.Name, 0) ^ long.MinValue) - head) is var at && at >= 0 && at < length,
             row => Encoding.UTF8.GetString(row.Value));
         var entry = new RedisEntry(RedisEntry.List, RedisReply.Of(items[true]).Value);
         return new StoredValue(entry, entry.Items.Count, length)
         {
-            Deadline = Read(Find("!lst|meta|"), 3),
+            Deadline = Read(Find(RowFamily.Header, RedisEntry.List), 3),
             Strays = [.. items[false]],
         };
     }
 
-    private StoredValue? ReadElements(
-        string type, string prefix, string element, Func<(string Name, byte[] Value), string[]> read)
+    private StoredValue? ReadElements(string type, RowFamily element, Func<(string Name, byte[] Value), string[]> read)
     {
-        if (!Has(prefix, element))
+        if (!Has(type, element))
             return null;
-        var elements = _rows[prefix + element].Select(read).ToList();
-        return new StoredValue(Sort(type, elements), elements.Count, Sum(prefix, 0, 0))
+        var elements = _rows[(element, type)].Select(read).ToList();
+        return new StoredValue(Sort(type, elements), elements.Count, Sum(type, 0, 0))
         {
-            Deadline = Read(Find(prefix + "meta|"), 1),
+            Deadline = Read(Find(RowFamily.Header, type), 1),
         };
     }
 
     private StoredValue? ReadSortedSet()
     {
         var set = ReadElements(
-            RedisEntry.SortedSet, "!zs|", "mem|", row => [Decode(row.Name), FormatScore(Read(row.Value, 0) ?? 0)]);
-        var strays = _rows["!zs|scr|"]
+            RedisEntry.SortedSet, RowFamily.Score, row => [Decode(row.Name), FormatScore(Read(row.Value, 0) ?? 0)]);
+        var strays = _rows[(RowFamily.ScoreIndex, RedisEntry.SortedSet)]
             .Select(row => (Bits: Read(row.Name, 0), Name: Decode(row.Name[Number..])))
             .Select(row => (row.Name, Score: FormatScore(row.Bits < 0 ? row.Bits ^ long.MinValue : ~row.Bits)))
             .ToHashSet();
@@ -151,24 +145,26 @@ internal sealed class RedisRows
     /// <summary>Some commands store a whole collection in one row.</summary>
     private StoredValue? ReadWhole(
         string type, ReadOnlySpan<byte> mark, Func<StoredMessage, IEnumerable<string[]>> read) =>
-        Find($"!redis|{type}|") is { } body && read(new StoredMessage(body, mark)).ToList() is var elements
+        Find(RowFamily.Collection, type) is { } body && read(new StoredMessage(body, mark)).ToList() is var elements
             ? new StoredValue(Sort(type, elements), elements.Count, elements.Count)
             : null;
 
     private StoredValue? ReadStream()
     {
-        var entries = _rows["!stream|entry|"]
+        var plain = _rows[(RowFamily.StreamEntry, RowLayout.PlainStream)].ToList();
+        var entries = _rows[(RowFamily.StreamEntry, RedisEntry.Stream)]
             .Select(row => (row.Name, Fields: new StoredMessage(row.Value, "\0RXE\u0001"u8).Texts(2).ToList()))
-            .Concat(_rows["!stream|ent|"].Select(row => (row.Name, Fields: SplitFields(row.Value))))
+            .Concat(plain.Select(row => (row.Name, Fields: SplitFields(row.Value))))
             .Select(row =>
                 OperationValue.Of(FormatId(Read(row.Name, 0), Read(row.Name, 1)), RedisReply.Of(row.Fields).Value))
             .ToList();
-        var header = Find("!stream|meta|");
+        var header = Find(RowFamily.Header, RedisEntry.Stream);
         if (header is null && entries.Count == 0)
             return null;
 
-        // The reference node's header is shorter, and has the length last.
-        var (length, id) = header?.Length == 3 * Number ? (2, 0) : (0, 1);
+        // The reference node has the length last, and older builds of elastickv first. An empty stream's length is 0.
+        var isPlain = entries.Count == 0 ? Read(header, 0) != 0 : plain.Count > 0;
+        var (length, id) = isPlain && header?.Length == 3 * Number ? (2, 0) : (0, 1);
         var items = OperationValue.Of([FormatId(Read(header, id), Read(header, id + 1)), .. entries]);
         return new StoredValue(new RedisEntry(RedisEntry.Stream, items), entries.Count, Read(header, length) ?? 0)
         {

@@ -1,0 +1,116 @@
+using System.Globalization;
+
+namespace Elastickv.Jepsen.Checker.Formats.Inventories;
+
+/// <summary>
+/// What a build may write and offer: the shipped lines, and a project's additions. Like a culture, it is ambient,
+/// because every reader of bytes depends on it, including public ones whose signatures are fixed.
+/// </summary>
+internal sealed class Inventory
+{
+    private static readonly AsyncLocal<Inventory?> Ambient = new();
+
+    private readonly Dictionary<string, InventoryLine> _byName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int?[]> _versions = new(StringComparer.Ordinal);
+    private readonly (EntryKind, InventoryLine?)[] _tags = new (EntryKind, InventoryLine?)[256];
+
+    /// <summary>By the second byte of their prefix, longest first.</summary>
+    private readonly List<RowLayout>?[] _layouts = new List<RowLayout>?[256];
+
+    private Inventory(IReadOnlyList<InventoryLine> lines)
+    {
+        Lines = lines;
+        foreach (var line in lines)
+        {
+            foreach (var name in line.Names.Where(name => _byName.TryAdd($"{(int)line.Topic} {name}", line)))
+                Add(name, line, Find(line.Topic, line.Like ?? name) ?? line);
+        }
+
+        foreach (var layouts in _layouts)
+            layouts?.Sort((one, other) => other.Prefix.Length - one.Prefix.Length);
+    }
+
+    public static Inventory Shipped { get; } = ReadShipped();
+
+    public static Inventory Current => Ambient.Value ?? Shipped;
+
+    public IReadOnlyList<InventoryLine> Lines { get; }
+
+    public List<RowLayout> Layouts { get; } = [];
+
+    /// <param name="additions">Lines that have been validated.</param>
+    public static Inventory With(IReadOnlyList<InventoryLine> additions) =>
+        additions.Count == 0 ? Shipped : new([.. Shipped.Lines, .. additions]);
+
+    /// <summary>Makes it current for some work, and for the tasks that the work starts.</summary>
+    public T Apply<T>(Func<T> work)
+    {
+        var before = Ambient.Value;
+        Ambient.Value = this;
+        try
+        {
+            return work();
+        }
+        finally
+        {
+            Ambient.Value = before;
+        }
+    }
+
+    public InventoryLine? Find(Topic topic, string name) => _byName.GetValueOrDefault($"{(int)topic} {name}");
+
+    public (EntryKind Kind, InventoryLine? Line) FindTag(byte tag) => _tags[tag];
+
+    /// <summary>The shipped version that one is read as; null if it is not listed.</summary>
+    public int? FindVersion(string format, int version) =>
+        version is >= 0 and <= byte.MaxValue ? _versions[format][version] : null;
+
+    /// <summary>The layout with the longest prefix that covers a key.</summary>
+    public RowLayout? FindLayout(ReadOnlySpan<byte> key)
+    {
+        if (key.Length < 2 || _layouts[key[1]] is not { } layouts)
+            return null;
+        for (var at = 0; at < layouts.Count; at++)
+        {
+            if (layouts[at].Covers(key))
+                return layouts[at];
+        }
+
+        return null;
+    }
+
+    private static Inventory ReadShipped()
+    {
+        using var stream = typeof(Inventory).Assembly.GetManifestResourceStream("inventory.json")!;
+        var json = new byte[stream.Length];
+        stream.ReadExactly(json);
+        return new Inventory(InventoryReader.Parse(json, file: null));
+    }
+
+    private static T ParseWord<T>(string? word, T otherwise)
+        where T : struct, Enum => word is null or InventoryLine.Replicated
+        ? otherwise
+        : Enum.Parse<T>(word.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
+
+    private static int ParseVersion(string name) => int.Parse(name.Split(' ')[1], CultureInfo.InvariantCulture);
+
+    private void Add(string name, InventoryLine line, InventoryLine model)
+    {
+        switch (line.Topic)
+        {
+            case Topic.Row:
+                var (family, shape) = (ParseWord(model.Is, RowFamily.Other), ParseWord(model.Key, KeyShape.Unstated));
+                Layouts.Add(new RowLayout(name, family, shape, line, model));
+                (_layouts[name[1]] ??= []).Add(Layouts[^1]);
+                break;
+            case Topic.Entry when name.Length == 2:
+                _tags[Convert.FromHexString(name)[0]] = (ParseWord(model.Is, EntryKind.Opaque), line);
+                break;
+            case Topic.Version:
+                var format = name.Split(' ')[0];
+                _versions.TryAdd(format, new int?[256]);
+                _versions[format][ParseVersion(name)] = ParseVersion(line.Like ?? name);
+                break;
+        }
+    }
+}
