@@ -33,6 +33,12 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         return new LoggedKeys(log);
     }
 
+    /// <summary>The right reply for each bootstrap, rotation and cutover. A repeat changes nothing.</summary>
+    public IEnumerable<KeyChangeAcknowledged> ListChanges() => log
+        .Where(entry => entry.Value is { Kind: not EncryptionEntryKind.Registration })
+        .Select(entry => new KeyChangeAcknowledged("", entry.Value!.Kind, entry.Value.KeyId, entry.Key))
+        .DistinctBy(one => (one.Change, one.Change == EncryptionEntryKind.Rotation ? one.Key : 0));
+
     /// <summary>A call may be repeated, so any entry that does the same is right.</summary>
     public ProbeAnswered Compare(KeyChangeAcknowledged reply) => Choose(
         reply.Probe,

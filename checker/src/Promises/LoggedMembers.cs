@@ -49,6 +49,12 @@ internal sealed class LoggedMembers
         _entries[(group, entry.Index)] = (type, node);
     }
 
+    /// <summary>The right reply for each entry that adds this learner.</summary>
+    public IEnumerable<MemberChangeAcknowledged> ListAdditions(string learner) =>
+        from entry in _entries
+        where entry.Value == (AddLearnerNode, FullNodeId.Of(learner))
+        select new MemberChangeAcknowledged(learner, IsRemoval: false, entry.Key.Index) { Group = entry.Key.Group };
+
     public ProbeAnswered Compare(MemberChangeAcknowledged reply)
     {
         var probe = OperatorProbes.MemberChange.Name;

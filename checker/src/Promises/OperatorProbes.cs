@@ -1,8 +1,13 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>Admin calls that are sent at the same moment, or to a node without a sidecar path.</summary>
 internal static class OperatorProbes
 {
+    /// <summary>The learners that the concurrent membership changes add and remove.</summary>
+    public static readonly ImmutableArray<string> Learners = ["absent1", "absent2", "absent3"];
+
     private const string Answers = "admin-answers-true";
 
     public static readonly Probe KeyChange = Racing("a key change among concurrent calls");
@@ -18,5 +23,5 @@ internal static class OperatorProbes
         new("capability-true", "GetCapability without a sidecar path") { Topic = "no path", IsExtra = true };
 
     private static Probe Racing(string name, string? reason = null) =>
-        new(Answers, name, reason) { Topic = "concurrent calls", IsExtra = true };
+        new(Answers, name, reason) { Topic = "concurrent calls", IsExtra = true, HasRivals = reason is null };
 }

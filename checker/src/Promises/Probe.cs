@@ -27,6 +27,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// <summary>Whether it can break its promise, but is not needed to show that the promise is kept.</summary>
     internal bool IsExtra { get; init; }
 
+    /// <summary>Whether it is one of several concurrent calls. It may then be refused, if it changes nothing.</summary>
+    internal bool HasRivals { get; init; }
+
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
 
     internal bool WasPassed(string refusal) =>

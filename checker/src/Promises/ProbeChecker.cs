@@ -129,11 +129,15 @@ public sealed class ProbeChecker : IChecker
                 KeysReported reply when !KeyRetirement.IsIn(run.Timeline) => log.Value.Compare(reply),
                 KeyChangeAcknowledged reply => log.Value.Compare(reply),
                 MemberChangeAcknowledged reply => members.Value.Compare(reply),
+                ProbeAnswered raced when RacedCalls.Decides(raced) => null,
                 var other => other as ProbeAnswered,
             };
             if (answer is not null)
                 yield return (entry, answer);
         }
+
+        foreach (var answer in RacedCalls.FindAll(run).SelectMany(race => race.Check(log, members)))
+            yield return answer;
     }
 
     /// <summary>The checker of refusals reports crashes, and the tampered starts that were not refused.</summary>

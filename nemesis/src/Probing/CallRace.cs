@@ -11,7 +11,7 @@ internal sealed class CallRace(Prober prober, INode leader)
 {
     private readonly List<Func<Task<(INode Node, EventData Reply)>>> _calls = [];
 
-    /// <summary>Adds a call that must succeed.</summary>
+    /// <summary>Adds a call that may be refused because of the others.</summary>
     public void Add(INode node, Probe probe, Func<Task<EventData>> send) => _calls.Add(async () =>
     {
         try
@@ -25,7 +25,7 @@ internal sealed class CallRace(Prober prober, INode leader)
         }
     });
 
-    /// <summary>Adds a change, which the leader must carry out and any other node must refuse.</summary>
+    /// <summary>Adds a change, which only the leader may carry out.</summary>
     public void AddChange(INode node, Probe probe, Func<Task<EventData>> send)
     {
         if (node == leader)
@@ -41,9 +41,9 @@ internal sealed class CallRace(Prober prober, INode leader)
             });
     }
 
-    /// <summary>Returns whether every call was answered.</summary>
+    /// <summary>Records the replies, and returns them.</summary>
     /// <exception cref="TimeoutException">The leader changed.</exception>
-    public async Task<bool> RunAsync()
+    public async Task<List<EventData>> RunAsync()
     {
         var before = await ReadPositionAsync();
         await prober.CatchUpAsync();
@@ -60,7 +60,8 @@ internal sealed class CallRace(Prober prober, INode leader)
                 node, reply is KeysReported keys ? keys with { From = before.Committed, Until = until } : reply);
         }
 
-        return !replies.Any(one => one.Reply is ProbeAnswered { Result: ProbeResult.Inconclusive });
+        prober.Record(leader, new CallsRaced(before.Committed, until));
+        return [.. replies.Select(one => one.Reply)];
     }
 
     private Task<LogPosition> ReadPositionAsync() =>

@@ -12,7 +12,7 @@ internal sealed record MembershipRace : ProbeFault
 {
     /// <summary>Their addresses are the discard port on loopback.</summary>
     private static readonly Member[] Learners =
-        [.. Enumerable.Range(1, 3).Select(at => new Member($"absent{at}", $"127.0.0.{at}:9", IsLearner: true))];
+        [.. OperatorProbes.Learners.Select((id, at) => new Member(id, $"127.0.0.{at + 1}:9", IsLearner: true))];
 
     public override string Name => "membership-race";
 
@@ -36,11 +36,13 @@ internal sealed record MembershipRace : ProbeFault
         if (await leader.ReadSidecarAsync(prober.Stop) is not null)
             throw new TimeoutException("the cluster is already bootstrapped");
 
-        var founders = await ListAsync(prober, leader);
+        var founders = Describe(await ListAsync(prober, leader));
         try
         {
-            await ChangeAsync(prober, leader, isRemoval: false, [.. founders, .. Learners]);
-            await ChangeAsync(prober, leader, isRemoval: true, founders);
+            var changes = await ChangeAsync(prober, leader, isRemoval: false);
+            await RecordMembersAsync(prober, RacedCalls.ExpectMembers(founders, changes));
+            changes.AddRange(await ChangeAsync(prober, leader, isRemoval: true));
+            await RecordMembersAsync(prober, RacedCalls.ExpectMembers(founders, changes));
         }
         finally
         {
@@ -49,7 +51,7 @@ internal sealed record MembershipRace : ProbeFault
         }
     }
 
-    private static async Task ChangeAsync(Prober prober, INode leader, bool isRemoval, Member[] expected)
+    private static async Task<List<MemberChangeAcknowledged>> ChangeAsync(Prober prober, INode leader, bool isRemoval)
     {
         var race = new CallRace(prober, leader);
         foreach (var node in prober.Scene.Cluster.Nodes)
@@ -58,15 +60,20 @@ internal sealed record MembershipRace : ProbeFault
                 race.AddChange(node, OperatorProbes.MemberChange, () => SendAsync(prober, node, learner, isRemoval));
         }
 
-        if (!await race.RunAsync())
-            throw new TimeoutException("a membership call got no reply");
+        var replies = await race.RunAsync();
+        return replies.Exists(reply => reply is ProbeAnswered { Result: ProbeResult.Inconclusive })
+            ? throw new TimeoutException("a membership call got no reply")
+            : [.. replies.OfType<MemberChangeAcknowledged>()];
+    }
 
+    private static async Task RecordMembersAsync(Prober prober, string expected)
+    {
         foreach (var node in prober.Scene.Cluster.Nodes)
         {
             var listed = await prober.RepeatAsync(
-                async () => Format(await ListAsync(prober, node)), members => members == Format(expected));
-            prober.Record(
-                node, OperatorProbes.Members, new(ProbeResult.Accepted, listed) { Expected = Format(expected) });
+                async () => RacedCalls.FormatMembers(Describe(await ListAsync(prober, node))),
+                members => members == expected);
+            prober.Record(node, OperatorProbes.Members, new(ProbeResult.Accepted, listed) { Expected = expected });
         }
     }
 
@@ -92,6 +99,6 @@ internal sealed record MembershipRace : ProbeFault
     private static async Task<Member[]> ListAsync(Prober prober, INode node) =>
         [.. await prober.Scene.Control.GetMembersAsync(node, prober.Timeout, prober.Stop)];
 
-    private static string Format(Member[] members) => string.Join(
-        ", ", members.Select(one => one.IsLearner ? $"{one.Id} (learner)" : one.Id).Order(StringComparer.Ordinal));
+    private static string[] Describe(Member[] members) =>
+        [.. members.Select(one => one.IsLearner ? RacedCalls.NameLearner(one.Id) : one.Id)];
 }
