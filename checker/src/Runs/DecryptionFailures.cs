@@ -20,7 +20,8 @@ internal static partial class DecryptionFailures
     private static partial Regex Corruption();
 
     [GeneratedRegex(
-        @"\bdecrypt|message authentication|integrity check|tag mismatch|unknown key_id|envelope (shorter|version)",
+        @"\bdecrypt|message authentication|integrity check|tag mismatch|unknown key_id|envelope (shorter|version)"
+            + "|no cipher|reserved encryption_state",
         Options,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Failure();

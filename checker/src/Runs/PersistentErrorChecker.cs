@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Evidence;
@@ -29,8 +30,8 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
         [
             .. unlawful.Concat(account.Ongoing.Where(error => IsInternal(error[0])))
                 .SelectMany(error => FindOutage(error, account) is { } outage
-                    ? Describe(outage, isOutage: true)
-                    : Describe(error, isOutage: false))
+                    ? Describe(outage, account, isOutage: true)
+                    : Describe(error, account, isOutage: false))
                 .DistinctBy(finding => (finding.Variant, finding.Node)),
         ];
         var looked = ImmutableSortedDictionary<string, long>.Empty
@@ -64,11 +65,12 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
             .FirstOrDefault(error => error.Skip(OutageFailures - 1).Any())?.ToList();
     }
 
-    private IEnumerable<Finding> Describe(List<AccountEntry> failures, bool isOutage)
+    private IEnumerable<Finding> Describe(List<AccountEntry> failures, RequestAccount account, bool isOutage)
     {
         var pattern = !isOutage && failures.TrueForAll(entry => entry.IsUnlisted)
             ? ErrorPattern.Create(failures.Select(entry => entry.Error))
             : null;
+        var meaning = pattern is null ? null : $"{account.FitMeaning(failures[0].Signature)}";
         foreach (var node in failures.GroupBy(entry => entry.Attempt.Node, StringComparer.Ordinal))
         {
             var (first, count) = (node.First(), node.Count());
@@ -84,6 +86,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
                 Node = node.Key,
                 Variant = first.Signature,
                 Subject = pattern,
+                Means = meaning is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(meaning),
                 Operations = [first.Attempt.Completion.Index],
             };
         }

@@ -59,6 +59,9 @@ public sealed record Finding(string Kind, string Message)
     /// <summary>What a known issue may require of it, in place of words of its message.</summary>
     internal FindingFact? Fact { get; init; }
 
+    /// <summary>For an error that may only be reworded: the narrowest meaning that fits the run.</summary>
+    internal string? Means { get; init; }
+
     /// <summary>A more exact title for its cause than its kind gives. Different ones make different causes.</summary>
     internal string? Diagnosis { get; init; }
 

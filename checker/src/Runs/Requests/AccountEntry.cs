@@ -15,6 +15,9 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
     /// <summary>Whether it is part of a <see cref="Blockages">blockage</see>.</summary>
     public bool IsBlocked { get; init; }
 
+    /// <summary>Whether its only reason is that the user's list allows its error at any time.</summary>
+    public bool IsAdoptedAnswer { get; init; }
+
     /// <summary>Whether a known issue is its only reason.</summary>
     public bool NeedsIssue { get; init; }
 

@@ -22,11 +22,14 @@ internal static class Blockages
         var transient = entries.Where(one => IsTransient(one) && !IsOneOfManySlow(one, account.Traffic))
             .Where(one => !stalls.Exists(stall => stall.Begin < one.Time && one.Attempt.Invocation.Time < stall.End))
             .DistinctBy(IndexOf).ToDictionary(IndexOf);
-        if (transient.Count < Moments)
+        var adopted = entries.Where(one => one.IsAdoptedAnswer).DistinctBy(IndexOf).ToDictionary(IndexOf);
+        if (transient.Count + adopted.Count < Moments)
             return entries;
         var blocked = attempts.GroupBy(one => (one.Node, one.Command)).AsEnumerable<IEnumerable<Attempt>>()
             .Concat(attempts.GroupBy(one => (one.Key, one.Request.Writes)))
             .SelectMany(route => FindStreaks(route, transient))
+            // An answer may be all that one command ever gets, but not all that any write gets.
+            .Concat(attempts.GroupBy(one => one.Request.Writes).SelectMany(access => FindStreaks(access, adopted)))
             .Where(streak => Tolerance.CountMoments(streak) >= Moments && Measure(streak) >= Seconds * Second)
             .ToList();
         var suspected = blocked.SelectMany(streak => streak.Select(IndexOf)).ToHashSet();

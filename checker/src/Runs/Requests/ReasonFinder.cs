@@ -39,10 +39,21 @@ internal sealed class ReasonFinder(
         var why = KnownIssue(attempt) ?? own ?? (Reason.Unexplained, lack);
         return new AccountEntry(attempt, meaning, why.Reason, why.Detail)
         {
+            IsAdoptedAnswer = attempt.Completion.Failure == Failure.NodeError && why.Reason == Reason.Lawful
+                && MeaningOf(attempt) == ErrorMeaning.Answer && Disturbed(attempt) is null,
             NeedsIssue = own is null && why.Reason == Reason.KnownIssue,
             WaitedForCpu = why.Reason == Reason.Unexplained && meaning is not null && HasWaited(attempt)
                 && Starvation.IsCpuScarce(run, attempt.Invocation.Time, attempt.Completion.Time),
         };
+    }
+
+    /// <summary>The entries that these failures with unlisted errors would get, if the errors had a meaning.</summary>
+    public List<AccountEntry> Suppose(List<Attempt> failures, ErrorMeaning meaning)
+    {
+        failures.ForEach(one => _meanings[(one.Completion.Failure, one.Completion.Error)] = meaning);
+        var entries = failures.ConvertAll(Explain);
+        failures.ForEach(one => _meanings.Remove((one.Completion.Failure, one.Completion.Error)));
+        return entries;
     }
 
     private Why? Allow(Attempt one, ErrorMeaning? meaning) => meaning switch
@@ -81,7 +92,8 @@ internal sealed class ReasonFinder(
 
     /// <summary>A fault takes rare paths, with errors that no run has shown. Load and rival requests do not.</summary>
     private Why? Unlisted(Attempt one) =>
-        AccountEntry.IsAboutCluster(one.Completion) && Disturbed(one) is (not Reason.StarvedMachine, var detail)
+        AccountEntry.IsAboutCluster(one.Completion) && !StorageErrors.IsOne(one.Completion.Error!)
+        && Disturbed(one) is (not Reason.StarvedMachine, var detail)
             ? (Reason.UnlistedError, detail)
             : null;
 
@@ -94,7 +106,7 @@ internal sealed class ReasonFinder(
     /// <summary>
     /// The operating system and the store word these errors, and followers pass on those of a leader.
     /// </summary>
-    private Why? FailingDisk(Attempt one) => DecryptionFailures.IsOne(one.Completion.Error) ? null : (
+    private Why? FailingDisk(Attempt one) => StorageErrors.IsOfCipher(one.Completion.Error ?? "") ? null : (
         from fault in _faults
         where fault.Does(FaultActions.FailsWrites) && fault.Covers(one.Completion.Time, Disturbance.Grace)
         where fault.Nodes.Any(node => node == one.Node || _leadership.MayLead(node, fault.Begin)

@@ -14,14 +14,24 @@ internal sealed class RequestAccount
     /// <summary>A request that succeeds after so many nanoseconds is slow.</summary>
     private const long SlowTime = 1_000_000_000;
 
+    /// <summary>The meanings that limits count, the narrowest first.</summary>
+    private static readonly ErrorMeaning[] Limited =
+    [
+        ErrorMeaning.NoLeader, ErrorMeaning.NotReady, ErrorMeaning.Conflict, ErrorMeaning.MemberMissing,
+        ErrorMeaning.Busy, ErrorMeaning.Timeout,
+    ];
+
+    private readonly ReasonFinder _reasons;
+    private readonly Lock _lock = new();
+
     private RequestAccount(RunRecord run, Func<Operation, ClientRequest> requestOf)
     {
         Attempts = Attempt.Pair(run.History, requestOf);
         Traffic = new Traffic(Attempts);
         Disturbances = Requests.Disturbances.Find(run, Attempts);
-        var reasons = new ReasonFinder(run, Traffic, Disturbances, new Rejections(run, Attempts));
+        _reasons = new ReasonFinder(run, Traffic, Disturbances, new Rejections(run, Attempts));
         var troubled = Attempts.FindAll(one => one.HasFailed || one.Latency >= SlowTime);
-        Entries = Blockages.Mark(troubled.ConvertAll(reasons.Explain), this, run);
+        Entries = Blockages.Mark(troubled.ConvertAll(_reasons.Explain), this, run);
         Unexplained = Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: true });
         if (!Tolerance.AreMany(Unexplained.FindAll(entry => entry.WaitedForCpu), this))
             Unexplained.RemoveAll(entry => entry is { WaitedForCpu: true, IsBlocked: false });
@@ -73,10 +83,27 @@ internal sealed class RequestAccount
         return new Stretches([.. gaps, (busyUntil, long.MaxValue)]);
     }
 
+    /// <summary>The narrowest meaning with which this run passes, for an error that no list has.</summary>
+    public ErrorMeaning FitMeaning(string signature)
+    {
+        var failures = Entries.Where(one => one.IsUnlisted && one.Signature == signature).Select(one => one.Attempt)
+            .ToList();
+        lock (_lock)
+        {
+            return (
+                from meaning in Limited
+                let left = _reasons.Suppose(failures, meaning).FindAll(one => one.Reason == Reason.Unexplained)
+                where !Tolerance.GoOn(left, this) && Tolerance.AreIsolated(left, this)
+                orderby left.Count
+                select meaning).FirstOrDefault(ErrorMeaning.Answer);
+        }
+    }
+
     public ImmutableArray<RequestCount> Tabulate() =>
     [
         .. from entry in Entries
-           group entry by (entry.Reason, entry.Detail) into row
+           let unlisted = entry.Reason == Reason.UnlistedError ? entry.Signature : null
+           group entry by (entry.Reason, entry.Detail, unlisted) into row
            let errors = row.Where(entry => entry.Attempt.HasFailed).Select(entry => entry.Error).ToList()
            orderby row.Key.Reason, errors.Count descending
            select new RequestCount(

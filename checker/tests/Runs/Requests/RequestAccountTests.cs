@@ -66,6 +66,12 @@ public sealed class RequestAccountTests
     [TestCase(15, "n3", "ERR decode row: EOF", ExpectedResult = "unlisted-error")]
     [TestCase(15, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
     [TestCase(5, "n2", "ERR decode row: EOF", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR store: encrypted value present but no cipher configured", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR encryption: nonce size invalid", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "ERR invalid hash meta length: 3", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "pebble/table: invalid table 000012", ExpectedResult = "unexplained")]
+    [TestCase(15, "n3", "pebble: closed", ExpectedResult = "unlisted-error")]
+    [TestCase(15, "n3", "store: this writer is not registered", ExpectedResult = "unlisted-error")]
     [TestCase(15, "n3", "ERR decrypt row: EOF", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "ResourceNotFoundException: table not found", ExpectedResult = "unexplained")]
     [TestCase(15, "n3", "LIST returned the ETag 1, which matches no written object", ExpectedResult = "unexplained")]
@@ -85,6 +91,24 @@ public sealed class RequestAccountTests
         sketch.Calls(time, 50, "n2", "read");
 
         return Judge(sketch.Run).Results[0].Requests.Single().Reason;
+    }
+
+    [TestCase(5.1, 5.5, ExpectedResult = "not-ready")]
+    [TestCase(45, 45.03, ExpectedResult = "no-leader")]
+    [TestCase(45, 52, ExpectedResult = "answer")]
+    public string? An_adopted_error_gets_the_narrowest_meaning_that_fits(double from, double until)
+    {
+        var run = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(from) && one.Time < RunSketch.At(until)
+            && (until - from < 0.1 || one.Function == "read"));
+
+        var means = Judge(run).Results[1].Findings[0].Means!;
+
+        var meaning = Enum.Parse<ErrorMeaning>(means.Replace("-", "", StringComparison.Ordinal), ignoreCase: true);
+        var adopted = new LawfulErrorExplanation("later", meaning).Row;
+        var outage = Fail(CreateRun(), "ERR later", one => one.Time > RunSketch.At(45) && one.Function != "read");
+        Assert.That(Judge(run with { LawfulErrors = [adopted] }).Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(Judge(outage with { LawfulErrors = [adopted] }).Verdict, Is.EqualTo(Verdict.Invalid));
+        return means;
     }
 
     [TestCase("k1", ExpectedResult = "lawful")]

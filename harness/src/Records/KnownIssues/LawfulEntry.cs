@@ -21,7 +21,7 @@ internal static class LawfulEntry
     public static string? Suggest(Cause cause) =>
         cause is { Known: null, Consequences.IsEmpty: true, First.Kind: MechanismCatalogue.KeepsFailing }
         && cause.First.Subject is { } pattern
-            ? $$"""{"kind": "{{Kind}}", "error": {{JsonSerializer.Serialize(pattern, Readable)}}, "means": "answer"}"""
+            ? $$"""{"kind": "{{Kind}}", "error": {{Quote(pattern)}}, "means": {{Quote(cause.First.Means ?? "answer")}}}"""
             : null;
 
     /// <summary>The suggestion with its instruction. It is never wrapped, so that it can be copied.</summary>
@@ -48,6 +48,8 @@ internal static class LawfulEntry
             entry["link"] ??= "";
         }
     }
+
+    private static string Quote(string text) => JsonSerializer.Serialize(text, Readable);
 
     private static JsonObject TakeExplanation(JsonObject entry)
     {

@@ -23,6 +23,14 @@ internal static class RequestSection
         }),
     ];
 
+    /// <summary>The errors that only a fault excuses, the most frequent first.</summary>
+    public static IEnumerable<string> ListUnlisted(IEnumerable<RequestCount> rows) =>
+        from row in rows
+        where row.Reason == RequestCount.UnlistedError
+        group row.Failed by row.Error into same
+        orderby same.Sum() descending
+        select $"{TextLayout.Count(same.Sum(), "request")} near a fault got \"{same.Key}\"";
+
     public static IEnumerable<string> Lines(RunVerdict verdict)
     {
         var rows = Rows(verdict);

@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+
+namespace Elastickv.Jepsen.Checker.Runs.Requests;
+
+/// <summary>
+/// Recognizes the errors of the store and the cipher, by their Go packages and their subjects. A kill, a partition or
+/// an election damages neither, so it is no reason for such an error.
+/// </summary>
+internal static partial class StorageErrors
+{
+    private const RegexOptions Options =
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    private const int Timeout = 60_000;
+
+    public static bool IsOne(string error) => Store().IsMatch(error) ? !Transient().IsMatch(error) : IsOfCipher(error);
+
+    /// <summary>Not even a full disk explains these.</summary>
+    public static bool IsOfCipher(string error) =>
+        DecryptionFailures.IsOne(error) || (Cipher().IsMatch(error) && !Transient().IsMatch(error));
+
+    [GeneratedRegex(
+        @"\b(store|encryption|fsmwire|snappy|zstd|proto): |\b(pebble|sqlite|sst|sstable|mvcc|sidecar|checksum|crc)\b"
+            + @"|\b(corrupt|malformed|unmarshal|decompress)|\binvalid [\w ]*(length|header)|\b(list|stream) meta\b",
+        Options,
+        Timeout)]
+    private static partial Regex Store();
+
+    [GeneratedRegex(@"\b(cipher|crypto/|nonce|keystore|key_id|(dek|aes|gcm)\b|encrypted value)", Options, Timeout)]
+    private static partial Regex Cipher();
+
+    /// <summary>A node that is stopping, or that waits for its registration or its key service.</summary>
+    [GeneratedRegex(@"\b(closed|shutting down|halt|halting|registered|registration|kms|vault)\b", Options, Timeout)]
+    private static partial Regex Transient();
+}
