@@ -90,7 +90,8 @@ internal sealed class Recordings(
             var run = StoredRun.Load(path, faults) with { KnownIssues = issues.Issues, AcceptsKnown = issues.Accepts };
             using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
             var verdict = run.IsPruned
-                ? StoredVerdict.Read(run.Folder, name) : RunJudge.Evaluate(run, workload, cancellationToken);
+                ? issues.Narrow(StoredVerdict.Read(run.Folder, name))
+                : RunJudge.Evaluate(run, workload, cancellationToken);
             var outcome = issues.Policy.Decide(verdict);
             Report(outcome.Verdict, run.IsPruned
                 ? $"{name} (as stored; its disks were removed)" : name, Describe(verdict, outcome));

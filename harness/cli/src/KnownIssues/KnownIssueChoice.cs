@@ -43,6 +43,26 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
         AcceptsKnown = Accepts,
     };
 
+    /// <summary>A stored verdict that cannot be checked again, without what only other issues have accepted.</summary>
+    public RunVerdict Narrow(RunVerdict stored)
+    {
+        var causes = stored.Causes.Select(cause => Issues.Any(issue => IssueReference.Names(cause.Known, issue))
+            ? cause
+            : cause with { Known = null, NotAccepted = [] });
+        ImmutableArray<Finding> doubts =
+        [
+            .. from used in stored.Issues
+               where !used.Excused.IsEmpty && Issues.All(issue => issue.Id != used.Id)
+               select new Finding(EvidenceKinds.NoDisk, $"{used.Id} excused a part of this run") { IsDoubt = true },
+        ];
+        var open = new CheckResult("excused", Verdict.Unknown, doubts, ImmutableSortedDictionary<string, long>.Empty);
+        return stored with
+        {
+            Causes = [.. causes],
+            Remaining = doubts.IsEmpty ? stored.Remaining : OutcomePolicy.Remaining(stored).Add(open),
+        };
+    }
+
     /// <summary>The verdict that counts for the exit code.</summary>
     public Verdict Of(RunVerdict verdict) => Policy.Decide(verdict).Verdict;
 }

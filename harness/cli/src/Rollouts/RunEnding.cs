@@ -12,6 +12,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -86,17 +87,23 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             await output.WriteLineAsync(line);
     }
 
-    /// <summary>Without its disks a run would be judged unknown, so its stored verdict stands.</summary>
+    /// <summary>Without its disks a run would be judged unknown, so its stored findings stand.</summary>
     private RunVerdict ReadKeptVerdict(Provenance tested)
     {
         using var stream = File.OpenRead(folder.Verdict);
-        var verdict = VerdictFile.Read(stream, folder.Verdict);
+        var stored = VerdictFile.Read(stream, folder.Verdict);
+        var verdict = known.Narrow(stored);
+        var reason = known.Of(verdict) == known.Of(stored)
+            ? "the run keeps its stored verdict"
+            : "its stored verdict rests on an issue that is no longer listed";
         _lastLines =
         [
             "The disks of this run were removed after it was checked, so it cannot be checked again.",
+            .. stored.Causes.Where((cause, at) => cause.Known != verdict.Causes[at].Known).Select(cause =>
+                PrintableText.Of($"No longer known: {IssueReference.Parse(cause.Known!).Id}: {cause.What}")),
             $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
             PrintableText.Of($"Tested: {tested.Build}"),
-            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: the run keeps its stored verdict{tested.Mark}",
+            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: {reason}{tested.Mark}",
         ];
         return verdict;
     }

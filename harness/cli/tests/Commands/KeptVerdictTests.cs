@@ -1,0 +1,26 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Tests.Commands;
+
+public sealed class KeptVerdictTests
+{
+    [TestCase("U-01", ExpectedResult = Verdict.Valid)]
+    [TestCase("U-30", ExpectedResult = Verdict.Invalid)]
+    [TestCase("U-08", ExpectedResult = Verdict.Unknown)]
+    public Verdict A_run_without_disks_loses_what_a_dropped_issue_accepted(string dropped)
+    {
+        var leak = new Finding("canary-leak", "a value is in cleartext");
+        var stored = new RunVerdict([new("scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty)])
+        {
+            Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
+            Issues = [new("U-08") { Excused = [new(Count: 1, Of: 9, Unit: "writes")] }],
+        };
+        var issues = KnownIssueOptions.Combine([KnownIssueFile.Shipped]).Where(issue => issue.Id != dropped);
+        var known = new KnownIssueChoice([.. issues], Accepts: true);
+
+        return known.Of(known.Narrow(stored));
+    }
+}
