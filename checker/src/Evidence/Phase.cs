@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
@@ -17,4 +18,19 @@ public static class Phase
 
     /// <summary>All of them.</summary>
     public static ImmutableArray<string> All { get; } = [Phase0, Bootstrapped, Phase1, RotatedStorage, Phase2, RotatedRaft, Rewritten];
+
+    /// <summary>The phases on a timeline. Released versions took any retired raft key as proof of a rewrite.</summary>
+    internal static ImmutableArray<string> ListReached(ImmutableArray<RunEvent> timeline) =>
+    [
+        .. from entry in timeline
+           where entry.Kind == RunEventKind.Phase
+           where entry.Name != Rewritten || CanBeRewritten(step => timeline.Any(end =>
+               end.Name == step && end.Time <= entry.Time && end.Data is RolloutEnded { Result: RolloutResult.Done }))
+           select entry.Name,
+    ];
+
+    /// <summary>Whether both envelopes are on and the old rows were rewritten. A plan may leave out any step.</summary>
+    internal static bool CanBeRewritten(Func<string, bool> isDone) =>
+        isDone("enable-storage-envelope") && isDone("enable-raft-envelope")
+        && (isDone("rewrite-values") || (isDone("rotate-storage") && isDone("retire-storage-key")));
 }

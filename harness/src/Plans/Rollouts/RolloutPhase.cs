@@ -11,8 +11,8 @@ public static class RolloutPhase
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.RotatedStorage, Phase.Phase2, Phase.RotatedRaft];
 
     /// <summary>
-    /// The phase that is reached once <paramref name="action"/>, one of <see cref="RolloutAction"/>, has succeeded; null for none. A key is retired once nothing on any disk is
-    /// sealed under it, and whatever lay in clear is older than the first raft key.
+    /// The phase that <paramref name="action"/>, one of <see cref="RolloutAction"/>, leads to if every step before it
+    /// was taken too; null for none.
     /// </summary>
     public static string? Of(string action) => RolloutAction.InOrder.IndexOf(action) switch
     {

@@ -179,7 +179,7 @@ public static class RunJudge
         Nodes = NodeIds.All(run.Plan.Settings.Nodes),
         Disks = run.Disks,
         Canaries = workload.Canaries(run.History),
-        PhasesReached = [.. run.Timeline.Where(happened => happened.Kind == RunEventKind.Phase).Select(happened => happened.Name)],
+        PhasesReached = Phase.ListReached(run.Timeline),
         Kek = run.Kek,
         NextKek = run.NextKek,
         ServiceKeys = run.ServiceKeys,

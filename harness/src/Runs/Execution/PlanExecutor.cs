@@ -269,7 +269,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         if (following.Any(next => next.Fault.ForcesSnapshot))
             return;
         await run.Results.TakeAsync(step, stop);
-        if (await run.Obligations.EndsCleartextAsync(step, stop))
+        if (rollout.MayEndCleartext && await run.Obligations.EndsCleartextAsync(stop))
             rollout.Reach(Phase.Rewritten);
     }
 

@@ -36,14 +36,17 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
         && await AreKeysReadyAsync(step, stop) && IsCalm;
 
     /// <summary>
-    /// Whether no file may hold old cleartext after this step. A retired storage key shows that all rows are
-    /// rewritten, and the end of the first raft key that the logs from before the cutover are gone.
+    /// Whether no file may hold old cleartext after the last step. The rows must be rewritten, and the end of the
+    /// first raft key shows that the logs from before the cutover are gone.
     /// </summary>
-    public async Task<bool> EndsCleartextAsync(RolloutStep step, CancellationToken stop)
+    public async Task<bool> EndsCleartextAsync(CancellationToken stop)
     {
-        var rows = _done.FindIndex(done => done.Action == RolloutAction.RetireStorage);
+        var last = plan.Steps.Any(step => step is RolloutStep { Action: RolloutAction.RetireStorage })
+            ? RolloutAction.RetireStorage
+            : RolloutAction.RewriteValues;
+        var rows = _done.FindIndex(done => done.Action == last);
         var logs = _done.FindIndex(done => done.RetiredKey == KeyLifecycle.FirstRaftKey);
-        return step.Key is not null && Math.Min(rows, logs) >= 0 && Math.Max(rows, logs) == _done.Count - 1
+        return Math.Min(rows, logs) >= 0 && Math.Max(rows, logs) == _done.Count - 1
             && await ReplaceSnapshotsAsync(stop);
     }
 

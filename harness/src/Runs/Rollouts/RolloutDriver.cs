@@ -39,7 +39,11 @@ public sealed class RolloutDriver(
     /// <summary>How long a refused step is tried again once the cluster is known to owe it.</summary>
     private static readonly TimeSpan ConfirmationTime = TimeSpan.FromSeconds(6);
 
-    private bool _isRewrapped;
+    private readonly HashSet<string> _done = new(StringComparer.Ordinal);
+    private bool _isRewritten;
+
+    /// <summary>Whether the steps so far allow the phase without old cleartext, and it is still to come.</summary>
+    internal bool MayEndCleartext => !_isRewritten && Phase.CanBeRewritten(_done.Contains);
 
     /// <summary>Makes the calls of steps that name a key.</summary>
     internal LifecycleCalls? Lifecycle { get; init; }
@@ -61,8 +65,8 @@ public sealed class RolloutDriver(
     internal async Task<bool> TakeAsync(
         RolloutStep step, TimeSpan limit, Action begun, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
     {
-        var action = step.Action;
-        var call = step.Key is { } key ? Lifecycle!.Create(action, key, _isRewrapped) : calls[action];
+        var (action, isRewrapped) = (step.Action, _done.Contains(RolloutAction.RewrapKeys));
+        var call = step.Key is { } key ? Lifecycle!.Create(action, key, isRewrapped) : calls[action];
         timeline.Record(RunEventKind.RolloutBegin, action);
         var first = await RepeatAsync(call, limit, begun, cancellationToken);
         var ended = first with { Refusal = null };
@@ -78,17 +82,25 @@ public sealed class RolloutDriver(
         }
 
         var isDone = ended.Result == RolloutResult.Done;
-        _isRewrapped |= isDone && action == RolloutAction.RewrapKeys;
-        if (isDone && step.Key is null && RolloutPhase.Of(action) is { } phase)
+        if (isDone)
+            _done.Add(action);
+        // Only a retired storage key shows that the snapshots from before the rewrite are gone.
+        if (isDone && step.Key is null && RolloutPhase.Of(action) is { } phase
+            && (phase != Phase.Rewritten || _done.Contains(RolloutAction.RetireStorage)))
+        {
             Reach(phase);
+        }
+
         timeline.RecordData(RunEventKind.RolloutEnd, action, [], ended);
         return isDone;
     }
 
     internal void Reach(string phase)
     {
-        if (!(LogIsClear && phase == Phase.Rewritten))
-            phases.Reach(phase);
+        if (phase == Phase.Rewritten && !MayEndCleartext)
+            return;
+        _isRewritten |= phase == Phase.Rewritten;
+        phases.Reach(phase);
     }
 
     /// <summary>A rewrite counts its rows in its answer, and is only slow while that changes.</summary>

@@ -56,7 +56,7 @@ public class RolloutDriverTests
 
         Assert.That(_control.Calls.Count(call => call == "rewrite n1"), Is.GreaterThan(1));
         Assert.That(_control.Calls.TakeLast(2), Is.EqualTo(new[] { "retire 1", "retire 2" }));
-        Assert.That(_events.Names(RunEventKind.Phase).Last(), Is.EqualTo(Phase.Rewritten));
+        Assert.That(Phase.ListReached([.. _events.All])[^1], Is.EqualTo(Phase.Rewritten));
     }
 
     [Test]
@@ -67,6 +67,21 @@ public class RolloutDriverTests
 
         Assert.That(await TakeAsync(RolloutAction.RetireStorage), Is.False);
         Assert.That(_events.Details(RunEventKind.RolloutEnd).Last(), Does.StartWith(RolloutOutcome.Unavailable));
+    }
+
+    [TestCase(RolloutAction.RewriteValues, RolloutAction.RetireStorage)]
+    [TestCase(RolloutAction.RewriteValues, RolloutAction.RotateStorage)]
+    [TestCase(RolloutAction.EnableStorageEnvelope)]
+    [TestCase(RolloutAction.EnableRaftEnvelope)]
+    public async Task A_retired_raft_key_does_not_prove_the_steps_before_it(params string[] skipped)
+    {
+        foreach (var action in RolloutAction.All.Except([RolloutAction.RewrapKeys, .. skipped], StringComparer.Ordinal))
+            Assert.That(await TakeAsync(action), Is.True, action);
+        Assert.That(_events.Names(RunEventKind.Phase), Has.No.Member(Phase.Rewritten));
+
+        _phases.Reach(Phase.Rewritten);
+
+        Assert.That(Phase.ListReached([.. _events.All]), Has.No.Member(Phase.Rewritten), "as a release recorded it");
     }
 
     [Test]
