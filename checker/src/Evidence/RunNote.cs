@@ -39,6 +39,9 @@ public static class RunNote
     /// <summary>A node that runs did not come to stand there while it was waited for.</summary>
     public const string NotRegistered = "not-registered";
 
+    /// <summary>The build's admin replies lack the writer registry, so only the disks show it.</summary>
+    internal const string RegistryNotReported = "registry-not-reported";
+
     /// <summary>A fault of the plan that this cluster does not allow; the detail is <c>STEP KIND: reason</c>.</summary>
     public const string FaultUnavailable = "fault-unavailable";
 

@@ -122,11 +122,14 @@ public sealed class ProbeChecker : IChecker
     {
         var log = new Lazy<LoggedKeys>(() => LoggedKeys.Read(new RaftGroups(run).DefaultRun));
         var members = new Lazy<LoggedMembers>(() => LoggedMembers.Read(run));
+        var hasEpochs = run.Timeline.Any(entry => entry is { Name: RunNote.WritersRegistered }
+            or { Data: KeysReported { Epochs.IsEmpty: false } });
         foreach (var entry in run.Timeline)
         {
             var answer = entry.Data switch
             {
-                KeysReported reply when !KeyRetirement.IsIn(run.Timeline) => log.Value.Compare(reply),
+                KeysReported reply when !KeyRetirement.IsIn(run.Timeline) =>
+                    hasEpochs ? log.Value.Compare(reply) : CompareWithoutEpochs(log.Value, reply),
                 KeyChangeAcknowledged reply => log.Value.Compare(reply),
                 MemberChangeAcknowledged reply => members.Value.Compare(reply),
                 ProbeAnswered raced when RacedCalls.Decides(raced) => null,
@@ -138,6 +141,15 @@ public sealed class ProbeChecker : IChecker
 
         foreach (var answer in RacedCalls.FindAll(run).SelectMany(race => race.Check(log, members)))
             yield return answer;
+    }
+
+    /// <summary>A field that no reply fills is not in the build. The other fields must still be right.</summary>
+    private static ProbeAnswered CompareWithoutEpochs(LoggedKeys log, KeysReported reply)
+    {
+        var answer = log.Compare(reply with { Writer = null });
+        return reply.Probe == Probes.ResyncReply.Name && answer.Answer == answer.Expected
+            ? answer with { Result = ProbeResult.Unsupported, Answer = "its replies lack the writer registry" }
+            : answer;
     }
 
     /// <summary>The checker of refusals reports crashes, and the tampered starts that were not refused.</summary>

@@ -43,7 +43,7 @@ internal sealed record KeyChange(
                 async port => (await port.BootstrapAsync(storage, raft, writers, timeout, stop)).AppliedIndex);
         }
 
-        var state = await new EncryptionAdmin(leader.Admin).GetSidecarStateAsync(timeout, stop);
+        var state = await prober.Scene.Control.GetSidecarStateAsync(leader, timeout, stop);
         var isRaft = action is RolloutAction.EnableRaftEnvelope or RolloutAction.RotateRaft;
         var active = isRaft ? state.ActiveRaftId : state.ActiveStorageId;
         var self = new WriterRegistryEntry

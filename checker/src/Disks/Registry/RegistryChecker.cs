@@ -19,6 +19,8 @@ namespace Elastickv.Jepsen.Checker.Disks.Registry;
 /// </summary>
 public sealed class RegistryChecker : IChecker
 {
+    internal const string RepliesSubject = "registry-replies";
+
     public string Name => "writer-registry";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
@@ -118,7 +120,16 @@ public sealed class RegistryChecker : IChecker
         // Earlier releases waited for registrations before any was due.
         if (!run.Disks.Any(image => keys.SidecarOf(image) is { StorageEnvelopeActive: true } or { RaftCutover: > 0 }))
             return;
-        foreach (var late in run.Timeline.Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered }))
+        var unlisted = run.Timeline.Where(entry => entry is { Kind: RunEventKind.Note, Name: RunNote.NotRegistered })
+            .ToLookup(entry => run.Disks.Any(image =>
+                image.Node == entry.Nodes[0] && duties.OwnsSidecar(image) && rules.IsRegistered(image, writers)));
+        if (run.Timeline.Any(entry => entry.Name == RunNote.RegistryNotReported)
+            || (unlisted.Contains(true) && !run.Timeline.Any(entry => entry.Name == RunNote.WritersRegistered)))
+        {
+            notes.Unsupported(RepliesSubject, "admin replies list no writers, so only the disks' registry was checked");
+        }
+
+        foreach (var late in unlisted[false])
             notes.Doubt(
                 new Finding(EvidenceKinds.RegistryLate,
                     $"{late.Nodes[0]} did not register as a writer while the run waited for it")

@@ -206,6 +206,12 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         }
     }
 
+    /// <summary>Whether the disks show a node as a writer under each key that it uses, in its present epoch.</summary>
+    public bool IsRegistered(DiskImage image, KnownWriters writers) =>
+        keys.SidecarOf(image) is { } sidecar && keys.IdentityOf(image) is { IsKnown: true } identity
+        && sidecar.Keys.All(
+            key => !IsInUse(sidecar, key.Key) || writers.LastSeen(key.Key, identity.Short) >= key.Value.LocalEpoch);
+
     /// <summary>Registration under an active key is due once its envelope is on.</summary>
     private static bool IsInUse(Sidecar sidecar, uint id) =>
         (sidecar.StorageEnvelopeActive && id == sidecar.ActiveStorage)

@@ -97,14 +97,15 @@ public sealed class RegistryCheckerTests
     }
 
     [Test]
-    public void A_wait_that_ran_out_is_a_doubt_though_all_are_registered_by_now()
+    public void A_registration_on_the_disks_outranks_replies_that_lack_it()
     {
         RunEvent[] events =
             [new(0, RunEventKind.Healed, "healed", [], null), new(17_000_000_000, RunEventKind.Note, RunNote.NotRegistered, ["n2"], "after 17 s"), new(18_000_000_000, RunEventKind.Note, RunNote.CaptureBegins, [], null)];
 
         var result = new RegistryChecker().Check(_cluster.Run() with { Timeline = [.. events] }, CancellationToken.None);
 
-        Assert.That((result.Verdict, result.Findings.Single().Kind, result.Findings.Single().Node), Is.EqualTo((Verdict.Unknown, "registry-late", "n2")));
+        Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(result.NotTested.Single().Reason, Is.EqualTo(UntestedReason.Unsupported));
     }
 
     [Test]

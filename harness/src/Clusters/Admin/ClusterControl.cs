@@ -11,6 +11,11 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     /// <summary>The suffrage of a member without a vote.</summary>
     private const string Learner = "learner";
 
+    private RegistrationTimer? _timer;
+    private volatile bool _hasRegistry;
+
+    bool IClusterControl.LacksRegistry => _timer is not null && !_hasRegistry;
+
     private int Group { get; init; } = 1;
 
     public IClusterControl ForGroup(int group) => new ClusterControl(cluster, time) { Group = group };
@@ -59,15 +64,30 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public Task<CapabilityReport> GetCapabilityAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
         Encryption(node).GetCapabilityAsync(limit, cancellationToken);
 
-    public Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
-        Encryption(node).GetSidecarStateAsync(limit, cancellationToken);
+    /// <summary>Where the reply has no epochs, the sidecar's serve. A proposal with a lower one halts the cluster.</summary>
+    public async Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var state = await Encryption(node).GetSidecarStateAsync(limit, cancellationToken);
+        if (state is { ActiveStorageId: not 0, WriterRegistryForCaller.Count: 0 })
+            state.WriterRegistryForCaller.Add(await ReadEpochsAsync(node, cancellationToken));
+        return state;
+    }
 
     public async Task<bool> IsRegisteredAsync(INode leader, INode writer, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var known = await Encryption(leader).ResyncSidecarAsync(FullNodeId.Of(writer.Id), limit, cancellationToken);
-        if (known.ActiveStorageId == 0)
+        var known = await FindRegistryAsync(leader, writer, limit, cancellationToken);
+        if (known is { ActiveStorageId: 0 })
             return true;
         var state = await GetSidecarStateAsync(leader, limit, cancellationToken);
+        // The bootstrap registers every founder, so a build that reports the registry has something to report.
+        foreach (var node in cluster.Nodes.TakeWhile(_ => known is not null && !_hasRegistry))
+            await FindRegistryAsync(leader, node, limit, cancellationToken);
+        if (known is null || !_hasRegistry)
+        {
+            return await LazyInitializer.EnsureInitialized(ref _timer, () => new(cluster, this, time))
+                .HasElapsedAsync(writer, limit, cancellationToken);
+        }
+
         var present = await PresentEpochsAsync(writer, limit, cancellationToken);
         return IsListed(known.ActiveStorageId) && (state.RaftEnvelopeCutoverIndex == 0 || IsListed(known.ActiveRaftId));
 
@@ -155,9 +175,28 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     private async Task<IReadOnlyDictionary<uint, uint>> PresentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         var reported = (await GetCapabilityAsync(node, limit, cancellationToken)).LocalEpochsById;
-        if (reported.Count > 0 || SidecarContent.Parse(await node.ReadSidecarAsync(cancellationToken)) is not { } sidecar)
-            return reported;
-        return sidecar.Keys.ToDictionary(key => key.Key, key => (uint)key.Value.LocalEpoch);
+        return reported.Count > 0 ? reported : await ReadEpochsAsync(node, cancellationToken);
+    }
+
+    private static async Task<Dictionary<uint, uint>> ReadEpochsAsync(INode node, CancellationToken stop) =>
+        SidecarContent.Parse(await node.ReadSidecarAsync(stop))?.Keys
+            .ToDictionary(key => key.Key, key => (uint)key.Value.LocalEpoch) ?? [];
+
+    /// <summary>Null if the build lacks the call.</summary>
+    private async Task<ResyncSidecarResponse?> FindRegistryAsync(
+        INode leader, INode writer, TimeSpan limit, CancellationToken stop)
+    {
+        try
+        {
+            var known = await ResyncSidecarAsync(leader, writer.Id, limit, stop);
+            if (known is { WriterRegistryForCaller.Count: > 0 })
+                _hasRegistry = true;
+            return known;
+        }
+        catch (GrpcException error) when (error.Status == GrpcStatus.Unimplemented)
+        {
+            return null;
+        }
     }
 
     private EncryptionAdmin Encryption(INode node) => new(Client(node));

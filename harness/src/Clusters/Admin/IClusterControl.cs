@@ -108,4 +108,7 @@ public interface IClusterControl
 
     /// <summary>Ends a key that nothing is sealed under any more.</summary>
     Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken);
+
+    /// <summary>Whether replies have turned out to lack the writer registry, so that it is only given time.</summary>
+    internal bool LacksRegistry => false;
 }

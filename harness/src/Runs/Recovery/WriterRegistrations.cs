@@ -43,7 +43,9 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
                     + "epoch");
         }
 
-        if (registered.Count > 0)
+        if (control.LacksRegistry)
+            timeline.Record(RunEventKind.Note, RunNote.RegistryNotReported);
+        else if (registered.Count > 0)
             timeline.Record(RunEventKind.Note, RunNote.WritersRegistered, registered.ToImmutable(), string.Create(CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0.0} s"));
     }
 

@@ -103,6 +103,10 @@ public sealed class RolloutDriver(
         phases.Reach(phase);
     }
 
+    /// <summary>The first step asks other nodes too, and an upgrade may still bring a call of the rollout.</summary>
+    private static bool SpeaksForBuild(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
+        || (action != RolloutAction.ConfirmCapability && !leader.IsOnPreviousBuild);
+
     /// <summary>A rewrite counts its rows in its answer, and is only slow while that changes.</summary>
     private async Task<RolloutEnded> ConfirmAsync(
         IRolloutCall call, RolloutEnded first, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
@@ -142,8 +146,12 @@ public sealed class RolloutDriver(
             var (error, note) = await AttemptAsync(call, leader, factor, begun, stop);
             if (error is null)
                 return new RolloutEnded(RolloutResult.Done) { Note = note, StorageKey = call.StorageKey, RaftKey = call.RaftKey };
-            if (error == GrpcStatus.Unimplemented && RolloutAction.Afterwards.Contains(call.Action))
+            if (error == GrpcStatus.Unimplemented && SpeaksForBuild(leader, call.Action))
+            {
+                LogIsClear |= call.Action == RolloutAction.EnableRaftEnvelope;
                 return new RolloutEnded(RolloutResult.Unsupported);
+            }
+
             if (error == GrpcStatus.FailedPrecondition && note.Contains(NeedsOneGroup, StringComparison.Ordinal))
             {
                 LogIsClear = true;

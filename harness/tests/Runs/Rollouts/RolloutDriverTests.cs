@@ -60,12 +60,13 @@ public class RolloutDriverTests
     }
 
     [Test]
-    public async Task A_step_behind_the_rollout_that_a_node_has_no_call_for_is_left_out()
+    public async Task A_step_that_a_node_has_no_call_for_ends_at_the_first_attempt(
+        [Values(RolloutAction.EnableRaftEnvelope, RolloutAction.RetireStorage)] string action)
     {
         await TakeAsync(RolloutAction.Bootstrap);
         _control.Trouble.Enqueue((new GrpcException(GrpcStatus.Unimplemented, "unknown method"), After: false));
 
-        Assert.That(await TakeAsync(RolloutAction.RetireStorage), Is.False);
+        Assert.That(await TakeAsync(action), Is.False);
         Assert.That(_events.Details(RunEventKind.RolloutEnd).Last(), Does.StartWith(RolloutOutcome.Unavailable));
     }
 

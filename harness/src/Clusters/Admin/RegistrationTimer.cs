@@ -1,0 +1,42 @@
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+
+namespace Elastickv.Jepsen.Harness.Clusters.Admin;
+
+/// <summary>
+/// Stands in for the writer registry of a build whose replies lack it. Nodes have had time to register once their keys
+/// and epochs have stayed the same for a while under a leader. The captured disks show later whether they did.
+/// </summary>
+internal sealed class RegistrationTimer(ICluster cluster, IClusterControl control, TimeProvider time)
+{
+    /// <summary>A node looks for a new key every second, and after a start it backs off for up to 5 s.</summary>
+    private static readonly TimeSpan AfterKeyChange = TimeSpan.FromSeconds(2), AfterStart = TimeSpan.FromSeconds(6);
+
+    private readonly Dictionary<string, (KeyState Keys, int Epoch, long Since, TimeSpan Wait)> _seen =
+        new(StringComparer.Ordinal);
+
+    private readonly Lock _lock = new();
+
+    /// <summary>It looks at every node, so that their waits overlap.</summary>
+    public async Task<bool> HasElapsedAsync(INode writer, TimeSpan timeout, CancellationToken stop)
+    {
+        await Task.WhenAll(cluster.Nodes.Where(node => node.State == NodeState.Running).Select(ObserveAsync));
+        lock (_lock)
+            return _seen.TryGetValue(writer.Id, out var seen) && time.GetElapsedTime(seen.Since) >= seen.Wait;
+
+        async Task ObserveAsync(INode node)
+        {
+            var hasLeader = await control.FindPositionAsync(node, timeout, stop) is { Follows: true } or { Leads: true };
+            var sidecar = SidecarContent.Parse(await node.ReadSidecarAsync(stop));
+            lock (_lock)
+            {
+                _seen.Remove(node.Id, out var before);
+                if (!hasLeader || sidecar is null)
+                    return;
+                var (keys, epoch) = (KeyState.Of(sidecar), sidecar.Keys.Values.Sum(key => key.LocalEpoch));
+                _seen[node.Id] = (keys, epoch) == (before.Keys, before.Epoch)
+                    ? before
+                    : (keys, epoch, time.GetTimestamp(), epoch == before.Epoch ? AfterKeyChange : AfterStart);
+            }
+        }
+    }
+}
