@@ -24,6 +24,9 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>Selects every fault after which a node is sure to get a snapshot.</summary>
     internal const string Snapshots = "snapshot-installs";
 
+    /// <summary>Selects every fault after which a node joins with an empty disk.</summary>
+    internal const string Joins = "joins";
+
     /// <summary>The one variant of the fault that is avoided; null for all of them.</summary>
     public string? Way { get; init; }
 
@@ -72,6 +75,7 @@ public sealed record AvoidedFault(string Fault)
         Restarts => fault.RestartsNodes,
         Transfers => fault.TransfersLeadership,
         Lagging => fault.DisablesNodes || fault.Group is FaultGroup.Network or FaultGroup.Disk,
+        Joins => fault.WipesNodes,
         Snapshots => fault.ForcesSnapshot || fault.WipesNodes,
         _ => Fault == fault.Name || Fault == fault.Group,
     };

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
@@ -31,6 +32,10 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
     /// <summary>The id of the fault, or the rollout step, that waited for it.</summary>
     public string? Step { get; init; }
 
+    /// <summary>What the run avoids because of the refusal, for a person.</summary>
+    [JsonInclude]
+    internal string? Fallback { get; init; }
+
     /// <summary>Whether the bug can show after all.</summary>
     internal bool IsUndone => Failure is not null || Refusal is not null;
 
@@ -43,5 +48,6 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
         + (Keys.IsEmpty ? "" : $"; keys {string.Join(", ", Keys)}")
         + (Writes is null ? "" : $"; forwarded writes: {Writes}")
         + (Refusal is null ? "" : $"; skipped, because this build refuses it: {Refusal}")
+        + (Fallback is null ? "" : $"; instead, {Fallback}")
         + (Failure is null ? "" : $"; failed: {Failure}");
 }

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
@@ -12,6 +13,15 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
 {
     private readonly Turn _turn = new();
     private readonly HashSet<uint> _done = [];
+
+    /// <summary>A node must also have applied its registration, because its start reads its own store.</summary>
+    public override AvoidedFault Fallback => new(AvoidedFault.Restarts)
+    {
+        From = RolloutAction.RotateStorage,
+        Until = RolloutAction.RotateStorage,
+        Registered = true,
+        Entries = 1,
+    };
 
     /// <summary>The suite cannot register the nodes ahead of a rotation that a node makes by itself.</summary>
     public override bool Allows(Fault fault) => !fault.Traits.HasFlag(FaultTraits.RotatesKeys);

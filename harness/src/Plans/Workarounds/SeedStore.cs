@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Proto;
 
@@ -32,6 +33,8 @@ internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
 
     /// <summary>Without a seed, a newcomer joins with an empty disk, as it should be able to.</summary>
     public override bool PreparesNewcomers => !_files.IsDefault;
+
+    public override AvoidedFault Fallback => new(AvoidedFault.Joins) { From = RolloutAction.Bootstrap };
 
     public override async Task BeforeClusterAsync(CancellationToken stop)
     {

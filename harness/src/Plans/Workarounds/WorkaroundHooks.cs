@@ -14,7 +14,6 @@ namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 internal abstract class WorkaroundHooks(string name)
 {
     private WorkaroundContext? _run;
-    private string _issue = "";
 
     /// <summary>As known issues, plans and timelines spell it.</summary>
     public string Name => name;
@@ -25,13 +24,20 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Whether a node that joins a cluster with keys needs <see cref="BeforeJoinAsync"/>.</summary>
     public virtual bool PreparesNewcomers => false;
 
+    /// <summary>The bug's trigger, which is avoided from the moment at which the build refuses the workaround.</summary>
+    public virtual AvoidedFault? Fallback => null;
+
+    public bool IsRefused { get; private set; }
+
+    public string Issue { get; private set; } = "";
+
     /// <summary>Not available to the hooks that constrain a plan.</summary>
     protected WorkaroundContext Run => _run ?? throw new InvalidOperationException($"{name} belongs to no run");
 
     /// <summary>The event that records a use.</summary>
-    protected WorkaroundUsed Used => new(name, _issue);
+    protected WorkaroundUsed Used => new(name, Issue);
 
-    public void Attach(WorkaroundContext run, string issue) => (_run, _issue) = (run, issue);
+    public void Attach(WorkaroundContext run, string issue) => (_run, Issue) = (run, issue);
 
     /// <summary>Plan constraint: the windows that must be free of some faults.</summary>
     public virtual IEnumerable<AvoidedFault> ListWindows(PlanSettings settings) => [];
@@ -94,8 +100,12 @@ internal abstract class WorkaroundHooks(string name)
     {
     }
 
-    protected void Record(WorkaroundUsed used, params ImmutableArray<string> nodes) =>
+    protected void Record(WorkaroundUsed used, params ImmutableArray<string> nodes)
+    {
+        if (used.Refusal is not null && Fallback is { } rule)
+            (IsRefused, used) = (true, used with { Fallback = $"{rule.Fault} are {rule.DescribeWindow()}" });
         Run.Record(WorkaroundUsed.Kind, name, nodes, used);
+    }
 
     /// <summary>Records the result of a wait, and returns whether every node was ready.</summary>
     protected bool RecordWait(string step, string what, ImmutableArray<string> unready)

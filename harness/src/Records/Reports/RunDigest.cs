@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -46,6 +47,7 @@ public static class RunDigest
             .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
             .. Label("Unlisted:", RequestSection.ListUnlisted(verdict.Requests), 3),
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
+            .. Label("Refused:", FindRefusedWorkarounds(run), 2),
             .. Label("Left out:", FindRemovedFaults(run, verdict), 1),
             .. Label("Not tested:", FindUntested(verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
@@ -153,6 +155,12 @@ public static class RunDigest
             .Select(outcome => outcome.Expectation.Text)
             .Take(1)
         : [];
+
+    private static IEnumerable<string> FindRefusedWorkarounds(StoredRun run) => WorkaroundUsed.In(run.Timeline)
+        .Where(used => used.Refusal is not null)
+        .Select(used => $"this build refuses the workaround {used.Workaround} for {used.Issue}, so "
+            + (used.Fallback ?? "the run was exposed to that bug"))
+        .Distinct(StringComparer.Ordinal);
 
     private static string[] FindRemovedFaults(StoredRun run, RunVerdict verdict)
     {

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
@@ -11,14 +12,20 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// a window waits until the faults that it selects have been healed.
 /// </summary>
 /// <param name="plan">The plan that is carried out.</param>
+/// <param name="workarounds">Those that the build refuses add windows.</param>
 /// <param name="settle">Does the wait that a rule asks for after its last step. Returns false if it expired.</param>
-internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> settle)
+internal sealed class AvoidanceGate(
+    Plan plan, IEnumerable<WorkaroundHooks> workarounds, Func<AvoidedFault, Task<bool>> settle)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (Fault Fault, TaskCompletionSource Healed)> _running = new(StringComparer.Ordinal);
 
     private readonly List<AvoidanceWindow> _windows =
-        [.. AvoidanceRules.Of(plan.Settings).Select(each => new AvoidanceWindow(each.Avoidance, each.Rule))];
+    [
+        .. AvoidanceRules.Of(plan.Settings).Select(each => new AvoidanceWindow(each.Avoidance, each.Rule)),
+        .. workarounds.Where(each => each.Fallback is not null).Select(
+            each => new AvoidanceWindow(new Avoidance { Issue = each.Issue }, each.Fallback!) { Replaces = each }),
+    ];
 
     /// <summary>The position of the furthest step that has begun.</summary>
     private int _reached = -1;
@@ -42,13 +49,13 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
         if (PlanCoverage.FindAvoidance(plan.Settings, step.Fault) is { } avoidance)
             return new Admission($"never injected{PlanCoverage.Because(avoidance)}");
 
-        var windows = _windows.FindAll(window => window.Rule.Selects(step.Fault));
         var awaited = new HashSet<AvoidanceWindow>();
         while (true)
         {
             Task pending;
             lock (_lock)
             {
+                var windows = _windows.FindAll(window => window.Selects(step.Fault));
                 if (windows.Find(window => RulesOut(window, step) || (awaited.Contains(window) && HasExpired(window))) is { } closed)
                     return new Admission(closed.Reason);
                 foreach (var expired in windows.Where(HasExpired))
@@ -80,9 +87,9 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
             running.Healed.SetResult();
             foreach (var window in _windows.Where(window => window.Rule.Until is not null))
             {
-                var isSpaced = window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault);
+                var isSpaced = window is { HasOpened: true, Rule.Spaced: true } && window.Selects(running.Fault);
                 if (isSpaced || running.Fault.MayTakeStep)
-                    window.Settling = SettleAfterAsync(window.Settling, window.Rule);
+                    window.Settling = SettleAfterAsync(window.Settling, window);
             }
         }
     }
@@ -104,11 +111,11 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
             foreach (var window in _windows.Where(window => !window.IsClosing && window.Rule.Last <= _reached))
             {
                 window.IsClosing = true;
-                window.Settling = SettleAfterAsync(Task.WhenAll(done, window.Settling), window.Rule);
+                window.Settling = SettleAfterAsync(Task.WhenAll(done, window.Settling), window);
             }
 
             return Task.WhenAll(_running.Values
-                .Where(running => opening.Exists(window => window.Rule.Selects(running.Fault)))
+                .Where(running => opening.Exists(window => window.Selects(running.Fault)))
                 .Select(running => running.Healed.Task));
         }
     }
@@ -118,20 +125,20 @@ internal sealed class AvoidanceGate(Plan plan, Func<AvoidedFault, Task<bool>> se
     [
         .. from running in _running.Values
            where plan.Policy.BudgetsFaults
-           where windows.Exists(window => window is { HasOpened: true, Rule.Spaced: true } && window.Rule.Selects(running.Fault))
+           where windows.Exists(window => window is { HasOpened: true, Rule.Spaced: true } && window.Selects(running.Fault))
                || MayChangeKeysDuring(fault, running.Fault) || MayChangeKeysDuring(running.Fault, fault)
            select running.Healed.Task,
     ];
 
     private bool MayChangeKeysDuring(Fault admin, Fault other) =>
-        admin.MayTakeStep && _windows.Exists(window => window.Rule.AwaitsCatchUp && window.Rule.Selects(other));
+        admin.MayTakeStep && _windows.Exists(window => window.Rule.AwaitsCatchUp && window.Selects(other));
 
     private static bool HasExpired(AvoidanceWindow window) => window.Settling is { IsCompletedSuccessfully: true, Result: false };
 
-    private async Task<bool> SettleAfterAsync(Task before, AvoidedFault rule)
+    private async Task<bool> SettleAfterAsync(Task before, AvoidanceWindow window)
     {
         await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        return await settle(rule);
+        return !window.Applies || await settle(window.Rule);
     }
 
     /// <summary>Whether no postponement helps: only a later step closes the window, or the fault would last into it.</summary>

@@ -1,4 +1,6 @@
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
@@ -6,6 +8,11 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
 {
     public AvoidedFault Rule => rule;
+
+    /// <summary>The workaround whose refusal it waits for; null if it applies in any case.</summary>
+    public WorkaroundHooks? Replaces { get; init; }
+
+    public bool Applies => Replaces is not { IsRefused: false };
 
     /// <summary>Why a fault is left out, for a person.</summary>
     public string Reason => $"{rule.DescribeWindow()}{PlanCoverage.Because(avoidance)}";
@@ -18,4 +25,6 @@ internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
 
     /// <summary>The wait that must be over before a selected fault is injected; false if it expired.</summary>
     public Task<bool> Settling { get; set; } = Task.FromResult(true);
+
+    public bool Selects(Fault fault) => Applies && rule.Selects(fault);
 }

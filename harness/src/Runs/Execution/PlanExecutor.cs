@@ -66,15 +66,16 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         // An interruption may end the time as well. The waiting steps must then see it first, or they would be taken.
         await using var ending = timeUp.Register(() => (interruption.Stop.IsCancellationRequested ? stop : late).Cancel());
         var (stopToken, lateToken) = (stop.Token, late.Token);
+        var workarounds = Workarounds
+            ?? RunWorkarounds.Create(plan, faults.Scene.Cluster, faults.Scene.Control, faults.Timeline, time);
         var run = new Context(
-            new AvoidanceGate(plan, rule => _waits.ForSettlingAsync(rule, lateToken)),
+            new AvoidanceGate(plan, workarounds.All, rule => _waits.ForSettlingAsync(rule, lateToken)),
             new StallWatch(_waits, () => !faults.IsBusy && (!faults.Active.Any() || !_awaited.IsEmpty), time),
             new TriggerWaits(plan, faults, _waits, _raft),
             new OptionalSteps(plan, faults, () => time.GetElapsedTime(_start)),
             new StepObligations(plan, faults, _waits),
             new KeyOperationCaptures(faults, captures, _waits),
-            Workarounds
-                ?? RunWorkarounds.Create(plan, faults.Scene.Cluster, faults.Scene.Control, faults.Timeline, time),
+            workarounds,
             stop.CancelAsync,
             interruption with { Stop = stopToken },
             lateToken);

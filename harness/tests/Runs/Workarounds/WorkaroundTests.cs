@@ -231,6 +231,27 @@ public sealed class WorkaroundTests
         Assert.That(WorkaroundCount.In(_events.All), Is.Empty);
     }
 
+    [Test]
+    public async Task After_a_refused_registration_no_node_restarts_until_all_have_registered(
+        [Values] bool isRefused, [Values] bool haveRegistered)
+    {
+        var (kill, done) = (PlanSample.Kill("f1", "n2"), new TaskCompletionSource());
+        var plan = PlanSample.Of(kill, PlanSample.End("f1"));
+        var gate = new AvoidanceGate(plan, _workarounds.All, rule => Task.FromResult(haveRegistered || !rule.Registered));
+        var call = _workarounds.AddTo(RolloutCalls.Create(_cluster, _control)[RolloutAction.RotateStorage]);
+        var state = await _control.GetSidecarStateAsync(_node, Limit, default);
+        _control.Position = _ => new LogPosition(10, 10) { Leads = true };
+        _control.EndlessTrouble = isRefused ? new GrpcException(GrpcStatus.FailedPrecondition, "no such key") : null;
+
+        await gate.EnterStepAsync(call.Action, done.Task);
+        await call.PrepareAsync(_cluster.Nodes[0], state, Limit, default);
+        done.SetResult();
+        var admission = await gate.EnterAsync(kill, () => { }, default);
+
+        Assert.That(admission.AvoidedBecause, isRefused && !haveRegistered ? Does.Contain("X-1") : Is.Null);
+        Assert.That(Uses.Single().Fallback is not null, Is.EqualTo(isRefused));
+    }
+
     private RunWorkarounds Create(Avoidance[] avoid, params Step[] steps) => RunWorkarounds.Create(
         PlanSample.Of(steps) with { Settings = PlanSample.Settings with { Avoid = [.. avoid] } },
         _cluster, _control, _events.Timeline, _clock);
