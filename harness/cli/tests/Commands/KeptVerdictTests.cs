@@ -16,7 +16,7 @@ public sealed class KeptVerdictTests
         var stored = new RunVerdict([new("scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty)])
         {
             Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
-            Issues = [new("U-08") { Excused = [new(Count: 1, Of: 9, Unit: "writes")] }],
+            Issues = [new("U-08") { Excused = [new(Count: 1, Total: 9, Unit: "writes")] }],
         };
         var issues = KnownIssueOptions.Combine([KnownIssueFile.Shipped]).Where(issue => issue.Id != dropped);
         var known = new KnownIssueChoice([.. issues], Accepts: true);
