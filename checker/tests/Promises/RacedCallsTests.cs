@@ -20,7 +20,7 @@ public sealed class RacedCallsTests
     [TestCase("x +3 =13 -3 =", ExpectedResult = "wrong")]
     [TestCase("x +3 =3 -3 =3", ExpectedResult = "wrong")]
     [TestCase("x +3 =3 x =", ExpectedResult = "wrong")]
-    [TestCase("+1 +2' =2 =2", ExpectedResult = "wrong")]
+    [TestCase("+1 +2' =2 =2 -1 -2' = =", ExpectedResult = "wrong")]
     [TestCase("x x = x x =", ExpectedResult = "untested")]
     [TestCase("x +3 =3 -3 =", "absent3", ExpectedResult = "")]
     [TestCase("x +3 =3 -3 =", "absent1", ExpectedResult = "wrong")]
