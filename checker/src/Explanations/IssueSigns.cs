@@ -6,13 +6,16 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Finds signs that a known bug is still there, even if they amount to no violation.</summary>
 internal static class IssueSigns
 {
-    public static bool Exist(ExplanationContext context) =>
-        context.HasSign || context.Issue.Explains.Any(explanation => explanation switch
+    /// <summary>The first sign, as a clause; null if there is none.</summary>
+    public static string? Find(ExplanationContext context) => context.HasSign
+        ? string.Join(" in ", context.Outcome.Excused.Take(1).Select(part => $"{part}").Prepend("the disks show it"))
+        : context.Issue.Explains.Select(explanation => explanation switch
         {
-            FailuresExplanation failures => HasFailure(failures, context.Evidence),
-            NodeDownExplanation down => HasStop(down, context.Evidence),
-            _ => false,
-        });
+            FailuresExplanation failures when HasFailure(failures, context.Evidence) =>
+                $"a request failed with its error ({failures.Error ?? "any"})",
+            NodeDownExplanation down when HasStop(down, context.Evidence) => "a node crashed with its message",
+            _ => null,
+        }).FirstOrDefault(sign => sign is not null);
 
     /// <summary>An error such as a timeout has other causes, so the trigger still bounds it.</summary>
     private static bool HasFailure(FailuresExplanation failures, RunEvidence evidence)

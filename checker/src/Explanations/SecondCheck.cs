@@ -80,7 +80,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         return
         [
             .. from context in contexts
-               let outcome = context.Outcome with { HasSigns = IssueSigns.Exist(context) }
+               let outcome = context.Outcome with { Sign = IssueSigns.Find(context) }
                where outcome.HasSigns || context.Issue.IsProvoked || (isInvalid && !outcome.Declined.IsEmpty)
                select outcome with
                {

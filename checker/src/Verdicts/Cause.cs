@@ -41,6 +41,9 @@ public sealed record Cause(string Mechanism, string What, Finding First, int Fin
     /// <summary>The known issue that it is, as id and link; null if nobody knows it.</summary>
     public string? Known { get; init; }
 
+    /// <summary>The bugs that explain it but do not excuse it, because they should have been fixed.</summary>
+    internal ImmutableArray<UnfixedBug> Unfixed { get; init; } = [];
+
     /// <summary>What the known issue's explanation excused. Null if the issue matches by its symptom alone.</summary>
     public string? Explained { get; init; }
 

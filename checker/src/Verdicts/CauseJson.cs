@@ -30,6 +30,7 @@ internal static class CauseJson
         if (cause.Explained is not null)
             json.WriteString("explained"u8, cause.Explained);
         JsonFields.WriteRecordsIfAny(json, "parts", cause.Parts);
+        JsonFields.WriteRecordsIfAny(json, "unfixed", cause.Unfixed);
         JsonFields.WriteTexts(json, "nodes", cause.Nodes);
         JsonFields.WriteTexts(json, "keys", cause.Keys);
         JsonFields.WriteTextsIfAny(json, "consequences", cause.Consequences);
@@ -73,6 +74,7 @@ internal static class CauseJson
         Known = JsonFields.OptionalText(cause, "known"),
         Explained = JsonFields.OptionalText(cause, "explained"),
         Parts = JsonFields.Records<CausePart>(cause, "parts"),
+        Unfixed = JsonFields.Records<UnfixedBug>(cause, "unfixed"),
         Nodes = JsonFields.Texts(cause, "nodes"),
         Keys = JsonFields.Texts(cause, "keys"),
         Consequences = JsonFields.Texts(cause, "consequences"),

@@ -15,7 +15,10 @@ public sealed record IssueOutcome(string Id)
 
     /// <summary>Whether the run has any sign of it, such as one matching error, even without a violation.</summary>
     [JsonPropertyName("has-signs")]
-    public bool HasSigns { get => field || Showed; init; }
+    public bool HasSigns { get => field || Showed || Sign is not null; init; }
+
+    /// <summary>Such a sign, as a clause. It is not stored.</summary>
+    internal string? Sign { get; init; }
 
     /// <summary>The evidence that it weakened or corrected.</summary>
     public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];

@@ -3,6 +3,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Commands;
 using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
@@ -50,6 +51,7 @@ public static class CommandLine
         try
         {
             parsed = ProjectOptions.Apply(parsed, args);
+            ReferenceDefault.RefuseInGoModule(parsed, ".");
             if (ProjectOptions.Announce(parsed) is { } project)
                 await output.WriteLineAsync(project);
             var configuration = new InvocationConfiguration

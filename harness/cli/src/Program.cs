@@ -1,6 +1,10 @@
 using Elastickv.Jepsen.Cli;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
+const int NarrowestTerminal = 60;
+if (!Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns)
+    TextLayout.TerminalWidth = Math.Max(columns, NarrowestTerminal);
 Console.SetOut(new LastingOutput(Console.Out));
 Console.SetError(new LastingOutput(Console.Error));
 return await CommandLine.RunAsync(args, Console.Out, Console.Error);

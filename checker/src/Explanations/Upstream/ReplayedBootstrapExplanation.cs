@@ -36,7 +36,9 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
         if (index == 0)
             context.Decline("no captured Raft log holds the bootstrap");
         var replays = RaftStart.FindAll(evidence).FindAll(start => start.Applied < index && index <= start.Last);
-        context.HasSign |= context.Run.Disks.Any(disk => keys.Any(key => EpochOf(disk, key) == 0)
+
+        // The raft key keeps epoch 0 until its cutover, so only a reset of both keys is a sign.
+        context.HasSign |= context.Run.Disks.Any(disk => keys.All(key => EpochOf(disk, key) == 0)
             && replays.Exists(start => start.Node == disk.Node && start.Time < evidence.TimeOfCapture(disk.Label)));
         context.Excuse(finding => IsAboutEpoch(finding)
             && replays.Exists(start =>

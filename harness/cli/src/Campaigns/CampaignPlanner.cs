@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -9,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
@@ -49,7 +51,9 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
 
     /// <summary>Whether a scenario reproduces a known issue of this subject.</summary>
     public bool ShowsKnownIssue(string scenario) =>
-        subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node));
+        subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node))
+        || subject.Known.Fixed.Any(issue => issue.Scenario == scenario
+            && subject.Known.Issues.Any(open => issue.Despite.Contains(open.Id)));
 
     /// <summary>The runs of a part that can be attempted on this subject.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
@@ -90,6 +94,33 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Select(name => runs.FirstOrDefault(run => run.Name == name) ?? Scenario(name, runs.FirstOrDefault()?.Plan.Seed ?? 1))
             .Where(run => FindObstacle(run) is null),
     ];
+
+    /// <summary>A run of each scenario that reproduces a fixed bug, unless it is among the planned runs.</summary>
+    public IEnumerable<CampaignRun> PlanFixedBugs(ImmutableArray<CampaignRun> planned)
+    {
+        var (files, seed) = (new ReproFiles(subject.Known), planned.FirstOrDefault()?.Plan.Seed ?? 1);
+        return subject.Known.Fixed.Select(TryPlan).OfType<CampaignRun>()
+            .ExceptBy(planned.Select(run => run.Name), run => run.Name, StringComparer.Ordinal)
+            .Where(run => FindObstacle(run) is null && FindUnsupported(run) is null);
+
+        CampaignRun? TryPlan(KnownIssue issue)
+        {
+            try
+            {
+                return files.FindScenarioName(issue) is { } name
+                    ? New(
+                        name,
+                        files.CreatePlan(issue, subject.Node, subject.Setup, seed),
+                        ["repro", issue.Id, "--seed", $"{seed}"])
+                    : null;
+            }
+            catch (PlanException)
+            {
+                // It does not fit the campaign's options, such as --no-encryption, and is reported as not tested.
+                return null;
+            }
+        }
+    }
 
     private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {

@@ -22,6 +22,8 @@ internal static class CampaignSchedule
         foreach (var (planner, definition) in subjects)
         {
             ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
+            if (definition.AddsReproductions && (definition.Complete || definition.OffersChoice))
+                planned = planned.AddRange(planner.PlanFixedBugs(planned));
             var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
 
             // A gate runs what it can of such a scenario. A night has better uses for its time, and asks for no waiver.

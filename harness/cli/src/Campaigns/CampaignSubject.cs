@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Runs;
 
@@ -41,5 +40,5 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     ];
 
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
-    public Overrides SetupFor(string? scenario) => Setup.Avoiding(KnownCauses.Avoidances(Known.Issues, Node, scenario));
+    public Overrides SetupFor(string? scenario) => Setup.Avoiding(Known.FindAvoidances(Node, scenario));
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Swarms;
 using Elastickv.Jepsen.Harness.Records.Archives;
@@ -13,7 +14,7 @@ internal static class EarlierNights
 {
     private const int MaxRuns = 5_000;
 
-    /// <summary>The runs of this shard, beginning with those that have waited longest.</summary>
+    /// <summary>The runs of this shard, beginning with those of fixed bugs and those that have waited longest.</summary>
     public static async Task<ImmutableArray<CampaignRun>> SortAsync(
         CampaignOrder order, TextWriter output, CancellationToken stop)
     {
@@ -29,7 +30,10 @@ internal static class EarlierNights
         }
 
         var own = order.Campaign.Runs.Select(run => run.Id).ToHashSet(StringComparer.Ordinal);
-        return NightOrder.LongestWaitingFirst(order.AllRuns, earlier).RemoveAll(run => !own.Contains(run.Id));
+        var queue = NightOrder.LongestWaitingFirst(order.AllRuns, earlier);
+        var ofFixed = order.KnownIssues.Fixed.Select(new ReproFiles(order.KnownIssues).FindScenarioName);
+        var first = queue.IntersectBy(ofFixed, run => run.Name, StringComparer.Ordinal);
+        return [.. first.UnionBy(queue, run => run.Id, StringComparer.Ordinal).Where(run => own.Contains(run.Id))];
     }
 
     /// <summary>

@@ -28,6 +28,7 @@ internal static class CampaignCommand
         The gate, and a file with "complete": true, is also unknown while anything is untested, unless --allow-skip or
         "allow-skip" in the file names it. The disks of valid runs are removed.
         With known issues, each issue's own scenario runs once, and all other runs avoid the issue.
+        All but soak and crash-sweep send the request files of fixed bugs; nightly and gate also run their scenarios.
         Exit codes: 0 valid, 1 invalid, 2 unknown; 255 if no run could be carried out.
 
         A campaign file lists parts, each with scenarios (names, scenario files, "random" or "swarm"), workloads and seeds:
@@ -51,6 +52,7 @@ internal static class CampaignCommand
             {
                 ReadCost(planned).Choose();
                 ReadTwins(planned);
+                _ = new CampaignFixes(parsed.GetRequiredValue(options.Argument), planned);
             });
             var name = parsed.GetRequiredValue(options.Argument);
             order = order with { Points = await PointTargets.ChooseAsync(order, name, faults, output, stop) };
@@ -74,6 +76,7 @@ internal static class CampaignCommand
             {
                 await comparison.RunAsync(order.Against, result, folder);
                 await twins.FinishAsync(result, folder, signals.Stop);
+                await new CampaignFixes(name, order).RunAsync(folder, output, signals.Stop);
                 await cost.RunAsync(result, folder, signals.Stop);
             }
         });

@@ -18,19 +18,29 @@ internal static class DoctorCommand
             Description = "The folder that stores the runs.",
             DefaultValueFactory = _ => StoreLocation.Default,
         };
-        var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store };
-        command.SetAction((parsed, stop) => ExamineAsync(parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output, stop));
+        var binary = new Option<string?>("--node-binary")
+        {
+            Description = "The node binary to look for. [default: the reference node]",
+        };
+        var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store, binary };
+        command.SetAction((parsed, stop) => ExamineAsync(
+            parsed.GetValue(binary), parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output, stop));
         return command;
     }
 
-    private static async Task<int> ExamineAsync(string store, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
+    private static async Task<int> ExamineAsync(
+        string? binary, string store, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
-        Examination[] machine = [.. new MachineExamination(NodeBinary.Default, store).Examine(), .. await FaultExamination.ExamineProcessesAsync(faults)];
+        Examination[] machine =
+        [
+            .. new MachineExamination(binary ?? NodeBinary.Default, store).Examine(),
+            .. await FaultExamination.ExamineProcessesAsync(faults),
+        ];
         var engine = await new EngineExamination(TimeProvider.System, NodeBinary.Digest(), faults).ExamineAsync(stop);
         var asProcesses = Report("Processes", machine, output);
         var asContainers = Report("Containers", engine, output);
         await output.WriteLineAsync($"--driver process: {Answer(asProcesses)}; --driver docker: {Answer(asContainers)}");
-        return asProcesses || asContainers ? ExitCode.Valid : ExitCode.BadInput;
+        return asProcesses || (asContainers && binary is null) ? ExitCode.Valid : ExitCode.BadInput;
     }
 
     /// <summary>Whether nothing that is needed is missing.</summary>

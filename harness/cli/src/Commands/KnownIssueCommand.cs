@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
@@ -37,9 +39,15 @@ internal static class KnownIssueCommand
         {
             Description = "Drafts an error that the suite does not know as a bug, and not as a harmless rewording.",
         };
+        var fixes = new Option<string[]>("--fixed")
+        {
+            Description = $"Marks these bugs as fixed in {ProjectFile.Name}, so that campaigns fail if one comes back.",
+            HelpName = "ids",
+            AllowMultipleArgumentsPerToken = true,
+        };
         var summary = $"Draft entries for {KnownIssueFile.Name}, one for each cause that is not known yet. "
             + "The runs are checked with them, and the exit code is 2 if one stays invalid.";
-        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped, asBug };
+        var command = new Command("known-issue", summary) { directories, addTo, lists, shipped, asBug, fixes };
         command.SetAction((parsed, cancel) => Task.Run(() => Run(parsed, cancel), cancel));
         return command;
 
@@ -47,6 +55,8 @@ internal static class KnownIssueCommand
         {
             var (output, error) = (parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error);
             var (paths, file) = (parsed.GetValue(directories) ?? [], parsed.GetValue(addTo));
+            if (parsed.GetValue(fixes) is [_, ..] ids)
+                return RecordFixes(parsed, ids, paths.Length > 0, [addTo, lists, shipped, asBug]);
             if (parsed.GetValue(shipped) ? paths.Length > 0 || file is not null : paths.Contains(""))
                 throw new BadInputException("name the folder of a run or a campaign, or give --shipped alone.");
             if (parsed.GetValue(shipped))
@@ -66,6 +76,15 @@ internal static class KnownIssueCommand
                 : Describe(Drafts.AddTo(file, session.Entries), file, session.HasBugs));
             return isAccepted ? ExitCode.Valid : ExitCode.Unknown;
         }
+    }
+
+    private static int RecordFixes(ParseResult parsed, string[] ids, bool namesRuns, Option[] others)
+    {
+        if (namesRuns || others.Any(option => ProjectOptions.IsTyped(parsed, option)))
+            throw new BadInputException("--fixed only changes the project file: leave out runs and other options.");
+        foreach (var line in FixRecorder.Record(ProjectOptions.FindSource(parsed), ids))
+            parsed.InvocationConfiguration.Output.WriteLine(ErrorLine.Of(line));
+        return ExitCode.Valid;
     }
 
     private static string Describe(IReadOnlyList<string> added, string file, bool hasBugs)

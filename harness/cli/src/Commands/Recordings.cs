@@ -87,7 +87,7 @@ internal sealed class Recordings(
         var issues = known(new RunFolder(path));
         try
         {
-            var run = StoredRun.Load(path, faults) with { KnownIssues = issues.Issues, AcceptsKnown = issues.Accepts };
+            var run = issues.ApplyTo(StoredRun.Load(path, faults));
             using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
             var verdict = run.IsPruned
                 ? issues.Narrow(StoredVerdict.Read(run.Folder, name))

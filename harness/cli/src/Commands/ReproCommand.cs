@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Commands;
@@ -31,10 +33,15 @@ internal sealed class ReproCommand
 
     private readonly Option<bool> _list = new("--list") { Description = "Lists the bugs, and starts no node." };
 
+    private readonly Option<bool> _dryRun = new("--dry-run")
+    {
+        Description = "Checks the files and prints the requests of one round, but starts no node.",
+    };
+
     private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
     {
         Description = "Proves a fix: this old build must show the bug. The new one is then tried for bugs with the "
-            + "same root, and must pass an ordinary run.",
+            + "same root, and must pass the dense scenario of the bug's protocol.",
         HelpName = "BINARY|IMAGE",
     };
 
@@ -55,7 +62,7 @@ internal sealed class ReproCommand
 
     private IEnumerable<Option> All =>
     [
-        _list, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
+        _list, _dryRun, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
         .. _cluster.All.ExceptBy(_known.All.Select(own => own.Name).Concat(Unused), option => option.Name),
     ];
 
@@ -69,13 +76,17 @@ internal sealed class ReproCommand
         return command;
     }
 
-    private static IEnumerable<string> List(List<KnownIssue> issues) => ColumnText.Lines(
+    private static IEnumerable<string> List(List<KnownIssue> issues, KnownIssueChoice known) => ColumnText.Fit(
         ["id", "harm", "takes", "repro runs", ""],
         issues.Select(issue => new[]
         {
-            issue.Id, HarmOrder.Describe(issue.MainHarm), HarmOrder.Describe(issue.Needs) ?? "",
+            known.Dropped.Contains(issue.Id) ? $"{issue.Id} (fixed)" : issue.Id,
+            HarmOrder.Describe(issue.MainHarm), HarmOrder.Describe(issue.Needs) ?? "",
             issue.ReproducedBy ?? "nothing", issue.Summary?.ReplaceLineEndings(" ") ?? "",
         }));
+
+    private static IEnumerable<string> Preview(KnownIssue issue, ReproFiles files) =>
+        [$"# {issue.Id} runs {issue.ReproducedBy ?? "nothing"}", .. files.FindRequests(issue)?.ListSent() ?? []];
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -83,7 +94,17 @@ internal sealed class ReproCommand
         var (issues, bisects) = (Choose(parsed, known), parsed.GetValue(_bisect));
         if (parsed.GetValue(_list))
         {
-            await output.WriteLineAsync(string.Join('\n', List(issues).Select(line => PrintableText.Of(line))));
+            await output.WriteLineAsync(string.Join('\n', List(issues, known).Select(PrintableText.Of)));
+            return ExitCode.Valid;
+        }
+
+        var files = new ReproFiles(known);
+        foreach (var warning in files.Check(issues))
+            await parsed.InvocationConfiguration.Error.WriteLineAsync(ErrorLine.Of($"Warning: {warning}"));
+        if (parsed.GetValue(_dryRun))
+        {
+            foreach (var line in issues.SelectMany(issue => Preview(issue, files)))
+                await output.WriteLineAsync(PrintableText.Of(line));
             return ExitCode.Valid;
         }
 
@@ -111,12 +132,12 @@ internal sealed class ReproCommand
     {
         if (parsed.GetValue(_ids) is not { Length: > 0 } ids)
         {
-            return HarmOrder.Sort(known.Issues.Where(issue => issue.IsBug)) is [_, ..] bugs
-                ? bugs
+            return HarmOrder.Sort(known.Listed.Where(issue => issue.IsBug)) is [_, ..] bugs
+                ? [.. bugs.OrderBy(issue => known.Dropped.Contains(issue.Id))]
                 : throw new BadInputException("no bug is listed: name a list with --known-issues.");
         }
 
-        var all = new ReproFiles(known).Issues;
+        var all = known.Listed.ToList();
         return HarmOrder.Sort(ids.Select(id => IssueLookup.Find(id, all) ?? id switch
         {
             ['-', ..] => throw new BadInputException($"the option {id} is unknown: see repro --help."),
@@ -131,19 +152,25 @@ internal sealed class ReproCommand
         if (parsed.GetValue(_repeat) is < 1 or > RepeatOption.MaxRepeats)
             throw new BadInputException($"--repeat is out of range: give 1 to {RepeatOption.MaxRepeats}.");
 
-        // A mistake in the last file must not end the command after an hour.
-        var files = new ReproFiles(known);
-        issues.ForEach(issue => _ = (files.FindRequests(issue), files.FindScenario(issue)));
         var (driver, output) = (await _cluster.FindDriverAsync(parsed, stop), parsed.InvocationConfiguration.Output);
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
         var plan = NodeSupport.EmptyPlan(ScenarioOptions.Usual) with { Seed = seed };
         var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
+        if (parsed.GetValue(_bisect))
+            ReferenceDefault.RefuseInBisection(template.Subject);
         var build = new Reproducer(template, _setup.Read(parsed), output) { Repeat = parsed.GetValue(_repeat) };
-        var session = new ReproSession(build, output, stop);
+        var session = new ReproSession(build, output, stop)
+        {
+            Known = known,
+            Mark = new Provenance([template.Subject], Started: null).Mark,
+            Project = ProjectOptions.FindSource(parsed) is null ? null
+                : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
+                : [],
+        };
         if (parsed.GetValue(_against) is not { } name)
             return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
         AgainstOptions.Check(name, driver.Driver);
         var old = new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        return await session.ProveFixAsync(issues[0], build with { Template = old.Repeat(template) }, known.Issues);
+        return await session.ProveFixAsync(issues[0], build with { Template = old.Repeat(template) });
     }
 }

@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 
 /// <summary>What is known of the nodes under test.</summary>
-/// <param name="Issues">The known issues.</param>
+/// <param name="Issues">The known issues that are not fixed.</param>
 /// <param name="Accepts">Whether a run that shows nothing else is good enough.</param>
 internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool Accepts)
 {
@@ -18,6 +20,12 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
 
     /// <summary>The values of <c>--drop-known</c>.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
+
+    /// <summary>Every entry in the order of the lists, the fixed ones too.</summary>
+    public ImmutableArray<KnownIssue> Listed { get; init; } = Issues;
+
+    /// <summary>The bugs that are marked as fixed. They are neither avoided nor accepted, but still tested.</summary>
+    public ImmutableArray<KnownIssue> Fixed => Listed.RemoveAll(issue => !issue.IsBug || !Dropped.Contains(issue.Id));
 
     /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; init; } = ImmutableDictionary<string, string>.Empty;
@@ -33,6 +41,21 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
 
     /// <summary>The rules of a run outside a campaign.</summary>
     public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
+
+    /// <summary>The same lists with exactly these ids marked as fixed.</summary>
+    public KnownIssueChoice WithFixed(IEnumerable<string> ids)
+    {
+        var dropped = ids.Distinct(StringComparer.Ordinal).ToImmutableArray();
+        return this with { Issues = Listed.RemoveAll(issue => dropped.Contains(issue.Id)), Dropped = dropped };
+    }
+
+    /// <summary>What a run avoids. The scenario of a fixed bug still needs what its <c>despite</c> allows.</summary>
+    public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) =>
+        KnownCauses.Avoidances([.. Issues, .. Fixed.Select(issue => issue with { Avoid = null })], node, scenario);
+
+    /// <summary>The run as it is to be checked.</summary>
+    public StoredRun ApplyTo(StoredRun run) =>
+        run with { KnownIssues = Issues, ListedIssues = Listed, AcceptsKnown = Accepts };
 
     /// <summary>Adds the options to what a run records, so that its replay command has them.</summary>
     public RunSubject RecordIn(RunSubject subject) => subject with

@@ -26,7 +26,8 @@ internal sealed class KnownIssueOptions
 
     private readonly Option<string[]> _drop = new("--drop-known")
     {
-        Description = "Treats this known issue as fixed: it is neither avoided nor accepted. Can be repeated.",
+        Description = "Marks this known issue as fixed: it is neither avoided nor accepted, and campaigns test that it "
+            + "stays fixed. Adds to the project's key. Can be repeated.",
         HelpName = "id",
         Arity = ArgumentArity.OneOrMore,
     };
@@ -49,9 +50,7 @@ internal sealed class KnownIssueOptions
         var (sources, later) = own is null
             ? (current, null)
             : Inherit(new RunLists(run!), own.Lists, current, parsed.InvocationConfiguration.Error);
-        var dropped = (own is null || ProjectOptions.IsTyped(parsed, _drop) ? parsed.GetValue(_drop) ?? [] : [])
-            .SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
-            .ToImmutableArray();
+        var dropped = SplitIds(own is null ? parsed.GetValue(_drop) ?? [] : ProjectOptions.ListTyped(parsed, _drop));
         var accepts = ProjectOptions.IsTyped(parsed, _accept)
             ? parsed.GetValue(_accept)
             : (own?.AcceptsKnown ?? parsed.GetValue(_accept)) && sources.Length > 0;
@@ -66,17 +65,19 @@ internal sealed class KnownIssueOptions
         var ids = issues.ConvertAll(issue => issue.Id);
         if (dropped.FirstOrDefault(id => !ids.Contains(id)) is { } unknown)
             throw new BadInputException($"--drop-known {unknown} is in no list: use one of {string.Join(", ", ids)}.");
-        dropped = [.. dropped.Union(own?.DroppedKnownIssues.Where(ids.Contains) ?? [], StringComparer.Ordinal)];
         var isCarried = own is { CarriesLists: true } && !All.Any(option => ProjectOptions.IsTyped(parsed, option));
-        return new KnownIssueChoice([.. issues.Where(issue => !dropped.Contains(issue.Id))], accepts)
+        return new KnownIssueChoice([.. issues], accepts)
         {
             Sources = [.. sources.Select(Resolve)],
-            Dropped = dropped,
             Texts = texts,
             IsCarried = isCarried,
             Later = later,
-        };
+        }.WithFixed([.. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);
     }
+
+    /// <summary>The ids in values that may each hold several, with commas between them.</summary>
+    public static ImmutableArray<string> SplitIds(IEnumerable<string> values) =>
+        [.. values.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries)).Where(id => id.Length > 0)];
 
     /// <summary>The values of <c>--known-issues</c> that name a list.</summary>
     public static string[] RemoveNone(string[] named) =>

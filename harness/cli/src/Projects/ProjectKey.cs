@@ -8,6 +8,8 @@ namespace Elastickv.Jepsen.Cli.Projects;
 /// <param name="YieldsTo">The other options that override it when they are typed.</param>
 internal sealed record ProjectKey(string Name, ProjectValue Value, params string[] YieldsTo)
 {
+    public const string DropKnown = "drop-known";
+
     public static ImmutableArray<ProjectKey> All { get; } =
     [
         new("node-binary", ProjectValue.Path, "--image", "--engine"),
@@ -15,7 +17,7 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("admin-binary", ProjectValue.Path, "--node-binary", "--image"),
         new("known-issues", ProjectValue.Paths),
         new("accept-known", ProjectValue.Flag),
-        new("drop-known", ProjectValue.Texts, "--known-issues"),
+        new(DropKnown, ProjectValue.Texts, "--known-issues") { IsCumulative = true },
         new("requests", ProjectValue.Paths, "--plan"),
         new("same-answers", ProjectValue.Flag) { Scope = ProjectScope.Comparison },
         new("approved-changes", ProjectValue.Path) { Scope = ProjectScope.Comparison },
@@ -26,10 +28,14 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("kek-service", ProjectValue.Text, "--plan", "--no-encryption"),
         new("allow-skip", ProjectValue.Texts),
         new("require-promises", ProjectValue.Texts) { Scope = ProjectScope.Gate },
+        new("cost-budget", ProjectValue.Texts),
         new("store", ProjectValue.Path),
     ];
 
     public ProjectScope Scope { get; init; }
+
+    /// <summary>Whether its option adds to it, instead of replacing it.</summary>
+    public bool IsCumulative { get; init; }
 
     public string Option => $"--{Name}";
 

@@ -40,8 +40,15 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     /// <summary>Whether the user typed an option, as opposed to its default or the project file.</summary>
     public static bool IsTyped(ParseResult parsed, Option option) =>
-        parsed.GetResult(option) is { Implicit: false }
-        && (parsed.Configuration as ProjectOptions)?.Supplied.Any(entry => entry.Key.Option == option.Name) != true;
+        parsed.GetResult(option) is { Implicit: false } given
+        && CountSupplied(parsed, option) is var count && (count == 0 || given.Tokens.Count > count);
+
+    /// <summary>The values of an option without those that the project file has added.</summary>
+    public static string[] ListTyped(ParseResult parsed, Option<string[]> option) =>
+        [.. (parsed.GetValue(option) ?? []).SkipLast(CountSupplied(parsed, option))];
+
+    /// <summary>The file that a command has read; null for none.</summary>
+    public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
 
     /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>
     public static ParseResult Apply(ParseResult parsed, string[] args)
@@ -82,6 +89,9 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
             : error;
     }
 
+    private static int CountSupplied(ParseResult parsed, Option option) => (parsed.Configuration as ProjectOptions)
+        ?.Supplied.FirstOrDefault(entry => entry.Key.Option == option.Name)?.Values.Length ?? 0;
+
     private static string? FindFile(ParseResult parsed)
     {
         if (parsed.Action != parsed.CommandResult.Command.Action || !Has(parsed, OptionName))
@@ -106,8 +116,8 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
             ProjectScope.Gate => campaign == "gate",
             _ => true,
         };
-        return isInScope && Has(parsed, key.Option)
-            && !key.YieldsTo.Append(key.Option).Any(one => IsGiven(parsed, one));
+        return isInScope && Has(parsed, key.Option) && (key.IsCumulative || !IsGiven(parsed, key.Option))
+            && !key.YieldsTo.Any(one => IsGiven(parsed, one));
     }
 
     /// <summary>The store is beside the file, so that every folder of a checkout has the same latest run.</summary>
@@ -122,7 +132,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         var namesRun = parsed.CommandResult.Children.OfType<ArgumentResult>().Any(given => given.Tokens.Count > 0);
         return parsed.CommandResult.Command.Name switch
         {
-            _ when namesRun || IsGiven(parsed, "--shipped") => [],
+            _ when namesRun || IsGiven(parsed, "--shipped") || IsGiven(parsed, "--fixed") => [],
             "archive" => [store],
             "judge" or "explain" or "shrink" or "known-issue" => [$"{store}/latest"],
             _ => [],

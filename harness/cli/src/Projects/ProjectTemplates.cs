@@ -26,7 +26,7 @@ internal static class ProjectTemplates
           // The bugs that ship with the suite, and your own list. Only other bugs fail a run.
           "known-issues": ["{{KnownIssueFile.Shipped}}", "{{KnownIssueFile.Name}}"],
           "accept-known": true,
-          // Known bugs that you have fixed, and that must not come back.
+          // Known bugs that you have fixed. Campaigns fail if one comes back. `known-issue --fixed ID` adds one.
           "drop-known": [],
 
           // A pull request fails if it changes an answer, unless the change is approved.

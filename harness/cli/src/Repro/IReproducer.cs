@@ -7,6 +7,6 @@ internal interface IReproducer
 {
     Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop);
 
-    /// <summary>Makes an ordinary run without the entries of fixed bugs, as CI will.</summary>
-    Task<ReproResult> RunWithoutAsync(IReadOnlyList<KnownIssue> gone, CancellationToken stop);
+    /// <summary>Runs a built-in scenario with these bugs marked as fixed, as CI will.</summary>
+    Task<ReproResult> RunWithoutAsync(string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop);
 }

@@ -30,7 +30,7 @@ internal static class IssueReport
                 ("Root", Markdown.Text(issue.Root)),
                 ("With the same root", issue.Root is null ? null : Markdown.Text(string.Join(", ", relatives))),
                 ("Signature", string.Join(", ", issue.Signature.Select(Markdown.Code))),
-                ("To treat it as fixed", Markdown.Code($"--drop-known {ShellWords.Quote(issue.Id)}")),
+                ("To record its fix", Markdown.Code($"elastickv-jepsen known-issue --fixed {ShellWords.Quote(issue.Id)}")),
                 ("Link", isShipped ? null : Markdown.Text(issue.Link))),
             "## Steps to reproduce",
             .. DescribeSteps(issue, files),

@@ -1,8 +1,12 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Repro;
@@ -28,6 +32,33 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     public ScenarioFile? FindScenario(KnownIssue issue) => issue.ReproducedBy is { } name && ScenarioFile.IsPath(name)
         ? ScenarioFile.Parse(Read(issue, name), name)
         : null;
+
+    /// <summary>The name that the runs of its scenario have; null if it is reproduced in another way.</summary>
+    public string? FindScenarioName(KnownIssue issue) =>
+        issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
+
+    /// <summary>Reads the files now, so that a mistake in the last does not end a command after an hour.</summary>
+    /// <returns>Their warnings.</returns>
+    public List<string> Check(List<KnownIssue> issues)
+    {
+        issues.ForEach(issue => FindScenario(issue));
+        return [.. issues.SelectMany(issue => FindRequests(issue)?.Warnings ?? [])];
+    }
+
+    /// <summary>The plan of its scenario, which avoids every other bug that it does not need.</summary>
+    /// <exception cref="PlanException">There is no such scenario, or it does not fit the setup.</exception>
+    public Plan CreatePlan(KnownIssue issue, RunSubject node, Overrides setup, ulong seed)
+    {
+        var others = known.Issues.RemoveAll(other => other.Id == issue.Id || issue.Despite.Contains(other.Id));
+        setup = setup.Avoiding(KnownCauses.Avoidances(others, node, scenario: null));
+        return FindScenario(issue)?.PlanOf(seed, setup) ?? PlanBuiltIn(issue.ReproducedBy!, seed, setup);
+    }
+
+    /// <inheritdoc cref="CreatePlan" path="/exception"/>
+    public static Plan PlanBuiltIn(string name, ulong seed, Overrides setup) =>
+        ScenarioCatalogue.All.FirstOrDefault(one => one.Name == name)
+            ?.PlanOf(seed, setup.ApplyTo(ScenarioOptions.Usual))
+        ?? throw new PlanException($"the scenario {name} is not built in: name its file in \"reproduction\".");
 
     private string Read(KnownIssue issue, string name)
     {

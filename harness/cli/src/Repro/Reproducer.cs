@@ -22,14 +22,14 @@ namespace Elastickv.Jepsen.Cli.Repro;
 /// <param name="Output">Takes the progress.</param>
 internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, TextWriter Output) : IReproducer
 {
-    private const string OrdinaryScenario = "rollout-quiet";
+    private const int MaxCauses = 3;
 
     /// <summary>How many rounds or runs must pass; null for what each reproduction says.</summary>
     public int? Repeat { get; init; }
 
     private KnownIssueChoice Known => Template.KnownIssues;
 
-    private ReproFiles Files => new(Known);
+    private ReproFiles Files => field ??= new(Known);
 
     public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
     {
@@ -50,45 +50,43 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             : await RequestTrial.RunAsync(requests, Template.Subject, settings, Repeat, stop);
     }
 
-    public async Task<ReproResult> RunWithoutAsync(IReadOnlyList<KnownIssue> gone, CancellationToken stop)
+    public async Task<ReproResult> RunWithoutAsync(
+        string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
     {
-        var ids = gone.Select(issue => issue.Id).ToList();
-        var known = Known with
-        {
-            Issues = Known.Issues.RemoveAll(issue => ids.Contains(issue.Id)),
-            Dropped = [.. Known.Dropped.Union(ids, StringComparer.Ordinal)],
-        };
+        var known = Known.WithFixed([.. Known.Dropped, .. gone.Select(issue => issue.Id)]);
 
-        // The entry's scenario also has the workloads in which the rest of the bug would show.
-        var name = ScenarioCatalogue.All.Select(scenario => scenario.Name)
-            .FirstOrDefault(own => own == gone[0].Scenario && own != gone[0].ReproducedBy, OrdinaryScenario);
-        using var heartbeat = Announce(name);
-        var setup = Setup.Avoiding(KnownCauses.Avoidances(known.Issues, Template.Subject, scenario: null));
-        var run = await LaunchAsync(PlanBuiltIn(name, Template.Plan.Seed, setup), known, stop);
+        // The other bugs of this scenario stay avoided, or they could end it before it has tested the fix.
+        var setup = Setup.Avoiding(known.FindAvoidances(Template.Subject, scenario: null));
+        var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
+        using var heartbeat = Announce(scenario);
+        var run = await LaunchAsync(plan, known, known, stop);
+        if (known.Of(run.Verdict) == Verdict.Unknown)
+        {
+            // Most often the machine was busy.
+            RunStore.Discard(run.Folder);
+            run = await LaunchAsync(plan, known, known, stop);
+        }
+
         var overview = new RunOverview(run.Verdict);
-        return new(overview.Outcome.Verdict, $"the scenario {name} is {overview.Conclusion}")
+        if (overview.Outcome.Verdict == Verdict.Valid)
+        {
+            RunStore.Discard(run.Folder);
+            return new(Verdict.Valid, $"the scenario {scenario} passed");
+        }
+
+        return new(overview.Outcome.Verdict, $"the scenario {scenario} is {overview.Conclusion}")
         {
             Details =
             [
-                .. overview.Outcome.NewCauses.Select(cause => cause.What),
+                .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
                 .. overview.Reasons.Select(reason => reason.Text),
-                $"Report: {run.Folder.Report}",
+                await KeepAsync(run, stop),
             ],
         };
     }
 
-    /// <summary>The plan of a scenario, which avoids every other bug that it does not need.</summary>
-    private Plan CreatePlan(KnownIssue issue, ulong seed)
-    {
-        var others = Known.Issues.RemoveAll(other => other.Id == issue.Id || issue.Despite.Contains(other.Id));
-        var setup = Setup.Avoiding(KnownCauses.Avoidances(others, Template.Subject, scenario: null));
-        return Files.FindScenario(issue)?.PlanOf(seed, setup) ?? PlanBuiltIn(issue.ReproducedBy!, seed, setup);
-    }
-
-    private static Plan PlanBuiltIn(string name, ulong seed, Overrides setup) =>
-        ScenarioCatalogue.All.FirstOrDefault(one => one.Name == name)
-            ?.PlanOf(seed, setup.ApplyTo(ScenarioOptions.Usual))
-        ?? throw new PlanException($"the scenario {name} is not built in: name its file in \"reproduction\".");
+    private static List<string> Describe(JudgedRun run, Cause cause) =>
+        new CauseDigest(StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All), cause, "").Full();
 
     private ITimer Announce(string name)
     {
@@ -111,48 +109,69 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
     private async Task<ReproResult> RepeatScenarioAsync(KnownIssue issue, CancellationToken stop)
     {
-        if (await FindUnsupportedAsync(CreatePlan(issue, Template.Plan.Seed), stop) is { } lack)
+        if (await FindUnsupportedAsync(CreatePlan(0), stop) is { } lack)
             return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}");
-        var tally = new ScenarioTally(issue, Repeat);
+
+        // The entry recognizes the bug and counts its triggers. A replay of the run must not accept it.
+        var (tally, without) = (new ScenarioTally(issue, Repeat), Known.WithFixed([.. Known.Dropped, issue.Id]));
         for (var number = 0u; ; number++)
         {
-            var plan = CreatePlan(issue, unchecked(Template.Plan.Seed + number));
-            var run = await LaunchAsync(plan, Seek(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), stop);
+            var plan = CreatePlan(number);
+            var run = await LaunchAsync(
+                plan, Seek(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), without, stop);
             var result = tally.Add(run.Verdict, plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
-            if (result is { Verdict: not Verdict.Valid })
+            if (result is not null && tally.FindProof(run.Verdict) is { } proof)
             {
-                var proof = tally.FindProof(run.Verdict) is { } cause
-                    ? new CauseDigest(StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All), cause, "").Full()
-                    : [];
-                return result with { Details = [.. proof, $"Report: {run.Folder.Report}"] };
+                var verdict = UnfixedCauses.NameSought(run.Verdict, issue);
+                AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
+                RunJudge.WriteReports(without.ApplyTo(StoredRun.Load(run.Folder.Root, FaultCatalogue.All)), verdict);
+                return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
             }
 
+            if (result is { Verdict: Verdict.Unknown })
+                return result with { Details = [await KeepAsync(run, stop)] };
             await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
             if (Known.Of(run.Verdict) == Verdict.Invalid)
-                await Output.WriteLineAsync($"  Report: {ErrorLine.Of(run.Folder.Report)}");
+                await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
             else
                 RunStore.Discard(run.Folder);
             if (result is not null)
                 return result;
         }
+
+        Plan CreatePlan(uint number) =>
+            Files.CreatePlan(issue, Template.Subject, Setup, unchecked(Template.Plan.Seed + number));
     }
 
-    /// <summary>The lists with this entry, even if it was dropped. Its place decides what it gets to explain.</summary>
-    private KnownIssueChoice Seek(KnownIssue issue)
+    /// <summary>The lists with this entry, even if it is fixed. Its place decides what it gets to explain.</summary>
+    private KnownIssueChoice Seek(KnownIssue issue) =>
+        (Known with { Listed = [.. Known.Listed.Select(one => one.Id == issue.Id ? issue : one)] })
+        .WithFixed(Known.Dropped.Remove(issue.Id, StringComparer.Ordinal));
+
+    /// <summary>Compacts a run and makes it the latest. Returns the line that names its report.</summary>
+    private async Task<string> KeepAsync(JudgedRun run, CancellationToken stop)
     {
-        var dropped = Known.Dropped.Remove(issue.Id, StringComparer.Ordinal);
-        var issues = Files.Issues.Where(one => !dropped.Contains(one.Id));
-        return Known with { Issues = [.. issues.Select(one => one.Id == issue.Id ? issue : one)], Dropped = dropped };
+        if (!Template.IsBase)
+            new RunStore(Template.Store).MarkLatest(run.Folder);
+        if (Template.Compacts)
+        {
+            await new RunEnding(run.Folder, FaultCatalogue.All, Known, TextWriter.Null)
+                .CompactAsync(run.Verdict.Verdict == Verdict.Valid, stop);
+        }
+
+        return $"Report: {run.Folder.Report}";
     }
 
-    private async Task<JudgedRun> LaunchAsync(Plan plan, KnownIssueChoice known, CancellationToken stop)
+    private async Task<JudgedRun> LaunchAsync(
+        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, CancellationToken stop)
     {
         var folder = new RunStore(Template.Store).Create(Template.Name, DateTimeOffset.UtcNow);
         var request = Template with
         {
             Plan = plan,
             KnownIssues = known,
-            Subject = known.RecordIn(Template.Subject),
+            Compacts = false,
+            Subject = recorded.RecordIn(Template.Subject),
             Folder = folder,
             Archive = new NoArchive(),
         };

@@ -17,11 +17,10 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     /// <summary>It gives up once so many more runs have missed than counted.</summary>
     private const int MaxExcessMisses = 3;
 
-    private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs
-        ?? (issue.Try is not null || issue.Explanations.Any(one => one.Triggers.Any()) ? null : UsualRuns);
+    private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : UsualRuns);
 
     private int _clean, _misses, _tries;
-    private bool _hasSigns;
+    private string? _sign;
 
     /// <summary>What the last run contributed, as a clause.</summary>
     public string Progress { get; private set; } = "";
@@ -39,7 +38,7 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         var own = verdict.Issues.FirstOrDefault(outcome => outcome.Id == issue.Id) ?? new IssueOutcome(issue.Id);
         var skipped = verdict.NotTested.FirstOrDefault(item =>
             faults.Contains(item.Name, StringComparer.Ordinal) && WasLeftOut(verdict, item));
-        _hasSigns |= own.HasSigns;
+        _sign ??= own.HasSigns ? own.Sign ?? "its entry found a trace" : null;
         if (DescribeMiss(verdict, own, skipped) is { } miss)
         {
             Progress = $"not counted: {miss}";
@@ -53,6 +52,9 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
         return done < needed ? null : new(Verdict.Valid, Progress);
     }
 
+    private static bool HasTrigger(KnownIssue entry) =>
+        entry.Try is not null || entry.Explanations.Any(explanation => explanation.Triggers.Any());
+
     /// <summary>A run also lists a fault that is avoided only at times when its plan does not have it.</summary>
     private static bool WasLeftOut(RunVerdict verdict, Untested fault) => fault.Reason != UntestedReason.Avoided
         || verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(fault.Name)));
@@ -64,9 +66,11 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
             { NewCauses: [var cause, ..] } => $"a run has a cause that no entry explains: {cause.What}",
             _ when skipped is not null => $"{skipped.Name} was not tested: {skipped.Why}",
             { Verdict: not Verdict.Valid } outcome =>
-                UnknownReason.FindAll(outcome).FirstOrDefault()?.Text ?? "a run is invalid",
-            _ when _hasSigns => "a run had signs of it, but no violation",
-            _ when _neededRuns is null && own.Triggers == 0 => "the scenario did not reach its trigger",
+                string.Concat(outcome.KnownCauses.Select(cause => $"{IssueReference.Parse(cause.Known!).Id} showed; "))
+                + (UnknownReason.FindAll(outcome).FirstOrDefault()?.Text ?? "a run is invalid"),
+            _ when _sign is not null => $"no check failed, but it is probably still there: {_sign}",
+            _ when HasTrigger(issue) && own.Triggers == 0 =>
+                $"the scenario did not reach its trigger{(issue.Trigger is null ? "" : $" ({issue.Trigger})")}",
             _ => null,
         };
 }

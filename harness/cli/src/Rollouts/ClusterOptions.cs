@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Containers;
 using Elastickv.Jepsen.Harness.Plans;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
@@ -97,7 +96,7 @@ internal sealed class ClusterOptions
 
     /// <summary>What a new plan leaves out because of known issues. A scenario does not avoid the issues that it shows.</summary>
     public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
-        KnownCauses.Avoidances(_known.Read(parsed).Issues, Name(parsed, driver), scenario);
+        _known.Read(parsed).FindAvoidances(Name(parsed, driver), scenario);
 
     /// <summary>A run of a plan, stored under a name.</summary>
     /// <exception cref="BadInputException">The plan has more or fewer nodes than Engines are named.</exception>

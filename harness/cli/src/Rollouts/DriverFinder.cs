@@ -20,7 +20,7 @@ internal static class DriverFinder
     {
         request.Check();
         if (request.NodeBinary is not null)
-            return new DriverChoice(Driver.Process, "--node-binary was given");
+            return new DriverChoice(Driver.Process, "the build is a binary");
         if (request.Driver == DriverRequest.Process)
             return new DriverChoice(Driver.Process, "--driver process was given");
         if (request.Engines.Count > 0)

@@ -128,7 +128,7 @@ internal static class RolloutRun
         {
             timeline.Append(happened);
             foreach (var finding in early.Add(happened))
-                display.ShowFinding(finding);
+                display.ShowFinding(finding, mayBeKnown: !request.KnownIssues.Bugs.IsEmpty);
         }
     }
 }

@@ -41,7 +41,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
     {
         var clock = new RunClock(TimeProvider.System);
-        var stored = Load() with { KnownIssues = known.Issues, AcceptsKnown = known.Accepts };
+        var stored = known.ApplyTo(Load());
         stored = stored with { Subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried } };
         if (stored.IsPruned)
             return ReadKeptVerdict(stored.Tested);

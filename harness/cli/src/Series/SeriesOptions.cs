@@ -44,6 +44,15 @@ internal sealed class SeriesOptions(RepeatOption repeat)
         if (!Bisects(parsed) && runs.Count == 1)
             return name is null ? series : throw new BadInputException("--cause: add --repeat or --bisect.");
 
+        series = ChooseCause(series, name);
+        if (Bisects(parsed))
+            ReferenceDefault.RefuseInBisection(first.Subject);
+        return series;
+    }
+
+    private static SeriesRequest ChooseCause(SeriesRequest series, string? name)
+    {
+        var first = series.Runs[0];
         if (FindRun(first.PlanPath) is { } run)
         {
             var isOwnPlan = Path.GetFileName(first.PlanPath) == Path.GetFileName(run.Plan);

@@ -1,9 +1,23 @@
+using Elastickv.Jepsen.Harness.Records.Reports;
+
 namespace Elastickv.Jepsen.Cli.Terminal;
 
 /// <summary>Rows of text under each other: every column as wide as its widest entry, those that are numbers to the right.</summary>
 internal static class ColumnText
 {
     private const string Gap = "  ";
+
+    /// <summary>A table whose last column is prose. In a terminal, what does not fit goes below its row.</summary>
+    public static IEnumerable<string> Fit(string[] head, IEnumerable<string[]> rows)
+    {
+        const string Indent = "    ";
+        var all = rows.ToList();
+        if (TextLayout.TerminalWidth is not { } width || Lines(head, all).All(line => line.Length <= width))
+            return Lines(head, all);
+        return Lines(head[..^1], all.Select(row => row[..^1])).Zip(all.Prepend(head)).SelectMany(pair =>
+            TextLayout.Break(pair.Second[^1], width - Indent.Length)
+                .Where(part => part.Length > 0).Select(part => Indent + part).Prepend(pair.First));
+    }
 
     /// <param name="head">The names of the columns; a name that begins with a space is that of a column of numbers.</param>
     /// <param name="rows">The entries.</param>

@@ -40,10 +40,14 @@ internal sealed class ProgressDisplay
     }
 
     /// <summary>Shows a violation that is proven while the run goes on. A crash loop proves many, so only the first are shown.</summary>
-    public void ShowFinding(string message)
+    public void ShowFinding(string message, bool mayBeKnown)
     {
         if (Interlocked.Increment(ref _findings) <= MaxFindings || _isVerbose)
-            Say(TextLayout.Clip($"FOUND: {message}", _isVerbose ? int.MaxValue : MaxWidth));
+        {
+            var label = mayBeKnown ? "FOUND (the verdict will say if it is a known issue)" : "FOUND";
+            var line = $"{label}: {TextLayout.Clip(message, _isVerbose ? int.MaxValue : MaxWidth)}";
+            TextLayout.Fit(line).ForEach(Say);
+        }
     }
 
     /// <summary>Until <paramref name="work"/> is over, whose exception is passed on.</summary>

@@ -51,6 +51,7 @@ internal sealed class DocumentedCommandsTests
         Environment.CurrentDirectory = folder;
         try
         {
+            await CommandLineRun.OfAsync("init");
             var run = await CommandLineRun.OfAsync(
                 "scenario", "rollout-quiet", "--defect", "storage-envelope-skipped", "--driver", "process",
                 "--node-binary", BuiltPrograms.Node);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Nemesis;
 
@@ -27,6 +28,7 @@ public sealed class ProjectFileTests : IDisposable
     [TestCase("rollout --image other", "--node-binary", "")]
     [TestCase("rollout --image other", "--admin-binary", "")]
     [TestCase("rollout --known-issues none", "--drop-known", "")]
+    [TestCase("rollout --drop-known U-02", "--drop-known", "U-02|U-01")]
     [TestCase("rollout --plan plan.json", "--node-arg", "")]
     [TestCase("campaign gate", "--require-promises", "all")]
     [TestCase("campaign pull-request", "--require-promises", "")]
@@ -101,6 +103,53 @@ public sealed class ProjectFileTests : IDisposable
         (await CommandLineRun.OfAsync("init", _folder, "--workflow", "o/r@v1\nrun: x")).IsBadInput("OWNER/REPOSITORY");
 
         Assert.That(Directory.GetFileSystemEntries(_folder), Is.Empty);
+    }
+
+    [TestCase("{}", "{\n  'k': ['b']}")]
+    [TestCase("{'x': {'k': 1}} // é", "{\n  'k': ['b'],'x': {'k': 1}} // é")]
+    [TestCase("/* é 'k' */{'k': [/* none */]}", "/* é 'k' */{'k': ['b'/* none */]}")]
+    [TestCase("{'k': null}", "{'k': ['b']}")]
+    [TestCase("{'k': 'a'}", "{'k': ['a', 'b']}")]
+    [TestCase("{'k': ['a',]}", "{'k': ['a', 'b',]}")]
+    [TestCase("{'k': [\r\n    'a' // why\r\n]}", "{'k': [\r\n    'b',\r\n    'a' // why\r\n]}")]
+    public void A_value_is_added_and_the_rest_of_the_text_stays(string before, string after) => Assert.That(
+        ProjectEditor.Append(before.Replace('\'', '"'), "k", ["b"]), Is.EqualTo(after.Replace('\'', '"')));
+
+    [Test]
+    public async Task A_fix_is_recorded_once_and_its_entry_stays_listed()
+    {
+        await CommandLineRun.OfAsync("init", _folder);
+        var before = await File.ReadAllTextAsync(Project);
+
+        (await RunAsync("known-issue --fixed U-20,U-700")).IsBadInput("U-700");
+        await RunAsync("known-issue --fixed u-70");
+        await RunAsync("known-issue --fixed U-70 U-03");
+        var list = await RunAsync("repro --list --drop-known U-01");
+
+        Assert.That(
+            await File.ReadAllTextAsync(Project),
+            Is.EqualTo(before.Replace("known\": []", "known\": [\"U-70\", \"U-03\"]", StringComparison.Ordinal)));
+        Assert.That(list.Output, Does.Contain("U-03 (fixed)").And.Contain("U-01 (fixed)"));
+
+        Task<CommandLineRun> RunAsync(string line) =>
+            CommandLineRun.OfAsync([.. line.Split(' '), "--project", Project]);
+    }
+
+    [TestCase("repro U-70", "kv", true)]
+    [TestCase("twins --against old", ".", true)]
+    [TestCase("campaign gate --driver docker", ".", true)]
+    [TestCase("repro U-70 --image mine", ".", false)]
+    [TestCase("repro --list", ".", false)]
+    [TestCase("rollout --help", ".", false)]
+    [TestCase("rollout", "suite", false)]
+    public void The_reference_node_is_no_default_in_a_Go_module(string line, string folder, bool isRefused)
+    {
+        File.WriteAllText(Path.Combine(_folder, "go.mod"), "");
+        Directory.CreateDirectory(Path.Combine(_folder, "suite/.git"));
+
+        Assert.That(
+            () => ReferenceDefault.RefuseInGoModule(CreateRoot().Parse(line), Path.Combine(_folder, folder)),
+            isRefused ? Throws.TypeOf<BadInputException>() : Throws.Nothing);
     }
 
     private static RootCommand CreateRoot()

@@ -15,7 +15,9 @@ internal sealed class ReproCommandTests
     [TestCase("repro U-700", "nearest are U-70,")]
     [TestCase("explain u-7", "nearest are U-07,")]
     [TestCase("repro --against old", "name one id")]
-    [TestCase("repro U-74 --bisect", "has a reproduction")]
+    [TestCase("repro U-78 --bisect", "has a reproduction")]
+    [TestCase("repro U-70 --bisect --driver process", "add --node-binary")]
+    [TestCase("scenario rollout-quiet --bisect --driver process", "add --node-binary")]
     [TestCase("repro U-70 --repeat 0", "out of range")]
     [TestCase("repro none.txt", "does not exist")]
     public async Task Bad_input_is_refused(string line, string reason) =>

@@ -37,6 +37,10 @@ internal sealed class ScenarioTallyTests
     }
 
     [Test]
+    public void A_set_number_of_runs_also_needs_the_trigger() =>
+        Assert.That(new ScenarioTally(Issue, runs: 1).Add(new RunVerdict([Passed]), []), Is.Null);
+
+    [Test]
     public void A_fault_that_the_build_lacks_ends_the_search() => Assert.That(
         Repeat(new RunVerdict([Passed with { NotTested = [new(UntestedReason.Unsupported, "pause", "")] }])),
         Is.EqualTo((Verdict.Unknown, 1)));

@@ -15,6 +15,8 @@ internal static class CampaignPolicy
     [
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
+        .. FixedBugs.List(result).Where(bug => bug.Fails)
+            .Select(bug => new CampaignObjection(bug.Verdict!.Value, bug.Title)),
         .. FindExceeded(result.Cost),
         .. FindChanged(result.Twins),
         .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(

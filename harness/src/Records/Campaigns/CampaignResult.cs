@@ -37,6 +37,9 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>Whether encryption or the change alters answers; null if the campaign does not compare them.</summary>
     internal TwinReport? Twins { get; init; }
 
+    /// <summary>The bugs that are marked as fixed, with the results of their request files.</summary>
+    internal ImmutableArray<FixedBug> Fixed { get; init; } = [];
+
     /// <summary>The change report and the crash sweep; null for a node without points.</summary>
     internal PointReport? Points { get; init; }
 
@@ -96,6 +99,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
         {
             Cost = CostReport.Read(folder.Root),
             Twins = TwinReport.Read(folder.Root),
+            Fixed = FixedBugs.Read(folder.Root),
             Points = PointReport.Read(folder.Root),
         };
 

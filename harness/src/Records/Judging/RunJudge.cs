@@ -96,7 +96,8 @@ public static class RunJudge
             AcceptsKnown = run.AcceptsKnown ?? run.Subject.AcceptsKnown,
             Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
         };
-        return verdict;
+        return UnfixedCauses.NameReturned(verdict, run.FixedIssues, () =>
+            Evaluate(run with { KnownIssues = run.ListedIssues }, workload, record, parts, cancellationToken));
 
         // A full store puts a result of its own before those of the checkers.
         CheckResult CheckAgain(int place, RunRecord corrected)

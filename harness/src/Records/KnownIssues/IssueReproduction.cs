@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>How the command <c>repro</c> provokes a bug.</summary>
@@ -8,6 +10,9 @@ internal sealed record IssueReproduction
 
     /// <summary>How many runs of the scenario must pass; null to count the entry's tries.</summary>
     public int? Runs { get; init; }
+
+    /// <summary>More built-in scenarios that a fix must pass, such as those that a guard must still refuse.</summary>
+    public ImmutableArray<string> MustPass { get; init; } = [];
 
     /// <summary>How often it showed the bug on a real build; null if it never has.</summary>
     public string? Seen { get; init; }

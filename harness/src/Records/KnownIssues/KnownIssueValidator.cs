@@ -31,6 +31,8 @@ public static class KnownIssueValidator
         {
             if (issue.Scenario is { } scenario && !scenarios.Contains(scenario))
                 throw Unknown(source, issue, "scenario", scenario, scenarios);
+            if (issue.Reproduction?.MustPass.RemoveAll(scenarios.Contains) is [var missing, ..])
+                throw Unknown(source, issue, "scenario", missing, scenarios);
             CheckExplanations(issue, source, trigger => trigger switch
             {
                 TriggerEvent.Fault => [.. faults.Select(fault => fault.Name)],

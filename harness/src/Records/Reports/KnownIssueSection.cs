@@ -24,6 +24,7 @@ internal static class KnownIssueSection
 
     public static IEnumerable<string> NotExcused(StoredRun run, RunVerdict verdict) =>
         from issue in KnownCauses.Expected(run.KnownIssues, run.Timeline)
+        where !IsAllNamed(verdict)
         let declined = verdict.Issues.Where(outcome => outcome.Id == issue.Id).SelectMany(outcome => outcome.Declined).ToList()
         let hint = SuggestSignature(issue, verdict)
         where declined.Count > 0 || IsResembled(issue, verdict) || hint is not null
@@ -44,13 +45,19 @@ internal static class KnownIssueSection
         select PrintableText.Of(
             $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
 
-    /// <summary>The places that its entry names, or for a new cause those of a dropped entry like it.</summary>
-    public static IEnumerable<string> FindSource(StoredRun run, Cause cause) =>
-        from issue in run.KnownIssues.UnionBy(KnownIssueFile.ShippedIssues, one => one.Id, StringComparer.Ordinal)
-        let isLike = cause.Known is null && run.Subject.DroppedKnownIssues.Contains(issue.Id)
-            && issue.Signature.Contains(cause.Signature ?? "")
-        where !issue.Source.IsEmpty && (isLike || IssueReference.Names(cause.Known, issue))
-        select string.Join(", ", issue.Source) + (isLike ? $", if it is {issue.Id} (try repro {issue.Id})" : "");
+    /// <summary>The places that the entries of a cause name.</summary>
+    public static IEnumerable<string> FindSource(StoredRun run, Cause cause) => run.KnownIssues
+        .UnionBy(KnownIssueFile.ShippedIssues, one => one.Id, StringComparer.Ordinal)
+        .Where(issue => IssueReference.Names(cause.Known, issue))
+        .Select(issue => issue.Source)
+        .Concat(cause.Unfixed.Select(bug => bug.Source))
+        .Where(places => !places.IsEmpty)
+        .Select(places => string.Join(", ", places));
+
+    /// <summary>Entries that merely resemble a bug that came back would only mislead.</summary>
+    private static bool IsAllNamed(RunVerdict verdict) =>
+        verdict.Causes.RemoveAll(cause => cause.Known is not null) is [_, ..] open
+        && open.All(cause => !cause.Unfixed.IsEmpty);
 
     private static string? SuggestSignature(KnownIssue issue, RunVerdict verdict)
     {

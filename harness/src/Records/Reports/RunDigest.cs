@@ -40,7 +40,7 @@ public static class RunDigest
         List<string> ending =
         [
             .. Label("Violated:", open.IsEmpty ? [] : FindViolations(run, verdict), 1),
-            .. Label("Look at:", open.Take(1).SelectMany(cause => KnownIssueSection.FindSource(run, cause)), 2),
+            .. Label("Look at:", open.SelectMany(cause => KnownIssueSection.FindSource(run, cause)).Take(1), 2),
             .. Fold(run, folded),
             .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
@@ -49,7 +49,7 @@ public static class RunDigest
             .. Label("Checked:", outcome == Verdict.Valid ? [ProofLine.Format(run, verdict)] : [], 1),
             .. Label("Refused:", FindRefusedWorkarounds(run), 2),
             .. Label("Left out:", FindRemovedFaults(run, verdict), 1),
-            .. Label("Not tested:", FindUntested(verdict), 2),
+            .. Label("Not tested:", FindUntested(run.Plan, verdict), 2),
             PrintableText.Of($"Report:     {folder.Report} (as text: summary.txt)"),
             $"Replay:     {ReplayCommand.Rollout(folder.Plan, run.Subject)}",
             .. Label("Tested:", DescribeBuild(run), 1),
@@ -97,13 +97,17 @@ public static class RunDigest
         foreach (var (index, cause) in known.Take(listed).Index())
         {
             var end = PrintableText.Of($" ({TextLayout.Count(cause.Violations, "violation")}) {issues[index].Lookup}");
-            var title = $"{(index == 0 ? "Known:" : ""),-12}{issues[index].Id}: {cause.What}";
-            yield return TextLayout.Clip(title, Math.Max(ShortestTitle, TextLayout.Width - end.Length)) + end.TrimEnd();
+            var start = $"{(index == 0 ? "Known:" : ""),-12}{issues[index].Id}: ";
+            var room = Math.Max(ShortestTitle, TextLayout.Columns - end.Length);
+
+            // What follows the first colon is the specific part, and reads better than a sentence without its middle.
+            var what = start.Length + cause.What.Length > room ? cause.What.Split(": ", 2)[^1] : cause.What;
+            yield return TextLayout.Clip(start + what, room) + end.TrimEnd();
         }
 
         if (listed < known.Length)
             yield return TextLayout.Clip(
-                $"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}");
+                $"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}", TextLayout.Columns);
     }
 
     /// <summary>Each gets a line; then, in order, as many as fit get their proof, then the rest.</summary>
@@ -169,16 +173,23 @@ public static class RunDigest
         return AvoidanceForecast.Describe(removed) is { } text ? [text] : [];
     }
 
-    private static IEnumerable<string> FindUntested(RunVerdict verdict)
+    private static IEnumerable<string> FindUntested(Plan plan, RunVerdict verdict)
     {
         const int MaxNames = 6;
         return
             from untested in UntestedSection.InOrder(verdict)
             where untested.Reason != UntestedReason.NotApplicable
-            group untested.Name by untested.Reason into reason
+            group Describe(untested) by untested.Reason into reason
             let names = reason.Distinct(StringComparer.Ordinal).ToList()
             let more = names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : ""
             select $"{string.Join(", ", names.Take(MaxNames))}{more} ({UntestedSection.Word(reason.Key)})";
+
+        string Describe(Untested item) => item.Reason != UntestedReason.Avoided ? item.Name
+            : plan.Settings.Avoid.Any(avoided => avoided.Pairs.Contains(item.Name)) ? "some races"
+            : plan.Settings.Avoid.SelectMany(avoided => avoided.Faults).Where(rule => rule.Fault == item.Name).ToList()
+                is [_, ..] rules && rules.TrueForAll(rule => (rule.From ?? rule.Until ?? rule.Way) is not null)
+            ? $"some {(item.Name == AvoidedFault.All ? "faults" : item.Name)}"
+            : item.Name;
     }
 
     private static List<string> Label(string label, IEnumerable<string> items, int maxLines) =>

@@ -43,7 +43,7 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
         _ when outcome.Verdict == Verdict.Unknown => "Unknown",
         _ when outcome.Verdict == Verdict.Valid => "No new cause",
         _ when outcome.NewCauses.IsEmpty => "Violations found",
-        _ => TextLayout.Count(outcome.NewCauses.Length, "new cause"),
+        _ => DescribeNewCauses(),
     };
 
     /// <summary>The number of proven violations. Inconclusive findings are not among them.</summary>
@@ -62,6 +62,16 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
     /// <summary>One line that begins with the verdict of the exit code.</summary>
     public string Conclusion => $"{VerdictName.Of(outcome.Verdict).ToUpperInvariant()}: {Explain()}";
 
+    private bool HasUnfixed => outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);
+
+    private string DescribeNewCauses()
+    {
+        var parts = outcome.NewCauses.SelectMany(cause => cause.Unfixed).Select(bug => bug.Title).ToList();
+        if (outcome.NewCauses.Count(cause => cause.Unfixed.IsEmpty) is > 0 and var others)
+            parts.Add(TextLayout.Count(others, "new cause"));
+        return string.Join("; ", parts.Distinct(StringComparer.Ordinal));
+    }
+
     private string Explain()
     {
         var known = outcome.KnownCauses.DistinctBy(cause => cause.Known, StringComparer.Ordinal).Count();
@@ -78,7 +88,8 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
             OutcomeReason.HungStart => "a node hung while it was starting",
             OutcomeReason.Inconclusive or OutcomeReason.PreventedByKnownIssue =>
                 $"{(known > 0 ? "only known issues were" : "no violation was")} found, but {checks} no result",
-            _ => Heading.ToLowerInvariant() + (known > 0 ? $" and {TextLayout.Count(known, "known issue")}" : ""),
+            _ => (HasUnfixed ? Heading : Heading.ToLowerInvariant())
+                + (known > 0 ? $"{(HasUnfixed ? ", beside" : " and")} {TextLayout.Count(known, "known issue")}" : ""),
         };
     }
 }

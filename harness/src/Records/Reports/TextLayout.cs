@@ -12,13 +12,25 @@ public static class TextLayout
     /// <summary>Text is cut between words, unless that loses more than this many characters.</summary>
     private const int LongestWord = 20;
 
+    /// <summary>The width of the terminal that shows the output; null for a file or a pipe.</summary>
+    internal static int? TerminalWidth { get; set; }
+
+    /// <summary>The width of text that is always wrapped.</summary>
+    internal static int Columns => Math.Min(TerminalWidth ?? Width, Width);
+
+    /// <summary>Breaks a line between words for a terminal. In a pipe it stays whole, so that grep finds it.</summary>
+    internal static List<string> Fit(string line) => TerminalWidth is { } width ? Break(line, width) : [line];
+
     /// <summary>One printable line.</summary>
     public static string Clip(string text, int width = Width) => Shorten(Flatten(text), width);
 
     /// <summary>The text after a label, on at most <paramref name="maxLines"/> lines that are indented alike.</summary>
     internal static List<string> Wrap(string label, string text, int maxLines)
     {
-        var (flat, width) = (Flatten(text), Width - label.Length);
+        var (flat, width) = (Flatten(text), Columns - label.Length);
+
+        // A narrow terminal gets more lines, not less text.
+        maxLines = (int)Math.Round(maxLines * (double)Width / Columns);
         for (var length = width * maxLines; ; length -= 4)
         {
             var lines = Break(Shorten(flat, length), width);

@@ -43,6 +43,13 @@ public sealed record StoredRun
     /// <summary>What is known to be wrong with its nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
+    /// <summary>The same with the entries of fixed bugs in their places; empty if those are not at hand.</summary>
+    internal ImmutableArray<KnownIssue> ListedIssues { get; init; } = [];
+
+    /// <summary>The entries that excuse nothing, but still recognize their bug.</summary>
+    internal ImmutableArray<KnownIssue> FixedIssues =>
+        [.. ListedIssues.ExceptBy(KnownIssues.Select(open => open.Id), issue => issue.Id, StringComparer.Ordinal)];
+
     /// <summary>Whether it is checked with <c>--accept-known</c>; null for what the run was given.</summary>
     public bool? AcceptsKnown { get; init; }
 

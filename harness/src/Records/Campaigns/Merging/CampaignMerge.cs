@@ -46,6 +46,7 @@ public static class CampaignMerge
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
             Cost = shards.Select(shard => shard.Result.Cost).LastOrDefault(cost => cost is not null),
             Twins = shards.Select(shard => shard.Result.Twins).LastOrDefault(twins => twins is not null),
+            Fixed = shards.Select(shard => shard.Result.Fixed).LastOrDefault(bugs => !bugs.IsEmpty, []),
             Points = PointReport.Merge(shards.Select(shard => shard.Result.Points)),
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };

@@ -62,7 +62,8 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
     }
 
     private static string Identify(Cause cause) =>
-        cause.Known ?? cause.Signature ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
+        cause.Known ?? cause.Unfixed.FirstOrDefault()?.Id ?? cause.Signature
+        ?? (cause.Mechanism == CauseRecord.NoMechanism ? cause.What : cause.Mechanism);
 
     private static CampaignCause Create(List<(Cause Cause, CampaignOutcome Outcome)> shown, CampaignResult result)
     {

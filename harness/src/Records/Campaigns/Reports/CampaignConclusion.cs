@@ -27,6 +27,7 @@ public static class CampaignConclusion
             .ToList();
         List<string> rest =
         [
+            .. DescribeFixed(FixedBugs.List(result)),
             .. Shorten(
                 [.. OutcomeText.Comparisons(result, Verdict.Invalid).Select(line => $"Regression: {line}")],
                 MaxListLines),
@@ -46,7 +47,22 @@ public static class CampaignConclusion
             CampaignHeadline.Of(result),
         ];
         var lines = Causes([.. causes[false]], MaxLines - rest.Count).Concat(rest);
-        return string.Concat(lines.Select(line => $"{PrintableText.Of(line.ReplaceLineEndings(" "))}\n"));
+        return string.Concat(lines.Select(line => PrintableText.Of(line.ReplaceLineEndings(" ")))
+            .SelectMany(line => IsCopied(line) ? [line] : TextLayout.Fit(line))
+            .Select(line => $"{line}\n"));
+    }
+
+    /// <summary>A command or a path must stay on one line.</summary>
+    private static bool IsCopied(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
+        || line.Contains("--allow-skip", StringComparison.Ordinal);
+
+    private static IEnumerable<string> DescribeFixed(List<FixedBug> bugs)
+    {
+        if (bugs is [{ Fails: true } worst, ..])
+            return worst.ListLines(isWhole: false);
+        var untested = bugs.Where(bug => bug.Verdict is null).Select(bug => bug.Id).ToList();
+        var rest = untested.Count == 0 ? "" : $"; not tested: {string.Join(", ", Shorten(untested, MaxNames))}";
+        return bugs.Count == 0 ? [] : [$"Fixed bugs: {bugs.Count - untested.Count} tested, and none is back{rest}"];
     }
 
     private static IEnumerable<string> Advise(CampaignDocument document)

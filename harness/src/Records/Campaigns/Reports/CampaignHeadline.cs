@@ -26,6 +26,8 @@ internal static class CampaignHeadline
         [
             (Verdict.Valid,
                 result.Twins is { Verdict: Verdict.Valid, Differences: [_, ..] } ? result.Twins.Describe() : null),
+            .. FixedBugs.List(result).Where(bug => bug.Fails).GroupBy(bug => bug.Verdict!.Value)
+                .Select(same => (same.Key, DescribeFixed([.. same]))),
             (ofCauses, Causes(result)),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
             (Verdict.Unknown, result.Incomplete.Length > 1
@@ -40,7 +42,7 @@ internal static class CampaignHeadline
             (ofCost, result.Cost?.FormatBriefly()),
             (Verdict.Valid, gaps.Length == open.Count
                 ? null
-                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} with a waiver)"),
+                : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} allowed)"),
         ];
         var texts = parts.OrderByDescending(part => part.Weight).Select(part => part.Text).OfType<string>();
         return $"{VerdictName.Of(verdict).ToUpperInvariant()}: {string.Join("; ", texts)}.";
@@ -55,6 +57,12 @@ internal static class CampaignHeadline
         return names.Count == 0 ? null : $"{title}: {string.Join(", ", names.Take(Named))}{rest}";
     }
 
+    private static string? DescribeFixed(List<FixedBug> bugs) => bugs is [var only]
+        ? only.Title
+        : List(
+            bugs[0].Verdict == Verdict.Invalid ? "fixed bugs are back" : "tests of fixed bugs have no result",
+            bugs.ConvertAll(bug => bug.Id));
+
     private static string? Causes(CampaignResult result)
     {
         var causes = CampaignCause.Of(result);
@@ -63,9 +71,10 @@ internal static class CampaignHeadline
             return "worse than the base build";
         if (causes.Any(cause => cause.Compared is not null) && result.Verdict != Verdict.Invalid)
             return result.Verdict == Verdict.Valid ? "no worse than the base build" : null;
-        if (causes.Count(cause => !cause.IsKnown) is > 0 and var count)
+        if (causes.Count(cause => cause is { IsKnown: false, Cause.Unfixed.IsEmpty: true }) is > 0 and var count)
             return result.Verdict == Verdict.Invalid ? Plural(count, "new cause") : null;
-        if (causes.IsEmpty || outcomes.Contains(OutcomeReason.NewCause))
+        if (causes.IsEmpty || outcomes.Contains(OutcomeReason.NewCause)
+            || FixedBugs.List(result).Exists(bug => bug.Verdict == Verdict.Invalid))
             return null;
         return outcomes.Contains(OutcomeReason.KnownNotAccepted)
             ? "only known issues, which --accept-known would accept"

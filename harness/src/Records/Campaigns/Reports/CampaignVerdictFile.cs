@@ -68,6 +68,7 @@ public static class CampaignVerdictFile
                 outcome.Entry.Folder,
                 outcome.Comparison,
             }),
+            FixedBugs = FixedBugs.List(result) is [_, ..] fixedBugs ? fixedBugs : null,
             result.Cost,
             result.Twins,
             result.Points?.Change,

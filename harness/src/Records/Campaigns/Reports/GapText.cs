@@ -35,7 +35,8 @@ public static class GapText
     }
 
     private static string Explain(CampaignGap gap) =>
-        UntestedSection.Word(gap.Item.Reason) + (gap.IsWaived ? ", with a waiver" : "");
+        UntestedSection.Word(gap.Item.Reason)
+        + (gap is { IsWaived: true, Item.Reason: not UntestedReason.Avoided } ? ", which is allowed" : "");
 
     /// <summary>Part of a JUnit case's name, by which CI servers follow its history.</summary>
     internal static string Reason(UntestedReason reason) => reason switch

@@ -43,6 +43,7 @@ public static class JUnitReport
             left,
             skipped,
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
+            Fixed(FixedBugs.List(result)),
             Cost(result.Cost),
             Twins(result.Twins),
             Points(result.PointObjection),
@@ -80,6 +81,22 @@ public static class JUnitReport
         return result.Campaign.RequiredPromises is { IsEmpty: false } ids
             ? Suite(Subject, [.. ids.Select(id => Named(Subject, id, problems.GetValueOrDefault(id)))], 0)
             : null;
+    }
+
+    private static XElement? Fixed(List<FixedBug> bugs)
+    {
+        const string Subject = "fixed bugs";
+        return bugs.Count == 0 ? null : Suite(Subject, bugs.ConvertAll(bug => Named(Subject, bug.Id, Report(bug))), 0);
+
+        static XElement? Report(FixedBug bug) => bug.Verdict switch
+        {
+            null => Skip(bug.Reason),
+            Verdict.Valid => null,
+            _ => new XElement(
+                bug.Verdict == Verdict.Invalid ? "failure" : "error",
+                new XAttribute("message", Legal(bug.Title)),
+                Legal(string.Join('\n', bug.ListLines(isWhole: true)))),
+        };
     }
 
     private static XElement? Points(string? objection) => objection is null

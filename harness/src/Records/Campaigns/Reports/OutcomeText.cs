@@ -8,12 +8,17 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 /// <summary>Why a run has the verdict that it has, in one line.</summary>
 public static class OutcomeText
 {
+    /// <summary>More known causes than this are only counted.</summary>
+    private const int MaxKnown = 2;
+
     /// <summary>Empty for a valid run.</summary>
     public static string Reason(CampaignOutcome outcome)
     {
         var decided = outcome.Outcome;
-        var causes = Join(decided.NewCauses.Select(cause => cause.What)
-            .Concat(decided.KnownCauses.Select(cause => $"{cause.What} (known)")));
+        var known = decided.KnownCauses.Length > MaxKnown
+            ? [$"{decided.KnownCauses.Length} known causes"]
+            : decided.KnownCauses.Select(cause => $"{cause.What} (known)");
+        var causes = Join(decided.NewCauses.Select(cause => cause.What).Concat(known));
         var checks = string.Join(", ", decided.Undecided.Select(check => check.Checker));
         var open = string.Join(
             ", ", decided.Undecided.SelectMany(outcome.Elsewhere.FindMissing).Distinct(StringComparer.Ordinal));

@@ -12,6 +12,7 @@ internal static class SummarySections
     {
         (string Title, List<string> Lines)[] sections =
         [
+            ("Fixed bugs", [.. FixedBugs.List(result).SelectMany(bug => bug.ListLines(isWhole: true))]),
             ("Answers", result.Twins is { } twins ? [twins.Describe(), .. twins.ListDetails()] : []),
             ("Cost", result.Cost?.ListLines() ?? []),
             .. ListChanges(result, isBrief: false),

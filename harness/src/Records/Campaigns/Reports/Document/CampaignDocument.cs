@@ -35,6 +35,7 @@ internal sealed class CampaignDocument(CampaignResult result)
         [
             .. PromiseSections.List(Campaign, Promises),
             .. BugSections.List(result),
+            FixedBugSection.Describe(result),
             .. TwinSections.List(result.Twins),
             DescribeCost(result.Cost),
             .. SummarySections.ListChanges(result, isBrief: true).Select(Describe),
@@ -42,7 +43,10 @@ internal sealed class CampaignDocument(CampaignResult result)
             {
                 Lead = GapText.Remedy(Campaign, gaps) ?? "The verdict says nothing about the following.",
             },
-            new("waived", $"Not tested, with a waiver ({waived.Length})", waived) { IsFolded = true },
+            new("waived", $"Not tested, as a waiver or a known issue allows ({waived.Length})", waived)
+            {
+                IsFolded = true,
+            },
             LoadSection.Describe(result),
             LoadSection.DescribeShares(result),
             PromiseSections.Unchecked with { IsFolded = true },

@@ -40,7 +40,8 @@ internal static class HarmSection
         return new("harm", "Can data be lost or exposed?", [.. items])
         {
             Lead = (harms.Exists(harm => harm <= Harm.ExposesData) ? "Yes." : "No such bug is listed or was found.")
-                + string.Concat(sentences),
+                + string.Concat(sentences)
+                + (sentences.Any() && !listed.IsEmpty ? " This counts every listed bug, shown or not." : ""),
         };
     }
 }

@@ -44,6 +44,8 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
 
     private static string DescribeFailure(CampaignResult result)
     {
+        if (FixedBugs.List(result) is [{ Verdict: Verdict.Invalid } returned, ..])
+            return $"The fixed bug {returned.Title}.";
         if (result.Final.All(run => run.Verdict != Verdict.Invalid))
         {
             if (result.Twins is { Verdict: Verdict.Invalid } twins)
@@ -59,8 +61,8 @@ internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
         return causes switch
         {
             [] => "The tests found bugs that have not been accepted.",
-            [var only] => $"The tests found a new problem: {ShortText.Of(only.Cause.What)}.",
-            _ => $"The tests found {causes.Length} new problems. The worst: {ShortText.Of(causes[0].Cause.What)}.",
+            [var only] => $"The tests found a new cause: {ShortText.Of(only.Cause.What)}.",
+            _ => $"The tests found {causes.Length} new causes. The worst: {ShortText.Of(causes[0].Cause.What)}.",
         };
     }
 }

@@ -1,0 +1,89 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Repro;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
+
+[TestFixture]
+internal sealed class FixedBugTests
+{
+    [TestCase(Verdict.Valid, Verdict.Invalid, ExpectedResult = Verdict.Valid)]
+    [TestCase(Verdict.Invalid, Verdict.Invalid, ExpectedResult = Verdict.Invalid)]
+    [TestCase(Verdict.Invalid, Verdict.Valid, ExpectedResult = Verdict.Valid)]
+    [TestCase(Verdict.Unknown, Verdict.Unknown, ExpectedResult = Verdict.Unknown)]
+    public async Task<Verdict> A_failure_must_repeat_on_a_new_node(Verdict first, Verdict second)
+    {
+        var results = new Queue<ReproResult>([new(first, ""), new(second, "")]);
+        return (await CampaignFixes.ConfirmAsync(() => Task.FromResult(results.Dequeue()), default)).Verdict;
+    }
+
+    [TestCase(true, ExpectedResult = "rollout-quiet duplicate-forward u-63")]
+    [TestCase(false, ExpectedResult = "rollout-quiet")]
+    public string A_complete_campaign_runs_the_scenarios_of_fixed_bugs(bool isComplete)
+    {
+        string[] ids = ["U-03", "U-17", "U-63", "U-70"];
+        var known = new KnownIssueChoice(KnownIssueFile.ReadShipped().RemoveAll(one => !ids.Contains(one.Id)), true);
+        var node = Subjects.Name(Driver.Process, binary: null, image: null, commit: null);
+        var subject = new CampaignSubject(new(Driver.Process, ""), MachineAbilities.OfProcesses, node)
+        {
+            Known = known.WithFixed(ids) with { Sources = [KnownIssueFile.Shipped] },
+        };
+        var definition = new CampaignDefinition([new() { Scenarios = ["rollout-quiet"] }]) { Complete = isComplete };
+
+        var (runs, _) = CampaignSchedule.Plan(
+            [(new CampaignPlanner(subject, FaultCatalogue.All), definition)], Timeout.InfiniteTimeSpan, 1);
+
+        return string.Join(' ', runs.Select(run => run.Name));
+    }
+
+    [Test]
+    [Category("Recorded")]
+    public async Task A_run_names_the_fixed_bug_that_is_back_and_no_other_with_its_signature()
+    {
+        using var folder = new TestFolder();
+        var archive = Path.Combine(Checkout.Root, "harness/cli/tests/Recordings/runs/u-70-red.tar.xz");
+        await Checkout.RunAsync("tar", "-xf", archive, "-C", folder.At("."));
+
+        var run = await CommandLineRun.OfAsync(
+            "judge", folder.At("u-70-red"), "--known-issues=elastickv", "--accept-known", "--drop-known=U-66,U-70");
+
+        Assert.That(run.Output, Does.Contain("INVALID: U-70 is back").And.Contain("latestCommitTSWithIter"));
+        Assert.That(run.Output, Does.Not.Contain("U-66 is back").And.Not.Contain("No match"));
+    }
+
+    [Test]
+    [Category("Slow")]
+    public async Task A_campaign_and_its_merge_fail_by_the_name_of_a_bug_that_only_its_request_file_shows()
+    {
+        using var folder = new TestFolder();
+        await File.WriteAllTextAsync(
+            folder.At("idle.json"),
+            """{"version":1,"settings":{"nodes":1,"unencrypted":true},"steps":[{"wait":{"entries":60}}]}""");
+        await File.WriteAllTextAsync(folder.At("short.json"), """{"parts":[{"scenarios":["idle.json"]}]}""");
+        await File.WriteAllTextAsync(
+            folder.At("list.json"),
+            """
+            [{"id":"X","link":"","source":["a.go:1 rename"],"reproduction":{"run":"u-20.txt"}},
+             {"id":"Y","link":"","reproduction":{"run":"c-02.txt"}}]
+            """);
+
+        var run = await CommandLineRun.OfAsync(
+            "campaign", folder.At("short.json"), "--node-binary", BuiltPrograms.Node,
+            "--node-env=ELASTICKV_PROFILE=upstream", "--node-env=ELASTICKV_DEFECT=U-20",
+            "--known-issues", folder.At("list.json"), "--drop-known=X,Y", "--store", folder.At("store"));
+        var merged = await CommandLineRun.OfAsync("merge", folder.At("store"), "--out", folder.At("out"));
+
+        Assert.That((run.Code, merged.Code), Is.EqualTo((1, 1)), run.Output + run.Error);
+        Assert.That(run.Output, Does.Contain("Y did not come back"));
+        Assert.That(merged.Output, Does.Contain("INVALID: X is back;").And.Contain("a.go:1 rename"));
+        foreach (var report in (string[])["junit.xml", "report.html", "summary.txt", "verdict.json"])
+            Assert.That(await File.ReadAllTextAsync(folder.At($"out/{report}")), Does.Contain("X is back"), report);
+    }
+}

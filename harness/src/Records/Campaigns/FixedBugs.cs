@@ -1,0 +1,66 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary><c>fixed-bugs.json</c> of a campaign, and what its runs add to that.</summary>
+internal static class FixedBugs
+{
+    private const string FileName = "fixed-bugs.json";
+
+    private static readonly JsonSerializerOptions Json = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        RespectRequiredConstructorParameters = true,
+        RespectNullableAnnotations = true,
+        WriteIndented = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
+    };
+
+    public static void Write(string folder, IEnumerable<FixedBug> bugs) =>
+        AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, bugs, Json));
+
+    /// <exception cref="StoreException">The file is damaged.</exception>
+    public static ImmutableArray<FixedBug> Read(string folder)
+    {
+        var path = Path.Combine(folder, FileName);
+        try
+        {
+            return File.Exists(path)
+                ? JsonSerializer.Deserialize<ImmutableArray<FixedBug>>(File.ReadAllText(path), Json)
+                : [];
+        }
+        catch (JsonException failure)
+        {
+            throw new StoreException($"{path} is damaged: run that shard again.", failure);
+        }
+    }
+
+    /// <summary>Each bug once, the failures first. One that any run shows is back, even if the base has it.</summary>
+    public static List<FixedBug> List(CampaignResult result)
+    {
+        var shown =
+            from outcome in result.Outcomes
+            from cause in outcome.Judgement?.Causes ?? []
+            from bug in cause.Unfixed
+            select new FixedBug(bug.Id, $"it showed in {outcome.Run.Id}")
+            {
+                Verdict = Verdict.Invalid,
+                Source = bug.Source,
+                Replay = outcome.Run.Command,
+            };
+        var all = result.Fixed.Select(AddRuns).Concat(shown).OrderByDescending(bug => bug.Verdict);
+        return [.. all.DistinctBy(bug => bug.Id, StringComparer.Ordinal)];
+
+        FixedBug AddRuns(FixedBug bug) => result.Final.Where(run => run.Run.Name == bug.Scenario).ToList() switch
+        {
+            [] => bug,
+            var runs when runs.Exists(run => run.Outcome is { Verdict: Verdict.Valid, Undecided.IsEmpty: true }) =>
+                bug with { Verdict = Verdict.Valid, Reason = $"the scenario {bug.Scenario} passed" },
+            _ => bug with { Reason = $"the scenario {bug.Scenario} did not pass all its checks" },
+        };
+    }
+}

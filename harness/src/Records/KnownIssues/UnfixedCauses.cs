@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>Names the listed bugs behind causes that fail a run.</summary>
+internal static class UnfixedCauses
+{
+    /// <summary>
+    /// A fixed bug is back if its entry would explain a new cause. Many bugs share a signature, so that takes another
+    /// check. The result only gains names: what is new stays new.
+    /// </summary>
+    /// <param name="verdict">The result without the entries of fixed bugs.</param>
+    /// <param name="fixedBugs">Those entries.</param>
+    /// <param name="checkWithAll">Checks the run with every entry.</param>
+    public static RunVerdict NameReturned(
+        RunVerdict verdict, ImmutableArray<KnownIssue> fixedBugs, Func<RunVerdict> checkWithAll)
+    {
+        if (fixedBugs.IsEmpty || verdict.Verdict != Verdict.Invalid || verdict.Causes.All(CauseIdentity.IsCovered))
+            return verdict;
+        var again = checkWithAll().Causes;
+        var shown = (
+            from issue in fixedBugs
+            from cause in again
+            where IssueReference.Names(cause.Known, issue)
+            select (Issue: issue, Cause: cause)).ToList();
+        return verdict with { Causes = [.. verdict.Causes.Select(cause => Name(cause, FindBugs(cause), "is back"))] };
+
+        IEnumerable<KnownIssue> FindBugs(Cause cause)
+        {
+            var left = again.RemoveAll(other => CauseIdentity.IsCovered(other)
+                || (other.Signature, other.First.Diagnosis) != (cause.Signature, cause.First.Diagnosis));
+            if (CauseIdentity.IsCovered(cause) || left.Any(other => other.First.Message == cause.First.Message))
+                return [];
+            var related = shown.FindAll(one => one.Cause.Keys.Any(cause.Keys.Contains)) is [_, ..] onItsKeys
+                ? onItsKeys
+                : shown.FindAll(one => one.Cause.Signature == cause.Signature);
+            return (related.Count == 0 && left.IsEmpty ? shown : related).Select(one => one.Issue).Distinct();
+        }
+    }
+
+    /// <summary>Makes the bug that <c>repro</c> looked for fail its run, as it fails the command.</summary>
+    public static RunVerdict NameSought(RunVerdict verdict, KnownIssue sought) => verdict with
+    {
+        Causes =
+        [
+            .. verdict.Causes.Select(cause => IssueReference.Names(cause.Known, sought)
+                ? Name(cause with { Known = null, Explained = null, NotAccepted = [] }, [sought], "is still there")
+                : cause),
+        ],
+        Issues = verdict.Issues.RemoveAll(outcome => outcome.Id == sought.Id),
+    };
+
+    private static Cause Name(Cause cause, IEnumerable<KnownIssue> issues, string state) =>
+        issues.Select(one => new UnfixedBug(one.Id, $"{one.Id} {state}", one.Source)).ToList() is [_, ..] bugs
+            ? cause with
+            {
+                What = $"{string.Join(", ", bugs.Select(bug => bug.Title))}: {cause.What}",
+                Unfixed = [.. bugs],
+            }
+            : cause;
+}
