@@ -103,6 +103,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         PowerObstacle = _subject.Machine.PowerObstacle,
         MaxOpen = order.Campaign.FillsBudget ? CrashTrigger.Writes.PerRun : int.MaxValue,
         TriesSstSnapshots = targets.IsSweep || order.Campaign.FillsBudget,
+        TriesEveryTrigger = targets.IsSweep,
         SurveySeed = (ulong)order.Shard.Number,
     };
 

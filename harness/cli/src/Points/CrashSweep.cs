@@ -12,10 +12,10 @@ using Elastickv.Jepsen.Nemesis.Points;
 namespace Elastickv.Jepsen.Cli.Points;
 
 /// <summary>
-/// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the trigger of
+/// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the triggers of
 /// each disk call. Kills then share runs. One that is missed is tried once more. Where a run does not show which
 /// of its kills caused a violation, each is repeated alone. Where a node survives the kill, a power loss and a
-/// second kill follow.
+/// second kill follow, and a kill under each other trigger, since a shared helper writes another file there.
 /// </summary>
 /// <param name="places">The disk calls to sweep, in order.</param>
 /// <param name="finished">In the order in which they ended.</param>
@@ -26,8 +26,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     private readonly SweepRun? _survey = finished.FirstOrDefault(run => run.Trigger == Survey);
     private readonly SweepRun? _sstSurvey = finished.FirstOrDefault(run => run.Trigger == SstSurvey);
 
-    private readonly ILookup<(string?, CrashMode), SweepRun> _attempts = finished
-        .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill))))
+    private readonly ILookup<(string?, CrashMode, string), SweepRun> _attempts = finished
+        .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill), run.Trigger)))
         .ToLookup(attempt => attempt.Key, attempt => attempt.Run);
 
     /// <summary>Why this machine cannot cut the power; null if it can.</summary>
@@ -38,6 +38,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
 
     /// <summary>Whether a second survey, with snapshots as Pebble tables, looks for the calls that the first missed.</summary>
     public bool TriesSstSnapshots { get; init; }
+
+    /// <summary>Whether a call that has survived is also killed under the triggers that need a run for each kill.</summary>
+    public bool TriesEveryTrigger { get; init; }
 
     /// <summary>Tells the surveys of shards apart.</summary>
     public ulong SurveySeed { get; init; } = 1;
@@ -80,34 +83,46 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         if (obstacle is not null)
             return [new(new CrashResult(place.Site, CrashMode.Kill, CrashStatus.NotReached, Detail: obstacle))];
         var kill = new KillAtPoint { At = name };
-        var first = Assess(place, kill, triggers);
-        if (first.Result.Status != CrashStatus.Survived)
-            return [first];
-        triggers = triggers.RemoveAll(trigger => trigger.Name != first.Result.Trigger);
+        // The survey may have seen a call by chance, so the next trigger gets the second try.
+        List<State> kills = [Assess(place, kill, triggers[0], retries: triggers.Length == 1)];
+        if (kills[0] is { Next: null, Result.Status: CrashStatus.NotReached } && triggers.Length > 1)
+            kills.Add(Assess(place, kill, triggers[1], retries: false));
+        var first = triggers[kills.Count - 1];
+        var others = triggers.Skip(kills.Count).Where(other => MayHaveOtherCaller(name, first, other))
+            .Select(other => Assess(place, kill, other, retries: false));
+        if (kills[^1].Result.Status != CrashStatus.Survived)
+            return kills[^1] is { Next: null, Result.Status: CrashStatus.NotReached } ? [.. kills, .. others] : kills;
+
         return
         [
-            first,
+            .. kills,
             PowerObstacle is null
-                ? Assess(place, kill with { PowerLoss = true }, triggers)
+                ? Assess(place, kill with { PowerLoss = true }, first, retries: true)
                 : Skip(CrashMode.PowerLoss, PowerObstacle),
-            ChooseSecondKill(name) is { } second
-                ? Assess(place, kill with { Then = second }, triggers)
+            ChooseSecondKill(name, first) is { } second
+                ? Assess(place, kill with { Then = second }, first, retries: true)
                 : Skip(CrashMode.SecondKill, "its recovery executed no disk call"),
+            .. others,
         ];
 
         State Skip(CrashMode mode, string reason) =>
-            new(new CrashResult(place.Site, mode, CrashStatus.NotReached, first.Result.Trigger, reason));
+            new(new CrashResult(place.Site, mode, CrashStatus.NotReached, first.Name, reason));
     }
 
-    private State Assess(Point place, KillAtPoint kill, ImmutableArray<CrashTrigger> triggers)
+    /// <summary>At a call that every write makes, the node would die before the other trigger begins.</summary>
+    private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
+        other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
+        && (other == CrashTrigger.FirstStart
+            || !SweepPlans.FewWrites.All(label => _survey!.ListDiskCalls(label).Contains(call)));
+
+    private State Assess(Point place, KillAtPoint kill, CrashTrigger trigger, bool retries)
     {
         var (name, mode) = (place.Site.Name, SweepRun.ModeOf(kill));
-        var open = new CrashResult(place.Site, mode, CrashStatus.NotReached, triggers[0].Name, "no time was left");
-        var attempts = _attempts[(name, mode)].ToList();
+        var open = new CrashResult(place.Site, mode, CrashStatus.NotReached, trigger.Name, "no time was left");
+        var attempts = _attempts[(name, mode, trigger.Name)].ToList();
         if (attempts is not [.., var run])
-            return new(open, new Attempt(kill, triggers[0], Number: 0, IsAlone: false));
-        var result = open with { Trigger = run.Trigger, Run = run.Outcome.Run.Id };
-        var trigger = plans.Triggers.First(one => one.Name == run.Trigger);
+            return new(open, new Attempt(kill, trigger, Number: 0, IsAlone: false));
+        var result = open with { Run = run.Outcome.Run.Id };
         var causes = ListCauses(run);
         var own = causes.FindAll(cause => run.Kills.Length == 1 || run.Blame(cause).Contains(name));
         if (own.Count > 0 && (run.HasFired(name, mode) || IsBlamed(run, name)))
@@ -121,9 +136,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
 
         if (!run.HasFired(name, mode))
         {
-            // The survey may have seen a call by chance, so the next trigger gets the second try.
             var misses = attempts.Count(attempt => !attempt.HasFired(name, mode) && !IsBlamed(attempt, point: null));
-            var next = new Attempt(kill, triggers.ElementAtOrDefault(1) ?? triggers[0], attempts.Count, IsAlone: false);
+            var next = retries ? new Attempt(kill, trigger, attempts.Count, IsAlone: false) : null;
             return new(Suspect() ?? result with { Detail = run.ExplainMiss(name) }, misses == 1 ? next : null);
         }
 
@@ -166,7 +180,8 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         plans.Triggers.RemoveAll(one => SurveyOf(one)?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
 
     /// <summary>Prefers a call that only a recovery makes, and then one that does not depend on clients.</summary>
-    private string? ChooseSecondKill(string first) => _attempts[(first, CrashMode.Kill)].Last().ListRecoveryCalls(first)
+    private string? ChooseSecondKill(string first, CrashTrigger under) =>
+        _attempts[(first, CrashMode.Kill, under.Name)].Last().ListRecoveryCalls(first)
         .OrderBy(call => _survey!.ListDiskCalls(CrashTrigger.Writes.Name).Contains(call))
         .ThenBy(call => plans.Triggers.Any(trigger => _survey!.ListDiskCalls(trigger.Name).Contains(call)))
         .ThenBy(call => Hash($"{first} {call}"))

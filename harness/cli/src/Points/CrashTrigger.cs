@@ -27,7 +27,7 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     public static CrashTrigger Writes { get; } =
         new("writes", (_, _) => { }) { SurveyEntries = 3 * SnapshotEntries };
 
-    /// <summary>The cheapest first. A disk call is swept under the first one that reaches it.</summary>
+    /// <summary>The cheapest first. A disk call is swept under each one that reaches it.</summary>
     public static ImmutableArray<CrashTrigger> All { get; } =
     [
         Writes,

@@ -14,6 +14,10 @@ namespace Elastickv.Jepsen.Cli.Points;
 /// </summary>
 internal sealed class SweepPlans(PlanSettings usual)
 {
+    /// <summary>The labels of two short records. A disk call that is in both is part of every write.</summary>
+    public static readonly ImmutableArray<string> FewWrites = ["few-writes-1", "few-writes-2"];
+
+    private const int FewEntries = 3;
     private const int Clients = 6;
     private const int EntriesAfterKill = 10;
 
@@ -29,6 +33,9 @@ internal sealed class SweepPlans(PlanSettings usual)
         var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
         foreach (var trigger in triggers.Where(trigger => !trigger.NeedsSstSnapshots))
             Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+        script.WaitForSnapshot();
+        foreach (var label in FewWrites)
+            Surround(script.Grow(FewEntries), new RecordDiskCalls { Label = label }, CrashTrigger.Writes, FewEntries);
     });
 
     public Plan CreateSstSurvey(ulong seed) => Create(seed, hasSstSnapshots: true, script =>

@@ -20,7 +20,8 @@ internal sealed class CrashSweepTests
     private const string Fatal = "a.go:f:os.Fatal";
 
     private static readonly PointTable Table = PointSample.Create(
-        "os.Fine()", "os.Fatal()", "os.Unsynced()", "os.Once()", "os.Never()", "os.Start()", "os.First()");
+        "os.Fine()", "os.Fatal()", "os.Unsynced()", "os.Once()", "os.Never()", "os.Start()", "os.First()",
+        "os.Shared()");
 
     [Test]
     public void Each_disk_call_is_blamed_only_for_its_own_crashes()
@@ -37,6 +38,7 @@ internal sealed class CrashSweepTests
             "Never : NotReached",
             "Start restart: Survived Survived Survived",
             "First first-start: Survived Survived Survived",
+            "Shared writes: Survived Survived Survived Survived Broken",
         ]));
     }
 
@@ -110,9 +112,12 @@ internal sealed class CrashSweepTests
             new SweepRun(outcome, []).Kills.RemoveAll(kill => kill.At!.EndsWith("Once", StringComparison.Ordinal));
         List<EventData> events =
         [
-            Executed("writes", "Fine", "Fatal", "Unsynced", "Once"),
+            Executed("writes", "Fine", "Fatal", "Unsynced", "Once", "Shared"),
+            .. SweepPlans.FewWrites.Select(label => Executed(label, "Fine")),
+            Executed(SweepPlans.FewWrites[0], "Shared"),
+            Executed("raft-rotation", "Shared"),
             Executed("sst-install", "Never"),
-            Executed("restart", "Fine", "Start"),
+            Executed("restart", "Fine", "Start", "Shared"),
             Executed(DiskCallsExecuted.FirstStart, "Start", "First"),
         ];
         foreach (var kill in fired)
@@ -124,6 +129,7 @@ internal sealed class CrashSweepTests
         }
 
         var isBroken = plan.Settings.Defect is not null
+            || (name == "crash-raft-rotation" && !fired.IsEmpty)
             || fired.Any(kill => kill is { At: Fatal } or { At: "a.go:f:os.Unsynced", PowerLoss: true });
         var time = events.FindIndex(data => data is KilledAtPoint { Point.Name: Fatal });
         ImmutableArray<Finding> findings = isBroken ? [new Finding("died", "") { Node = "n2", Time = time }] : [];

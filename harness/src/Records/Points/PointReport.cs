@@ -59,20 +59,24 @@ internal sealed record PointReport
         yield return $"{worst.Count} disk calls: {Count(CrashStatus.Survived)} survived, "
             + $"{Count(CrashStatus.Broken)} broken, {Count(CrashStatus.NotReached)} not tested";
         foreach (var mode in Crashes.GroupBy(crash => crash.DescribeMode(), StringComparer.Ordinal))
-            yield return $"{mode.Key}: at {mode.Count(crash => crash.Status != CrashStatus.NotReached)} of them";
+        {
+            var decided = mode.Where(crash => crash.Status != CrashStatus.NotReached).DistinctBy(crash => crash.Point);
+            yield return $"{mode.Key}: at {decided.Count()} of them";
+        }
+
         foreach (var crash in Crashes.Where(crash => crash.Status == CrashStatus.Broken))
             yield return $"{crash.DescribeMode()} at {crash.Point}: {crash.DescribeStatus()}";
 
         int Count(CrashStatus status) => worst.Count(one => one == status);
     }
 
-    /// <summary>A line for each disk call.</summary>
+    /// <summary>A line for each disk call and trigger.</summary>
     public IEnumerable<string> ListDiskCalls() =>
         from crash in Crashes
-        group crash by crash.Point into same
-        let trigger = same.First().Trigger is { } name ? $", under {name}" : ""
+        group crash by (crash.Point, crash.Trigger) into same
+        let trigger = same.Key.Trigger is { } name ? $", under {name}" : ""
         let results = same.GroupBy(one => one.DescribeStatus(), one => one.DescribeMode(), StringComparer.Ordinal)
-        select $"{same.Key}{trigger}: "
+        select $"{same.Key.Point}{trigger}: "
             + string.Join("; ", results.Select(modes => $"{string.Join(", ", modes)}: {modes.Key}"));
 
     private PointReport Add(PointReport other) => this with
@@ -80,7 +84,7 @@ internal sealed record PointReport
         Change = Change is null || other.Change is null ? Change ?? other.Change : Change.Merge(other.Change),
         Crashes =
         [
-            .. Crashes.Concat(other.Crashes).GroupBy(crash => (crash.Point, crash.Mode))
+            .. Crashes.Concat(other.Crashes).GroupBy(crash => (crash.Point, crash.Mode, crash.Trigger))
                 .Select(same => same.MaxBy(crash => crash.Status)!),
         ],
         Swept = Swept.SetItems(other.Swept.Where(place => place.Value > Swept.GetValueOrDefault(place.Key))),
