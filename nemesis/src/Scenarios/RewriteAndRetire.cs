@@ -40,13 +40,16 @@ public sealed class RewriteAndRetire : Scenario
         script.RollOut(RolloutAction.EnableStorageEnvelope).Grow(60).RollOut();
         script.Do(new AdminEarly { Way = AdminEarly.Retirement }, 0, FaultTarget.Leader);
 
+        // The step is repeated until it is allowed, so a key that goes too soon leaves entries behind.
+        script.Take(RolloutAction.RetireRaft);
+
         // Only the absent member then has snapshots under the old key, and it cannot say so.
         var learner = script.Begin(new Learner(), FaultTarget.Follower(1));
         var absence = script.Grow(20).Take(RolloutAction.RewriteValues).Begin(new Kill(), FaultTarget.SameAs(learner));
         script.Grow(400).Do(new AdminEarly(), 0, FaultTarget.Leader).End(absence).End(learner);
         absence = script.Grow(20).Begin(new Kill(), FaultTarget.SameAs(learner));
         script.Elect().Do(new AdminEarly(), 0, FaultTarget.Leader).End(absence);
-        script.Take(RolloutAction.RetireStorage).Take(RolloutAction.RetireRaft);
+        script.Take(RolloutAction.RetireStorage);
         foreach (var node in script.Everyone)
             script.Do(new Kill(), 0, node).Grow(20);
     }
