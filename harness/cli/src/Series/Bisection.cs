@@ -15,6 +15,9 @@ internal static class Bisection
     /// <summary>A build is skipped once so many more runs have missed the trigger than reached it.</summary>
     private const int MaxExcessMisses = 3;
 
+    /// <summary>A rate is measured until the cause has shown so often, or for so many runs.</summary>
+    private const int Sightings = 3, MaxMeasuredRuns = 30;
+
     /// <param name="series">What is looked for, and with which plans.</param>
     /// <param name="run">Carries out one run.</param>
     /// <param name="output">Takes the progress and the result.</param>
@@ -23,13 +26,9 @@ internal static class Bisection
     {
         var sought = series.Sought ?? SoughtCause.Any;
         var rate = series.Rates?.Read(sought.Name) ?? default;
-        var needed = series.HasFixedLength
-            ? series.Runs.Count
-            : Math.Min(RepeatOption.MaxRepeats, Statistics.RunsNeeded(rate.Shown, rate.Runs));
+        var needed = CountNeeded();
         await output.WriteLineAsync(PrintableText.Of($"looking for {sought.Name}"));
-        await output.WriteLineAsync(
-            $"its rate is {(rate.Runs == 0 ? "not measured" : rate.ToString())}; clean runs needed: {needed}");
-
+        await AnnounceAsync();
         var runs = new List<RunSample>();
         try
         {
@@ -40,7 +39,12 @@ internal static class Bisection
                 var request = series.Runs[runs.Count % series.Runs.Count];
                 runs.Add(await SeriesText.ShowAsync($"run {runs.Count + 1}", () => run(request), output));
                 if (!sought.IsShownBy(runs[^1]))
+                {
+                    if (runs.Count == 1 && series is { HasFixedLength: false, OnBadBuild: { } bad })
+                        await MeasureAsync(bad);
                     continue;
+                }
+
                 series.RecordRate(runs);
                 return await EndAsync(ExitCode.Invalid, $"BAD: shown by run {runs.Count} {runs[^1].Folder}".TrimEnd());
             }
@@ -50,7 +54,33 @@ internal static class Bisection
             return await EndAsync(Skip, $"SKIP: {ErrorLine.Of(e.Message)}");
         }
 
-        return await EndAsync(ExitCode.Valid, $"GOOD: shown by {sought.Count(runs)} runs that reached its trigger");
+        return rate.Shown == 0 && !series.HasFixedLength
+            ? await EndAsync(Skip, $"SKIP: {runs.Count} clean runs prove nothing while the rate is unknown. "
+                + "Replay the failed run's plan with --repeat on a bad build first, or give each step --repeat.")
+            : await EndAsync(ExitCode.Valid, $"GOOD: shown by {sought.Count(runs)} runs that reached its trigger");
+
+        int CountNeeded() => series.HasFixedLength
+            ? series.Runs.Count
+            : Math.Min(RepeatOption.MaxRepeats, Statistics.RunsNeeded(rate.Shown, rate.Shown == 0 ? 0 : rate.Runs));
+
+        Task AnnounceAsync() => output.WriteLineAsync(
+            $"its rate is {(rate.Runs == 0 ? "not measured" : rate.ToString())}; clean runs needed: {needed}");
+
+        async Task MeasureAsync(RolloutRequest bad)
+        {
+            var count = 0;
+            for (var left = MaxMeasuredRuns - rate.Runs; count < left && rate.Shown < Sightings; count++)
+            {
+                var label = $"measuring the rate on the build that failed, run {count + 1}";
+                var one = sought.Count([await SeriesText.ShowAsync(label, () => run(bad), output)]);
+                series.Rates?.Add(sought.Name, one.Shown, one.Runs);
+                rate = rate with { Shown = rate.Shown + one.Shown, Runs = rate.Runs + one.Runs };
+            }
+
+            needed = CountNeeded();
+            if (count > 0)
+                await AnnounceAsync();
+        }
 
         async Task<int> EndAsync(int code, string line)
         {

@@ -15,6 +15,9 @@ internal sealed record SeriesRequest(IReadOnlyList<RolloutRequest> Runs)
     /// <summary>The rates of the run whose plan is replayed; null for any other plan.</summary>
     public CauseRates? Rates { get; init; }
 
+    /// <summary>The replay on the build that showed the cause; null if that build is gone or has changed.</summary>
+    public RolloutRequest? OnBadBuild { get; init; }
+
     /// <summary>Whether the user chose the number of runs.</summary>
     public bool HasFixedLength { get; init; }
 

@@ -39,11 +39,29 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         }
     }
 
-    private Task<int> BisectAsync(SeriesRequest series)
+    /// <summary>Each step of a bisection may overwrite the binary or the image's tag.</summary>
+    private async Task<RolloutRequest?> FindBadBuildAsync(RolloutRequest step)
     {
+        try
+        {
+            return step.Recorded is { Digest: { } digest } bad && bad.Driver == step.Subject.Driver
+                && await Subjects.DigestAsync(bad, step.Engines.Values.FirstOrDefault(), signals.Stop) == digest
+                ? step with { Subject = step.Subject with { Node = bad.Node, IsNamed = bad.IsNamed, Commit = bad.Commit } }
+                : null;
+        }
+        catch (Exception e) when (QuietRuns.IsUnusableBuild(e))
+        {
+            return null;
+        }
+    }
+
+    private async Task<int> BisectAsync(SeriesRequest series)
+    {
+        if (!series.HasFixedLength)
+            series = series with { OnBadBuild = await FindBadBuildAsync(series.Runs[0]) };
         var quiet = new QuietRuns("bisect", faults);
         signals.Answer = _ => _output.WriteLine(SeriesText.Stopping);
-        return Bisection.RunAsync(series, request => quiet.RunAsync(request, signals.Stop), _output);
+        return await Bisection.RunAsync(series, request => quiet.RunAsync(request, signals.Stop), _output);
     }
 
     private async Task<Verdict> RepeatAsync(SeriesRequest series)

@@ -71,13 +71,31 @@ internal sealed class SeriesTests : IDisposable
     }
 
     [TestCase(4, 4, 4)]
-    [TestCase(0, 0, 13)]
     [TestCase(4, 20, 29)]
     public async Task Bisect_repeats_as_the_rate_needs_and_ignores_other_causes(int shown, int runs, int needed)
     {
         var rates = new CauseRates(new RunFolder(_folder.Path), Request.Plan);
         rates.Add(Stale.Signature, shown, runs);
         Assert.That(await BisectAsync(Showing(Crash), rates), Is.EqualTo((0, needed)));
+    }
+
+    [TestCase(1, ExpectedResult = "0 after 3 + 5")]
+    [TestCase(15, ExpectedResult = "0 after 30 + 110")]
+    [TestCase(99, ExpectedResult = "125 after 30 + 13")]
+    [TestCase(null, ExpectedResult = "125 after 0 + 13")]
+    public async Task<string> Bisect_calls_no_build_good_before_it_has_measured_the_rate(int? period)
+    {
+        var (bad, measured, clean) = (Request with { Name = "bad" }, 0, 0);
+        var series =
+            new SeriesRequest([Request]) { Sought = SoughtCause.Of(Stale), OnBadBuild = period is null ? null : bad };
+
+        return $"{await Bisection.RunAsync(series, RunAsync, TextWriter.Null)} after {measured} + {clean}";
+
+        Task<RunSample> RunAsync(RolloutRequest request)
+        {
+            clean += request == bad ? 0 : 1;
+            return Task.FromResult(request == bad && ++measured % period == 0 ? Showing(Stale) : Clean);
+        }
     }
 
     [Test]
