@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -22,6 +23,7 @@ internal static class Signatures
 
     private static string? PlaceOf(Mechanism mechanism, Finding finding) => finding.File is null ? null : Places.Of(finding.File) switch
     {
+        _ when finding.Capture == CaptureLabel.Exports => "export",
         Place.RaftLog => "raft-log",
         Place.Store => "store",
 

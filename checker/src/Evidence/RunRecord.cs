@@ -50,6 +50,9 @@ public sealed record RunRecord
     /// <summary>The errors that the user's list declares lawful.</summary>
     internal ImmutableArray<(ErrorMeaning Meaning, Regex Pattern)> LawfulErrors { get; init; } = [];
 
+    /// <summary>The folders that the user's programs wrote. They are only searched for values and keys.</summary>
+    internal ImmutableArray<DiskImage> Exports { get; init; } = [];
+
     /// <summary>The load of the machine; empty if it was not measured.</summary>
     internal ImmutableArray<MachineLoad> Load { get; init; } = [];
 

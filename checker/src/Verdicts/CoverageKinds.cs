@@ -116,6 +116,12 @@ internal static class CoverageKinds
         Advice = Remedies.TryAgain,
     };
 
+    public static readonly FindingKind ActionFailed = new("action-failed")
+    {
+        Lack = Lack.DidNotHappen,
+        Advice = "Correct the step or raise its \"timeout\". If a fault may make it fail, add \"may-fail\": true.",
+    };
+
     public static readonly FindingKind ProbeNotReached = new("probe-not-reached") { Lack = Lack.DidNotHappen };
 
     public static readonly FindingKind PlanStuck = new("plan-stuck")

@@ -26,7 +26,8 @@ public static class PlanTimes
         var stops = plan.Steps.OfType<FaultBeginStep>().Where(step => step.Fault.StopsNodes).Select(step => step.Id).ToHashSet(StringComparer.Ordinal);
         return Schedule(plan, step => step switch
         {
-            RolloutStep => RolloutCall,
+            RolloutStep or CallStep { Until: null } => RolloutCall,
+            ActionStep action => action.Limit / 4,
             FaultEndStep end when stops.Contains(end.Fault) => NodeStart,
             _ => TimeSpan.Zero,
         }).Values.DefaultIfEmpty().Max();

@@ -54,6 +54,8 @@ public static partial class PlanValidator
                 rollout = CheckRollout(action, rollout, keys);
             else if (step is CaptureStep capture)
                 CheckCapture(capture, seen, open, labels);
+            else if (step is ActionStep feature)
+                CheckAction(feature, plan.Settings, seen);
         }
 
         if (open.Count > 0)
@@ -67,11 +69,18 @@ public static partial class PlanValidator
             throw new PlanException($"step {step.Id} has no target.");
         if (fault.ObstacleWith(settings) is { } obstacle)
             throw new PlanException($"the fault {fault.Name} is impossible here: {obstacle}.");
-        foreach (var target in fault.Targets)
+        CheckTargets(step, fault.Targets, settings, seen);
+        open.Add(step.Id);
+    }
+
+    private static void CheckTargets(
+        Step step, IEnumerable<string> targets, PlanSettings settings, Dictionary<string, Step> seen)
+    {
+        foreach (var target in targets)
         {
             var known = target == FaultTarget.Leader
                 || FaultTarget.LeaderGroup(target) <= settings.GroupCount
-                || (target == FaultTarget.Observed && step.When.On is not null)
+                || (target == FaultTarget.Observed && step is FaultBeginStep { When.On: not null })
                 || (FaultTarget.FollowerOrdinal(target) is { } ordinal && ordinal < settings.Nodes)
                 || (FaultTarget.SameAsFault(target) is { } other && seen.GetValueOrDefault(other) is FaultBeginStep)
                 || NodeIds.All(settings.Nodes).Contains(target);
@@ -80,9 +89,44 @@ public static partial class PlanValidator
                     $"step {step.Id} has the unknown target {target}; use leader, follower-1, n1, same-as:<an "
                     + "earlier fault>, or observed with a trigger that has \"on\".");
         }
-
-        open.Add(step.Id);
     }
+
+    private static void CheckAction(ActionStep step, PlanSettings settings, Dictionary<string, Step> seen)
+    {
+        CheckTargets(step, [step.Node], settings, seen);
+        var problem = step switch
+        {
+            _ when !FolderName().IsMatch(step.Id) => "an id of at most 64 letters, digits and '-'",
+            { Limit.TotalHours: <= 0 or > 24 } => "a timeout above 0 and up to 24h",
+            ProgramStep { Program: var name } when name.Length == 0 || Path.GetFileName(name) != name =>
+                "the program's file name without a folder; its path goes to --allow-program",
+            ProgramStep { Args: { } words } when words.Any(word => word is null) => "only strings in \"args\"",
+            CallStep call => FindProblem(call, seen),
+            _ => null,
+        };
+        if (problem is not null)
+            throw new PlanException($"step {step.Id} cannot be run: give it {problem}.");
+    }
+
+    private static string? FindProblem(CallStep step, Dictionary<string, Step> seen)
+    {
+        if (!MethodName().IsMatch(step.Call))
+            return "a call of the form Service.Method, such as RaftAdmin.Status";
+        var unknown = CallStep.Reference.Matches(step.Request).Select(match => match.Groups["step"].Value)
+            .FirstOrDefault(id => id == step.Id || seen.GetValueOrDefault(id) is not CallStep);
+        try
+        {
+            _ = step.CompileUntil();
+            return unknown is null ? null : $"the id of an earlier call in place of {unknown}";
+        }
+        catch (Exception error) when (error is ArgumentException or NotSupportedException)
+        {
+            return $"a regular expression in \"until\" ({error.Message})";
+        }
+    }
+
+    [GeneratedRegex(@"^\w+(\.\w+)+\z", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex MethodName();
 
     private static void CheckCapture(CaptureStep step, Dictionary<string, Step> seen, HashSet<string> open, HashSet<string> labels)
     {

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Harness.Runs.Execution;
 using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs;
@@ -42,4 +43,7 @@ public sealed record RunSetup
 
     /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
     public ElectionTimes? Elections { get; init; }
+
+    /// <summary>Without it, no plan can start a program or send a call of its own.</summary>
+    internal IActions? Actions { get; init; }
 }

@@ -233,6 +233,7 @@ public sealed class Runner
                 time)
             {
                 Workarounds = _workarounds,
+                Actions = _setup.Actions is { } actions ? new ActionDriver(actions, faults, _phases) : null,
             };
             await executor.RunAsync(interruption with { Stop = stop }, timeUp.Token);
             _raftWatch = executor.KeepWatchingAsync(watching);

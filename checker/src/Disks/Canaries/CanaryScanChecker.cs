@@ -24,8 +24,9 @@ public sealed class CanaryScanChecker : IConcurrentChecker
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
-        var scan = new CanaryScan(run);
-        scan.Run(run.Disks, cancellationToken);
+        var given = ActionBegan.ListCanaries(run.Timeline).ToList();
+        var scan = new CanaryScan(given.Count == 0 ? run : run with { Canaries = run.Canaries.AddRange(given) });
+        scan.Run(run.Disks.AddRange(run.Exports), cancellationToken);
         var writers = WrittenValues.In(run);
         // The scan has several workers: what they find is told in an order of its own.
         var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
@@ -73,7 +74,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         group marker by FindingCount.Generalize(marker.Canary?.Key) into same
         let like = new Finding(same.Key is null ? ExposureKinds.KeyLeak : ExposureKinds.CanaryLeak,
             "")
-        { Key = same.Key, File = file.Path }
+        { Key = same.Key, File = file.Path, Capture = file.Image.Label }
         select (like, same.LongCount());
 
     private static Finding Leak(Sighting leak, CanaryScan scan, WrittenValues writers)
@@ -81,7 +82,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         var origin = leak.Origin;
         var wrapping = string.Join(" inside ", new[] { leak.Marker.Spelling, leak.Layer?.ToString() }.OfType<string>());
         var encoding = wrapping.Length > 0 ? $", as {wrapping}," : "";
-        var where = $"{Places.Describe(origin.Place)} of {origin.Image.QualifiedNode}" + (leak.Reversed ? ", reversed" : "");
+        var place = origin.Image.Label == CaptureLabel.Exports ? "the export" : Places.Describe(origin.Place);
+        var where = $"{place} of {origin.Image.QualifiedNode}" + (leak.Reversed ? ", reversed" : "");
         var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
         var (kind, message) = leak.Marker.Canary is { } canary
             ? (ExposureKinds.CanaryLeak,
@@ -114,7 +116,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
                 yield return new Finding(EvidenceKinds.ControlDark, $"positive control not found: the disk of {image.Node} ({image.Label}) shows {missing}, so the search for cleartext proves nothing") { Node = image.Node, Capture = image.Label };
         }
 
-        foreach (var (image, unseen) in run.Disks.SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))
+        foreach (var (image, unseen) in run.Disks.Concat(run.Exports).SelectMany(image => image.Unseen.Select(unseen => (image, unseen))))
             yield return new Finding(EvidenceKinds.NotLookedAt, $"part of the disk of {image.Node} was not searched: {unseen}") { Node = image.Node, Capture = image.Label };
         foreach (var (image, file, reason) in scan.Unreadable.OrderBy(entry => run.Disks.IndexOf(entry.Image)).ThenBy(entry => entry.File, StringComparer.Ordinal).ThenBy(entry => entry.Reason, StringComparer.Ordinal))
             yield return new Finding(EvidenceKinds.UnreadableFile, $"{file} of {image.Node} could not be read: {reason}") { Node = image.Node, Capture = image.Label, File = file };

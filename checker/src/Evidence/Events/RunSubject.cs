@@ -66,6 +66,9 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool CarriesLists { get; init; }
 
+    /// <summary>The paths of <c>--allow-program</c>. They are never stored, so no stored run can allow one.</summary>
+    internal ImmutableArray<string> Programs { get; init; } = [];
+
     /// <summary>All values of <c>--known-issues</c>.</summary>
     internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 

@@ -34,7 +34,7 @@ internal static class CampaignFile
                 throw new BadInputException($"{path} is not a campaign file: it needs parts, each with scenarios and seeds; for example {Example}");
             return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
                 ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")
-                : ResolveFiles(definition, path);
+                : ResolveFiles(definition, Path.GetDirectoryName(Path.GetFullPath(path))!);
         }
         catch (JsonException exception)
         {
@@ -48,9 +48,8 @@ internal static class CampaignFile
 
     /// <summary>Makes the paths of scenario files absolute, and checks those files.</summary>
     /// <exception cref="BadInputException">Two scenarios have one name, so that their runs could not be told apart.</exception>
-    private static CampaignDefinition ResolveFiles(CampaignDefinition definition, string path)
+    public static CampaignDefinition ResolveFiles(CampaignDefinition definition, string folder)
     {
-        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         var parts = definition.Parts
             .Select(part => part with { Scenarios = [.. part.Scenarios.Select(name => ScenarioFile.IsPath(name) ? Path.GetFullPath(name, folder) : name)] })
             .ToList();

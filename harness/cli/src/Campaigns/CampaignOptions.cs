@@ -58,6 +58,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     };
 
     private readonly RequestsOption _requests = new();
+    private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
     private readonly KnownIssueOptions _known = new();
@@ -71,7 +72,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     public IEnumerable<Option> All =>
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
-        .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff,
+        .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -83,6 +84,8 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
             ? await NightlyAsync(parsed, archive, shard, stop)
             : Source(parsed);
+        source = _scenarios.AddTo(
+            source, parsed, source.Name == CampaignCatalogue.Nightly ? parsed.GetValue(_seed) ?? Today() : 1);
         var jobs = CampaignJobs.Check(
             parsed.GetValue(_jobs)
             ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign), shard, Environment.ProcessorCount));

@@ -178,7 +178,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         var file = ScenarioFile.Read(path);
         var setup = subject.SetupFor(file.Name);
         var seeds = !part.HasSeeds && file.Seed is { } own ? [own] : part.Seeds;
-        return seeds.Select(seed => New(file.Name, file.PlanOf(seed, setup), ["scenario", path, "--seed", $"{seed}"]));
+        return seeds.Select(seed => New(file.Name, file.PlanOf(seed, setup), ["scenario", path, "--seed", $"{seed}"]))
+            .Select(run => run with { IsFromFile = true });
     }
 
     private CampaignRun RandomRun(CampaignPart part, string? workload, ulong seed)
@@ -218,7 +219,8 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     {
         // --groups 1 only keeps swarm plans from drawing more. A part that asks for several still gets them.
         var common = subject.WordsFor(plan.Settings.Upgrades)
-            .Where(word => word != "--groups=1" || name == SwarmGenerator.Name);
+            .Where(word => word != "--groups=1" || name == SwarmGenerator.Name)
+            .Concat(ProgramOption.Locate(plan, subject.Node).Values.Select(path => $"{ProgramOption.Flag}={path}"));
         var command = ShellWords.Join([Executable.Name, .. words, .. common, .. subject.Requests.ListArguments(plan)]);
         return new(name, subject.DriverName, subject.Requests.AddTo(plan), command);
     }

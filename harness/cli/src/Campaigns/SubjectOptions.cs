@@ -23,8 +23,9 @@ internal sealed class SubjectOptions
     private readonly Option<string?> _commit = ClusterOptions.Commit();
 
     private readonly UpgradeOption _upgrade = new();
+    private readonly ProgramOption _programs = new();
 
-    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _upgrade.Option, _commit];
+    public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _upgrade.Option, _commit, _programs];
 
     /// <summary>One for each driver.</summary>
     /// <param name="parsed">The command line.</param>
@@ -48,7 +49,7 @@ internal sealed class SubjectOptions
         foreach (var driver in drivers?.Split(',').Distinct(StringComparer.Ordinal) ?? [null])
         {
             var choice = await DriverFinder.FindAsync(new DriverRequest(driver, binary, image), stop);
-            var node = Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit));
+            var node = _programs.AddTo(Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit)), parsed);
             node = _upgrade.AddTo(
                 node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
             subjects.Add(new CampaignSubject(choice, await NodeSupport.AskMachineAsync(choice.Driver, stop), node));

@@ -19,6 +19,8 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("accept-known", ProjectValue.Flag),
         new(DropKnown, ProjectValue.Texts, "--known-issues") { IsCumulative = true },
         new("requests", ProjectValue.Paths, "--plan"),
+        new("scenarios", ProjectValue.Paths, "--no-scenarios") { Scope = ProjectScope.NightlyAndGate },
+        new("allow-program", ProjectValue.Paths),
         new("same-answers", ProjectValue.Flag) { Scope = ProjectScope.Comparison },
         new("approved-changes", ProjectValue.Path) { Scope = ProjectScope.Comparison },
         new("settings-file", ProjectValue.Path, "--plan"),

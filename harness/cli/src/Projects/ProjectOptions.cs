@@ -113,6 +113,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         var isInScope = key.Scope switch
         {
             ProjectScope.Comparison => IsGiven(parsed, "--against") && campaign is null or "pull-request",
+            ProjectScope.NightlyAndGate => campaign is "nightly" or "gate",
             ProjectScope.Gate => campaign == "gate",
             _ => true,
         };

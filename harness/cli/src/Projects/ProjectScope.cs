@@ -11,4 +11,6 @@ internal enum ProjectScope
 
     /// <summary><c>campaign gate</c>. The other campaigns are too short to test every promise.</summary>
     Gate,
+
+    NightlyAndGate,
 }

@@ -35,6 +35,10 @@ internal static class ProjectTemplates
           // Your own tables of requests to compare, and of races.
           "requests": [],
 
+          // Your own scenarios for the nightly and the gate, as files or folders, and the programs that they may start.
+          "scenarios": [],
+          "allow-program": [],
+
           // Optional settings for every node, such as "tso".
           "setting": [],
 

@@ -39,6 +39,7 @@ internal sealed class ClusterOptions
 
     private readonly Option<string?> _commit = Commit();
     private readonly UpgradeOption _upgrade = new();
+    private readonly ProgramOption _programs = new();
 
     private readonly ArchiveOption _archive = new();
     private readonly KnownIssueOptions _known = new();
@@ -57,7 +58,7 @@ internal sealed class ClusterOptions
     public IEnumerable<Option> All =>
     [
         _driver, _nodeBinary, _image, _upgrade.Option, _engines, _basePort, _client, _commit, _archive, _keep, _discardDisks,
-        .. _known.All, _verbose, _noCompact, _store,
+        .. _known.All, _verbose, _noCompact, _store, _programs,
     ];
 
     /// <summary>The option of every command that removes what dead runs left in an Engine.</summary>
@@ -113,12 +114,14 @@ internal sealed class ClusterOptions
             throw new BadInputException(
                 "this plan upgrades no node: leave out --upgrade-from, or run the scenario build-upgrade.");
         var (known, client) = (_known.Read(parsed, replayed), parsed.GetRequiredValue(_client));
+        var node = _programs.AddTo(_upgrade.AddTo(Name(parsed, driver), parsed), parsed);
+        ProgramOption.Locate(plan, node);
         return new RolloutRequest
         {
             Plan = plan,
             Driver = driver,
             Engines = engines,
-            Subject = known.RecordIn(_upgrade.AddTo(Name(parsed, driver), parsed)) with
+            Subject = known.RecordIn(node) with
             {
                 Client = client == ClientNames.Strict ? null : client,
             },

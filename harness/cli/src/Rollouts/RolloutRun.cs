@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
@@ -37,6 +38,7 @@ internal static class RolloutRun
 
     public static async Task<JudgedRun> RunAsync(RolloutRequest request, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
     {
+        ProgramOption.Locate(request.Plan, request.Subject);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
         await output.WriteLineAsync($"{request.Driver}");
         await output.WriteLineAsync(PlanText.Of(request.Plan));
@@ -117,6 +119,7 @@ internal static class RolloutRun
             StoreFolder = folder.Root,
             Elections = request.Elections,
             KeepsNodes = request.Keep,
+            Actions = new ScenarioActions(folder, ProgramOption.Locate(request.Plan, request.Subject)),
             WriteHistory = history.Append,
             WriteTimeline = Write,
             StageBegan = stage => display.Say(StageText.Of(stage)),
@@ -127,6 +130,8 @@ internal static class RolloutRun
         void Write(RunEvent happened)
         {
             timeline.Append(happened);
+            if (happened.Data is ActionEnded)
+                display.Say(TextLayout.Clip($"step {happened.Name} {happened.Detail}"));
             foreach (var finding in early.Add(happened))
                 display.ShowFinding(finding, mayBeKnown: !request.KnownIssues.Bugs.IsEmpty);
         }

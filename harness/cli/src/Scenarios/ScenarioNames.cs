@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -40,7 +41,7 @@ internal static class ScenarioNames
         string[] ofRuns =
         [
             "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
-            "refusals", "admin", KeyOperationChecker.Title, ProbeChecker.Title,
+            "refusals", "admin", KeyOperationChecker.Title, ProbeChecker.Title, ActionChecker.Title,
             StallChecker.Title, LeakChecker.Title, CollectionChecker.Title,
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];

@@ -22,6 +22,8 @@ internal sealed record ScenarioStep
         ("rollout", ["key", "id", "when"]),
         ("rollout-to", ["when"]),
         ("wait", ["quiet", "id"]),
+        ("call", ["with", "until", "target", "timeout", "may-fail", "id", "when"]),
+        ("program", ["args", "target", "timeout", "may-fail", "id", "when"]),
     ];
 
     public string? Fault { get; init; }
@@ -35,6 +37,20 @@ internal sealed record ScenarioStep
     public string? RolloutTo { get; init; }
 
     public Trigger? Wait { get; init; }
+
+    public string? Call { get; init; }
+
+    public string? Program { get; init; }
+
+    public IReadOnlyList<string>? Args { get; init; }
+
+    public string? Until { get; init; }
+
+    public string? Target { get; init; }
+
+    public TimeSpan? Timeout { get; init; }
+
+    public bool MayFail { get; init; }
 
     public IReadOnlyList<string>? Targets { get; init; }
 

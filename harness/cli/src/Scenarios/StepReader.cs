@@ -67,6 +67,8 @@ internal sealed class StepReader
             _plan.Heal(healed, when, step.Id);
         else if (step.Capture is { } stopped)
             _plan.Capture(stopped, when, step.Label ?? stopped, step.Id);
+        else if ((step.Call ?? step.Program) is not null)
+            AddAction(step, when);
         else
             _plan.Wait(when, step.Quiet, step.Id);
     }
@@ -91,6 +93,15 @@ internal sealed class StepReader
         var id = _plan.Inject(fault, when, step.MayCostQuorum, step.Id);
         if (step.Seconds is { } length)
             _plan.Heal(id, new Trigger { After = [id], Delay = length });
+    }
+
+    private void AddAction(ScenarioStep step, Trigger when)
+    {
+        var id = step.Id ?? $"{(step.Call is null ? "program" : "call")}-{_plan.Steps.OfType<ActionStep>().Count() + 1}";
+        ActionStep action = step.Call is { } method
+            ? new CallStep { Id = id, When = when, Call = method.Replace('/', '.'), With = step.With, Until = step.Until }
+            : new ProgramStep { Id = id, When = when, Program = step.Program!, Args = step.Args };
+        _plan.Add(action with { Target = step.Target, Timeout = step.Timeout, MayFail = step.MayFail });
     }
 
     private void AddRollout(string last, Trigger when)

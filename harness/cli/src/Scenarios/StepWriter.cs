@@ -37,8 +37,13 @@ internal static class StepWriter
         FaultEndStep end => new() { Heal = end.Fault, Id = step.Id == PlanBuilder.HealId(end.Fault) ? null : step.Id, When = when },
         CaptureStep capture => new() { Capture = capture.Fault, Label = capture.Label, Id = step.Id, When = when },
         RolloutStep rollout => new() { Rollout = rollout.Action, Key = rollout.Key, Id = step.Id == rollout.Action ? null : step.Id, When = when },
+        CallStep call => Describe(call, when) with { Call = call.Call, With = call.With, Until = call.Until },
+        ProgramStep program => Describe(program, when) with { Program = program.Program, Args = program.Args },
         _ => new() { Wait = when ?? new Trigger(), Quiet = step is WaitStep { Quiet: true }, Id = step.Id },
     };
+
+    private static ScenarioStep Describe(ActionStep step, Trigger? when) =>
+        new() { Target = step.Target, Timeout = step.Timeout, MayFail = step.MayFail, Id = step.Id, When = when };
 
     private static JsonObject? Parameters(FaultBeginStep step)
     {

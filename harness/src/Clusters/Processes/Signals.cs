@@ -19,6 +19,13 @@ internal static partial class Signals
         return error == NoSuchProcess ? false : throw new Win32Exception(error);
     }
 
+    /// <summary>Kills the process group that a child leads. False if there is none.</summary>
+    public static bool KillGroup(int leader)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(leader, 1);
+        return Kill(-leader, (int)Signal.Kill) == 0;
+    }
+
     /// <summary>Keeps a process from writing a core file. False if that could not be done.</summary>
     public static bool ForbidCoreFile(int pid)
     {

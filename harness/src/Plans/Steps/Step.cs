@@ -9,6 +9,8 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 [JsonDerivedType(typeof(RolloutStep), "rollout")]
 [JsonDerivedType(typeof(CaptureStep), "capture")]
 [JsonDerivedType(typeof(WaitStep), "wait")]
+[JsonDerivedType(typeof(CallStep), "call")]
+[JsonDerivedType(typeof(ProgramStep), "program")]
 public abstract record Step
 {
     /// <summary>Unique in the plan.</summary>

@@ -14,4 +14,7 @@ public sealed record CampaignRun(string Name, string Driver, Plan Plan, string C
 
     /// <summary>The same for every seed.</summary>
     public string Subject => $"{Name} {(Plan.Settings.Workload.Contains(',') ? "mixed" : Plan.Settings.Workload)} {Driver}";
+
+    /// <summary>Whether it is one of the user's scenarios, which a nightly runs first.</summary>
+    internal bool IsFromFile { get; init; }
 }

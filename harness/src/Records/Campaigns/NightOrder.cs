@@ -77,6 +77,8 @@ public static class NightOrder
         var begun = spent.ToList();
         var dense = begun.Where(item => item.Run.Plan.Settings.Dense).ToList();
         var queue = candidates.OrderBy(CountThreats).ToList();
+        if (queue.Find(run => run.IsFromFile && !begun.Exists(item => item.Run.Name == run.Name)) is { } own)
+            return own;
         if (dense.Sum(item => item.Seconds) <= DenseShare * begun.Sum(item => item.Seconds)
             && queue.Where(run => run.Plan.Settings.Dense)
                 .MinBy(run => dense.Count(item => item.Run.Name == run.Name)) is { } due)

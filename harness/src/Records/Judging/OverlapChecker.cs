@@ -42,6 +42,13 @@ internal sealed class OverlapChecker(Plan plan) : IChecker
 
     private (long? Start, long? End) FindSpan(Step step, RunRecord run)
     {
+        if (step is ActionStep)
+        {
+            return (
+                run.Timeline.FirstOrDefault(entry => entry.Data is ActionBegan && entry.Name == step.Id)?.Time,
+                run.Timeline.FirstOrDefault(entry => entry.Data is ActionEnded && entry.Name == step.Id)?.Time);
+        }
+
         if (step is not RolloutStep { Action: var action })
         {
             var fault = (step as FaultEndStep)?.Fault ?? step.Id;

@@ -144,6 +144,7 @@ public static class RunJudge
         new CoverageChecker(),
         .. run.Plan.Settings.NodeSettings is [_, ..] rows ? [new SettingChecker(rows)] : ImmutableArray<IChecker>.Empty,
         .. run.Plan.Scenario is { RequiresOverlaps: true } ? [new OverlapChecker(run.Plan)] : ImmutableArray<IChecker>.Empty,
+        .. run.Plan.Steps.OfType<ActionStep>().Any() ? [new ActionChecker(run.Plan)] : ImmutableArray<IChecker>.Empty,
         new RolloutChecker([.. run.Plan.Steps.OfType<RolloutStep>().Select(step => step.Action)])
         {
             // A scenario that takes the step is about it.
@@ -179,6 +180,7 @@ public static class RunJudge
         Timeline = run.Timeline,
         Nodes = NodeIds.All(run.Plan.Settings.Nodes),
         Disks = run.Disks,
+        Exports = StoredDisks.ListExports(run),
         Canaries = workload.Canaries(run.History),
         PhasesReached = Phase.ListReached(run.Timeline),
         Kek = run.Kek,

@@ -60,6 +60,7 @@ internal static class PlanCut
     /// <summary>Who was to hurt the same node as a fault that is gone hurts whom that one would have hurt.</summary>
     private static Step Retarget(Step step, Dictionary<string, Step> cut) => step is FaultBeginStep begin
         ? begin with { Fault = begin.Fault with { Targets = [.. begin.Fault.Targets.SelectMany(target => Resolve(target, cut)).Distinct(StringComparer.Ordinal)] } }
+        : step is ActionStep { Target: { } node } action ? action with { Target = Resolve(node, cut)[0] }
         : step;
 
     private static ImmutableArray<string> Resolve(string target, Dictionary<string, Step> cut) =>

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
@@ -36,4 +38,15 @@ internal static class StoredDisks
         from id in capture.Nodes
         where nodes.Contains(id) && Directory.Exists(folder.Capture(capture.Name, id))
         select FolderImage.Read(id, capture.Name, folder.Capture(capture.Name, id));
+
+    /// <summary>The folders of the programs that began. One that is missing cannot pass for empty.</summary>
+    public static ImmutableArray<DiskImage> ListExports(StoredRun run) =>
+    [
+        .. from step in run.Plan.Steps.OfType<ProgramStep>()
+           where run.Timeline.Any(entry => entry.Data is ActionBegan && entry.Name == step.Id)
+           let path = run.Folder.Capture(CaptureLabel.Exports, step.Id)
+           select Directory.Exists(path)
+               ? FolderImage.Read(step.Id, CaptureLabel.Exports, path)
+               : new DiskImage(step.Id, CaptureLabel.Exports, []) { Unseen = ["its folder is missing"] },
+    ];
 }

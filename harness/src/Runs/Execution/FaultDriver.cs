@@ -41,7 +41,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Whether a fault is being injected or healed.</summary>
     internal bool IsBusy => Volatile.Read(ref _busy) > 0;
 
-    private TargetResolver Targets => new(Scene.Cluster, Scene.Control, HurtBy) { Profile = Scene.Profile };
+    internal TargetResolver Targets => new(Scene.Cluster, Scene.Control, HurtBy) { Profile = Scene.Profile };
 
     /// <summary>Begins a fault. Calls <paramref name="begun"/> once it is clear whom it hurts, right before the harm.</summary>
     public async Task BeginAsync(FaultBeginStep step, Action begun, CancellationToken cancellationToken)

@@ -47,6 +47,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// <summary>Those of the whole run; by default the executor makes its own.</summary>
     internal RunWorkarounds? Workarounds { get; init; }
 
+    /// <summary>Null if admin calls and programs are left out.</summary>
+    internal ActionDriver? Actions { get; init; }
+
     private NodeReadiness Readiness => new(faults.Scene, faults.IsHeldDown);
 
     private ImmutableArray<string> LostNodes =>
@@ -139,6 +142,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                     break;
                 case WaitStep { Quiet: true } when !stop.IsCancellationRequested:
                     new QuietPeriod(step.Id, faults, _waits).Skip(run.Optional.ExplainNotDue(step));
+                    break;
+                case ActionStep feature when isDue && Actions is not null:
+                    using (faults.Timeline.Waits.Begin(feature.Title))
+                        await Actions.RunAsync(feature, progress.Begin, stop);
                     break;
                 case RolloutStep action:
                     await rolloutBefore;

@@ -16,10 +16,14 @@ public sealed class TargetResolver(ICluster cluster, IClusterControl control, Fu
     internal NodeProfile Profile { get; init; } = NodeProfile.Assumed;
 
     /// <summary>The ids; empty if there is no leader and one is needed.</summary>
-    public async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
+    public Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken) =>
+        ResolveAsync(fault.Targets, cancellationToken);
+
+    internal async Task<ImmutableArray<string>> ResolveAsync(
+        ImmutableArray<string> targets, CancellationToken cancellationToken)
     {
         var leaders = new Dictionary<int, INode>();
-        foreach (var group in fault.Targets.Select(GroupOf).OfType<int>().Distinct())
+        foreach (var group in targets.Select(GroupOf).OfType<int>().Distinct())
         {
             if (await control.ForGroup(group).FindLeaderAsync(Profile.ElectionTimeout(LeaderLimit), cancellationToken) is not { } leader)
                 return [];
@@ -28,7 +32,7 @@ public sealed class TargetResolver(ICluster cluster, IClusterControl control, Fu
 
         return
         [
-            .. fault.Targets.SelectMany(target => Resolve(target, GroupOf(target) is { } group ? leaders[group] : null))
+            .. targets.SelectMany(target => Resolve(target, GroupOf(target) is { } group ? leaders[group] : null))
                 .Distinct(StringComparer.Ordinal),
         ];
     }

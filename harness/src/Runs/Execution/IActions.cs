@@ -1,0 +1,20 @@
+using System.Collections.Immutable;
+using System.Net;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Harness.Runs.Execution;
+
+/// <summary>Carries out the admin calls and programs of one run.</summary>
+internal interface IActions
+{
+    /// <summary>Sends a call once. With <see cref="CallStep.Until"/>, the caller may send it again.</summary>
+    Task<(ActionEnded Result, bool IsFinal)> CallAsync(CallStep step, IPEndPoint port, CancellationToken stop);
+
+    /// <summary>Runs a program. Nothing of it is left when this returns or is cancelled.</summary>
+    /// <param name="addresses">The variables that say where the nodes are.</param>
+    /// <param name="values">Fresh values for it to write.</param>
+    Task<ActionEnded> RunAsync(
+        ProgramStep step, ImmutableDictionary<string, string> addresses, ImmutableArray<string> values,
+        CancellationToken stop);
+}
