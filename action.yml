@@ -27,7 +27,7 @@ inputs:
     description: Whether runs pass if they show only known issues (true or false)
     default: "true"
   against:
-    description: The base to compare with, as the same kind of build as the node. Only what it does not show fails.
+    description: The base to compare with, as the same kind of build as the node, or self. Only what it does not show fails.
   drop-known:
     description: Known issues to treat as fixed, separated by commas
   upgrade-from:
@@ -47,6 +47,9 @@ inputs:
   install-key-services:
     description: Whether to install vault and moto from conda-forge, if the campaign may need them (true or false)
     default: "true"
+  install-referee:
+    description: Whether to install redis-server from conda-forge, which decides between two builds' answers (true or false)
+    default: "true"
   allow-skip:
     description: Waivers. The faults, workloads or steps that may stay untested, separated by commas.
   require-promises:
@@ -57,6 +60,8 @@ inputs:
     description: By how many percent a measure of cost may be worse, one on each line, such as small-write-throughput=15
   shard:
     description: The part of the campaign that this job runs, such as 2/4
+  separate:
+    description: Whether the last two of three or more shards only compare answers and measure cost (true or false)
   jobs:
     description: How many clusters run side by side
   seed:
@@ -118,12 +123,21 @@ runs:
         INPUT_GO_BUILD_ARGS: ${{ inputs.go-build-args }}
         INPUT_AGAINST: ${{ inputs.against }}
       run: '"$GITHUB_ACTION_PATH/.github/action/instrument"'
-    - id: key-services
-      if: inputs.install-key-services == 'true' && !inputs.merge && (inputs.campaign != 'pull-request' || inputs.kek-service)
+    - id: packages
+      name: Choose the programs that the campaign needs
+      shell: bash
+      env:
+        KEY_SERVICES: >-
+          ${{ inputs.install-key-services == 'true' && !inputs.merge
+          && (inputs.campaign != 'pull-request' || inputs.kek-service) && 'vault moto' || '' }}
+        REFEREE: ${{ inputs.install-referee == 'true' && inputs.against != 'none' && inputs.against && 'redis-server' || '' }}
+      run: echo "names=$KEY_SERVICES${KEY_SERVICES:+${REFEREE:+ }}$REFEREE" >>"$GITHUB_OUTPUT"
+    - id: tools
+      if: steps.packages.outputs.names
       uses: mamba-org/setup-micromamba@v2
       with:
         environment-name: elastickv-jepsen
-        create-args: --override-channels -c conda-forge vault moto
+        create-args: --override-channels -c conda-forge ${{ steps.packages.outputs.names }}
         init-shell: none
     - if: inputs.registry-password
       uses: docker/login-action@v3
@@ -160,11 +174,12 @@ runs:
         INPUT_COST_BUDGETS: ${{ inputs.cost-budgets }}
         INPUT_ADMIN_BINARY: ${{ inputs.admin-binary }}
         INPUT_KEK_SERVICE: ${{ inputs.kek-service }}
-        KEY_SERVICES: ${{ steps.key-services.outputs.environment-path }}
+        JEPSEN_TOOLS: ${{ steps.tools.outputs.environment-path }}
         INPUT_ALLOW_SKIP: ${{ inputs.allow-skip }}
         INPUT_REQUIRE_PROMISES: ${{ inputs.require-promises }}
         INPUT_BUDGET: ${{ inputs.budget }}
         INPUT_SHARD: ${{ inputs.shard }}
+        INPUT_SEPARATE: ${{ inputs.separate }}
         INPUT_JOBS: ${{ inputs.jobs }}
         INPUT_SEED: ${{ inputs.seed }}
         INPUT_BASELINE: ${{ inputs.baseline }}

@@ -55,7 +55,7 @@ on:
         type: boolean
         default: true
       against:
-        description: The image or binary to compare with, or none. By default a pull request's base is built from source.
+        description: The image or binary to compare with, self or none. By default a pull request's base is built from source.
         type: string
         default: ""
       drop-known:
@@ -110,10 +110,14 @@ on:
         description: How many machines share the campaign
         type: number
         default: 1
+      separate:
+        description: Whether the last two of three or more shards only compare answers and measure cost
+        type: boolean
+        default: false
       jobs:
-        description: How many clusters each machine runs side by side
+        description: How many clusters each machine runs side by side. With 0, the suite chooses.
         type: number
-        default: 1
+        default: 0
       baseline:
         description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
         type: string
@@ -155,6 +159,7 @@ jobs:
       shards: ${{ steps.shards.outputs.list }}
       commit: ${{ steps.source.outputs.commit }}
       base: ${{ steps.base-image.outputs.name }}
+      base-commit: ${{ steps.base.outputs.commit }}
     steps:
       - id: shards
         name: Number the shards
@@ -172,7 +177,7 @@ jobs:
         name: Build the node's image with its own Dockerfile
         env:
           IMAGE: elastickv:${{ steps.source.outputs.commit }}
-        run: docker build -t "$IMAGE" .
+        run: docker build -t "$IMAGE" --label "elastickv-jepsen.build=$IMAGE" .
       # The event's base.sha can be older than the commit that GitHub merged the pull request onto.
       - id: merge
         if: steps.source.outputs.commit == github.sha && endsWith(github.ref, '/merge')
@@ -192,7 +197,7 @@ jobs:
         continue-on-error: true
         env:
           IMAGE: elastickv:${{ steps.base.outputs.commit }}
-        run: docker build -t "$IMAGE" . && echo "name=$IMAGE" >>"$GITHUB_OUTPUT"
+        run: docker build -t "$IMAGE" --label "elastickv-jepsen.build=$IMAGE" . && echo "name=$IMAGE" >>"$GITHUB_OUTPUT"
       - if: steps.source.outputs.commit
         name: Save the images
         run: docker save -o "$RUNNER_TEMP/image.tar" elastickv
@@ -243,9 +248,17 @@ jobs:
         if: inputs.instrument && !inputs.against && endsWith(github.ref, '/merge')
         name: Check out the pull request's base, to build it with points too
         env:
-          BASE: ${{ runner.temp }}/jepsen-base
           FOLDER: ${{ inputs.instrument }}
-        run: git worktree add --detach "$BASE" HEAD^ && echo "folder=$BASE/$FOLDER" >>"$GITHUB_OUTPUT"
+        run: .elastickv-jepsen/.github/action/base
+      # A commit of the main branch is compared with itself, and so fills the cache of the pull requests on top of it.
+      - if: inputs.against == 'self' || steps.base.outputs.commit || needs.prepare.outputs.base
+        name: Keep the results and answers of the base
+        uses: actions/cache@v4
+        with:
+          path: jepsen-store/base-results
+          key: >-
+            ${{ format('{0}-base-{1}-{2}-{3}', inputs.name, job.workflow_sha, matrix.shard,
+            steps.base.outputs.commit || needs.prepare.outputs.base-commit || github.sha) }}
       # A nightly first kills the node at the disk calls that earlier nights did not reach.
       - id: previous
         if: inputs.campaign == 'nightly'
@@ -284,7 +297,8 @@ jobs:
           require-promises: ${{ inputs.require-promises }}
           budget: ${{ inputs.budget }}
           shard: ${{ matrix.shard }}/${{ inputs.shards }}
-          jobs: ${{ inputs.jobs }}
+          separate: ${{ inputs.separate }}
+          jobs: ${{ inputs.jobs || '' }}
           # The default seed is the date, which would differ between shards that start around midnight.
           seed: ${{ inputs.campaign == 'nightly' && format('{0}000', github.run_number) || '' }}
           archive: ${{ secrets.archive }}

@@ -20,6 +20,10 @@ on:
         description: The project file in the calling repository, or none. The default is jepsen.json, if there is one.
         type: string
         default: ""
+      instrument:
+        description: The node under test, as a folder of the calling repository that is built with points, such as .
+        type: string
+        default: ""
       artifact:
         description: An artifact of the calling workflow to download first, which holds the binary or a known-issues file
         type: string
@@ -97,11 +101,11 @@ on:
       shards:
         description: How many machines share the campaign
         type: number
-        default: 2
+        default: 4
       jobs:
-        description: How many clusters each machine runs side by side
+        description: How many clusters each machine runs side by side. With 0, the suite chooses.
         type: number
-        default: 1
+        default: 0
       baseline:
         description: The folder of an earlier campaign to compare with. The default is this workflow's previous result.
         type: string
@@ -171,7 +175,7 @@ on:
       shards:
         description: How many machines share the campaign
         type: number
-        default: 2
+        default: 4
 jobs:
   gate:
     uses: ./.github/workflows/campaign.yml
@@ -181,6 +185,7 @@ jobs:
       image: ${{ inputs.image }}
       binary: ${{ inputs.binary }}
       project: ${{ inputs.project }}
+      instrument: ${{ inputs.instrument }}
       artifact: ${{ inputs.artifact }}
       source: ${{ inputs.source }}
       commit: ${{ inputs.commit }}
@@ -200,7 +205,7 @@ jobs:
       require-promises: ${{ inputs.require-promises }}
       budget: ${{ inputs.budget }}
       shards: ${{ fromJSON(inputs.shards) }}
-      jobs: ${{ inputs.jobs || 1 }}
+      jobs: ${{ inputs.jobs || 0 }}
       baseline: ${{ inputs.baseline }}
       registry: ${{ inputs.registry }}
       registry-username: ${{ inputs.registry-username }}

@@ -103,9 +103,9 @@ on:
         type: number
         default: 4
       jobs:
-        description: How many clusters each machine runs side by side
+        description: How many clusters each machine runs side by side. With 0, the suite chooses.
         type: number
-        default: 1
+        default: 0
       soak:
         description: Whether the 45-minute soak runs too, as a job of its own
         type: boolean
@@ -209,7 +209,7 @@ jobs:
       require-promises: ${{ inputs.require-promises }}
       budget: ${{ inputs.budget }}
       shards: ${{ fromJSON(inputs.shards) }}
-      jobs: ${{ inputs.jobs || 1 }}
+      jobs: ${{ inputs.jobs || 0 }}
       baseline: ${{ inputs.baseline }}
       registry: ${{ inputs.registry }}
       registry-username: ${{ inputs.registry-username }}

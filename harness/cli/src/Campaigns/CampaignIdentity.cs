@@ -61,6 +61,8 @@ internal static class CampaignIdentity
         };
         foreach (var subject in order.Subjects)
             shared[$"node build ({subject.DriverName})"] = subject.Node.IsNamed ? identity[$"node {subject.DriverName}"] : "reference";
+        if (order.IsSeparate)
+            shared["--separate"] = "given";
         return shared;
     }
 

@@ -57,6 +57,12 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         HelpName = "file|revision",
     };
 
+    private readonly Option<bool> _separate = new("--separate")
+    {
+        Description = "With three or more shards, the last only measures cost, the one before it only compares "
+            + "answers, and the others share the runs. Give it to every shard.",
+    };
+
     private readonly RequestsOption _requests = new();
     private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
@@ -72,7 +78,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     public IEnumerable<Option> All =>
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
-        .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios,
+        .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios, _separate,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
@@ -80,6 +86,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ParseResult parsed, CancellationToken stop, Action<CampaignOrder>? validate = null)
     {
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
+        var runShard = shard with { Count = CampaignOrder.CountRunShards(shard, parsed.GetValue(_separate)) };
+        if (runShard.Count < 1)
+            throw new BadInputException("--separate needs three or more shards: add --shard 1/3, 2/3 or 3/3.");
         var archive = _archive.Read(parsed);
         var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
             ? await NightlyAsync(parsed, archive, shard, stop)
@@ -115,7 +124,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 
         CampaignOrder PlanFor(int plannedJobs)
         {
-            var lanes = shard.Count * plannedJobs;
+            var lanes = runShard.Count * plannedJobs;
             var planners = subjects
                 .Select(subject => new CampaignPlanner(subject, faults))
                 .Select(planner => (Planner: planner, Definition: source.For(planner, budget * lanes / subjects.Length)))
@@ -124,7 +133,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             var (runs, skipped) = CampaignSchedule.Plan(planners, budget, lanes);
             return new CampaignOrder
             {
-                Campaign = new Campaign(source.Name, definition.Complete, CampaignSchedule.ShareOf(shard, runs, definition))
+                Campaign = new Campaign(source.Name, definition.Complete, CampaignSchedule.ShareOf(runShard, runs, definition))
                 {
                     NeedsEveryRun = definition.NeedsEveryRun,
                     FillsBudget = definition.OffersChoice,
@@ -138,6 +147,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 AllRuns = runs,
                 Budget = budget,
                 Shard = shard,
+                IsSeparate = parsed.GetValue(_separate),
                 Jobs = jobs,
                 ChooseFor = definition.OffersChoice ? PlanFor : null,
                 Subjects = subjects,

@@ -19,6 +19,16 @@ internal sealed record CampaignOrder
 
     public required Shard Shard { get; init; }
 
+    /// <summary>Whether the last two shards do nothing but compare answers and measure cost.</summary>
+    public bool IsSeparate { get; init; }
+
+    /// <summary>Its place among the shards that have runs; null if it has none.</summary>
+    public Shard? RunShard => Shard.Number > CountRunShards(Shard, IsSeparate)
+        ? null
+        : Shard with { Count = CountRunShards(Shard, IsSeparate) };
+
+    public bool ComparesAnswers => Shard.Number == Shard.Count - (IsSeparate ? 1 : 0);
+
     /// <summary>How many clusters run at the same time.</summary>
     public int Jobs { get; init; } = 1;
 
@@ -50,4 +60,6 @@ internal sealed record CampaignOrder
     public TimeSpan Afterwards { get; init; }
 
     public required string Store { get; init; }
+
+    public static int CountRunShards(Shard shard, bool isSeparate) => shard.Count - (isSeparate ? 2 : 0);
 }

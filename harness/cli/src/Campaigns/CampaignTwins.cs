@@ -12,17 +12,23 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>Compares answers in a campaign's last shard, beside its first runs or after the last.</summary>
+/// <summary>Compares answers in one shard of a campaign, beside its first runs or after the last.</summary>
 internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : IAsyncDisposable
 {
     private static readonly TimeSpan MinNightlyBudget = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(25), MaxNightly = TimeSpan.FromMinutes(10);
+
+    /// <summary>On fewer cores, runs beside the comparison take over twice as long.</summary>
+    private const int CoresForBoth = 3;
 
     private Task<TwinReport?> _early = Task.FromResult<TwinReport?>(null);
     private CancellationTokenSource? _end;
 
     /// <summary>Whether it begins with the first runs, in addition to the jobs.</summary>
     public bool RunsEarly { get; init; }
+
+    /// <summary>The store that keeps the answers of the base; null to keep none.</summary>
+    public string? Store { get; init; }
 
     public Func<TwinRequest, string, TextWriter, CancellationToken, Task<TwinReport>> Compare { get; init; } =
         TwinSession.RunAsync;
@@ -43,9 +49,14 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
             Known = order.KnownIssues.Issues,
             Touched = TwinSchedule.FindTouched(order.Change?.Paths ?? []),
             AllowsSharedExits = against is not null,
+            SendsAll = name == CampaignCatalogue.Nightly,
+            EndsWhenSent = name == CampaignCatalogue.PullRequest,
+            Catalogue = order.KnownIssues,
         };
         var chosen = name switch
         {
+            CampaignCatalogue.PullRequest when against is not null && order.IsSeparate =>
+                asked with { Duration = Clamp(order.Budget, MaxNightly) },
             CampaignCatalogue.PullRequest when against is not null =>
                 asked with { Duration = Clamp(order.Budget * 0.3, asked.Duration) },
             _ when against is not null => asked with { Duration = Clamp(order.Budget / 10, MaxNightly) },
@@ -66,9 +77,11 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
                 "this campaign compares no answers: leave out --requests, or run twins, or rollout --dense for races.");
         }
 
-        return new(order.Shard.Number < order.Shard.Count ? null : chosen, parsed.InvocationConfiguration.Output)
+        return new(order.ComparesAnswers ? chosen : null, parsed.InvocationConfiguration.Output)
         {
-            RunsEarly = name == CampaignCatalogue.PullRequest && order.Jobs > 1,
+            RunsEarly = name == CampaignCatalogue.PullRequest && order is { Jobs: > 1, IsSeparate: false }
+                && Environment.ProcessorCount >= CoresForBoth,
+            Store = order.Store,
         };
 
         static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
@@ -149,6 +162,12 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
         try
         {
             stop.ThrowIfCancellationRequested();
+            if (Store is not null && asked.Base is { } build)
+            {
+                var key = await BuildKey.FindAsync(build, engine: null, stop);
+                asked = asked with { BaseFolder = BuildKey.NameFolder(Store, key) };
+            }
+
             return await Compare(asked, folder.Root, progress, stop);
         }
         catch (Exception failure) when (failure

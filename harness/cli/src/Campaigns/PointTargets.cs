@@ -37,6 +37,8 @@ internal sealed record PointTargets(PointTable Table)
     public static async Task<PointTargets?> ChooseAsync(
         CampaignOrder order, string name, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
+        if (order.RunShard is not { } shard)
+            return null;
         var isSweep = name == CampaignCatalogue.CrashSweep;
         if (order.Subjects[0].Support?.Abilities.Points is not { } table)
         {
@@ -47,7 +49,7 @@ internal sealed record PointTargets(PointTable Table)
         var changed = order.Change?.FindPoints(table) ?? [];
         var targets = new PointTargets(table) { IsSweep = isSweep, Change = order.Change };
         var calls = table.DiskCalls.RemoveAll(call =>
-            CrashSweep.Hash(call.Site.Name) % (ulong)order.Shard.Count != (ulong)order.Shard.Number - 1);
+            CrashSweep.Hash(call.Site.Name) % (ulong)shard.Count != (ulong)shard.Number - 1);
         if (isSweep)
             return targets with { DiskCalls = calls };
         if (name != CampaignCatalogue.Nightly && changed.IsEmpty)

@@ -58,29 +58,43 @@ internal static class ProjectTemplates
         name: elastickv-jepsen
         on:
           pull_request:
+            paths-ignore: ["**.md"]
+          push:
+            branches: [main]
           schedule:
             - cron: "0 2 * * *"
           workflow_dispatch:
         permissions:
           contents: read
+        # A push to a pull request cancels the jobs of the push before it.
+        concurrency:
+          group: elastickv-jepsen-${{ github.event.pull_request.number || github.run_id }}
+          cancel-in-progress: true
         jobs:
+          # Runs, answers and cost are three jobs. On the main branch they store the results that pull requests need.
           pull-request:
-            if: github.event_name == 'pull_request'
+            if: github.event_name == 'pull_request' || github.event_name == 'push'
             uses: {{{repository}}}/.github/workflows/campaign.yml@{{{revision}}}
             with:
-              source: ${{ github.repository }}
+              instrument: .
               commit: ${{ github.sha }}
+              shards: 3
+              separate: true
+              against: ${{ github.event_name == 'push' && 'self' || '' }}
+              diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || '' }}
+              # A change of code that no run executes is reported, but passes.
+              allow-skip: change
           nightly:
             if: github.event_name == 'schedule'
             uses: {{{repository}}}/.github/workflows/nightly.yml@{{{revision}}}
             with:
-              source: ${{ github.repository }}
+              instrument: .
               commit: ${{ github.sha }}
           gate:
             if: github.event_name == 'workflow_dispatch'
             uses: {{{repository}}}/.github/workflows/gate.yml@{{{revision}}}
             with:
-              source: ${{ github.repository }}
+              instrument: .
               commit: ${{ github.sha }}
 
         """;

@@ -28,6 +28,16 @@ internal static class NodeCommit
 
     private static string? ReadAfter(string path, ReadOnlySpan<byte> stamp, int length)
     {
+        if (Find(path, stamp) is not { } offset)
+            return null;
+        using var file = File.OpenHandle(path);
+        var value = new byte[length];
+        return RandomAccess.Read(file, value, offset + stamp.Length) == length ? Encoding.ASCII.GetString(value) : null;
+    }
+
+    /// <summary>The offset at which a file first has these bytes; null if it lacks them, or is missing.</summary>
+    public static long? Find(string path, ReadOnlySpan<byte> stamp)
+    {
         if (!File.Exists(path))
             return null;
         using var file = File.OpenRead(path);
@@ -35,11 +45,10 @@ internal static class NodeCommit
         while (file.Read(buffer, kept, buffer.Length - kept) is > 0 and var read)
         {
             var filled = buffer.AsSpan(0, kept + read);
-            var value = filled.IndexOf(stamp) + stamp.Length;
-            if (value >= stamp.Length && value + length <= filled.Length)
-                return Encoding.ASCII.GetString(filled.Slice(value, length));
+            if (filled.IndexOf(stamp) is >= 0 and var at)
+                return file.Position - filled.Length + at;
             // It may stand across two reads.
-            kept = Math.Min(filled.Length, stamp.Length + length);
+            kept = Math.Min(filled.Length, stamp.Length);
             filled[^kept..].CopyTo(buffer);
         }
 

@@ -81,7 +81,7 @@ internal static class Subjects
         return Sha256 + Convert.ToHexStringLower(await SHA256.HashDataAsync(file, stop));
     }
 
-    private static async Task<EngineImage> FindImageAsync(string name, EngineAddress? engine, CancellationToken stop)
+    public static async Task<EngineImage> FindImageAsync(string name, EngineAddress? engine, CancellationToken stop)
     {
         using var client =
             await EngineClient.ConnectAsync(engine ?? EngineAddress.FromEnvironment(), TimeProvider.System, stop);

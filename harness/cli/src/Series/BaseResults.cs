@@ -1,16 +1,18 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Files;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
-/// The results of earlier runs of a base, in <c>base-results/DIGEST/</c> of the store. There is a folder for each way
+/// The results of earlier runs of a base, in <c>base-results/KEY/</c> of the store. There is a folder for each way
 /// of starting and checking it, with a file for each plan. One comparison uses each result once.
 /// </summary>
-internal sealed class BaseResults(string digest)
+/// <param name="key">The <see cref="BuildKey"/> of the base.</param>
+internal sealed class BaseResults(string key)
 {
     private const int MaxOtherPlans = 1000;
 
@@ -21,7 +23,7 @@ internal sealed class BaseResults(string digest)
     {
         var path = PathOf(request);
         if (!_unused.TryGetValue(path, out var results))
-            _unused[path] = results = new Queue<RunSample>(CacheFile.Read<RunSample>(path));
+            _unused[path] = results = new Queue<RunSample>(Read(path));
         return results.TryDequeue(out var result) ? result : null;
     }
 
@@ -33,7 +35,7 @@ internal sealed class BaseResults(string digest)
             .Except(requests.Select(PathOf), StringComparer.Ordinal)
             .OrderByDescending(File.GetLastWriteTimeUtc)
             .Take(MaxOtherPlans)
-            .SelectMany(CacheFile.Read<RunSample>),
+            .SelectMany(Read),
     ];
 
     /// <summary>
@@ -47,6 +49,9 @@ internal sealed class BaseResults(string digest)
         if (result.Verdict != Verdict.Unknown && !isKept)
             CacheFile.Append(path, result);
     }
+
+    private static IEnumerable<RunSample> Read(string path) =>
+        CacheFile.Read<RunSample>(path).Select(result => result with { IsStored = true });
 
     private static string Hash(object conditions) =>
         Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
@@ -81,6 +86,6 @@ internal sealed class BaseResults(string digest)
                 .Order(StringComparer.Ordinal)
                 .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
         });
-        return Path.Combine(request.Store, "base-results", digest.Split(':')[^1], conditions);
+        return Path.Combine(BuildKey.NameFolder(request.Store, key), conditions);
     }
 }

@@ -121,7 +121,7 @@ internal sealed class BuildComparer : IDisposable
         {
             var engine = requests[0].Engines.Values.FirstOrDefault();
             _digest = await Subjects.DigestAsync(_against.Node, engine, _end.Token);
-            _stored = new BaseResults(_digest ?? "missing");
+            _stored = new BaseResults(await BuildKey.FindAsync(_against.Node, engine, _end.Token));
             group.Stored = _stored.ReadOthers(requests);
         }
         catch (Exception e) when (Explain(e, "base") is { } reason)

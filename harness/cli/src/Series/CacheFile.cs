@@ -17,7 +17,17 @@ internal static class CacheFile
     };
 
     public static List<T> Read<T>(string path)
-        where T : class => File.Exists(path) ? [.. File.ReadLines(path).Select(Parse<T>).OfType<T>()] : [];
+        where T : class
+    {
+        try
+        {
+            return [.. File.ReadLines(path).Select(Parse<T>).OfType<T>()];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
 
     public static void Append<T>(string path, T entry)
     {

@@ -35,12 +35,12 @@ internal sealed class CampaignComparison(
                 .Select(one => one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
-        if (against is null)
-            KeepAsBase(result);
+        if (against is null || against.Node.Node == order.Subjects[0].Node.Node)
+            await KeepAsBaseAsync(result);
         if (against is null || open.IsEmpty)
             return;
 
-        var group = new ComparisonGroup(shown.Length * order.Shard.Count);
+        var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
         using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = order.Jobs };
         await output.WriteLineAsync();
         var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
@@ -81,16 +81,20 @@ internal sealed class CampaignComparison(
     private RolloutRequest CreateRequest(CampaignSubject subject, CampaignRun run) =>
         new CampaignLauncher(order.Store, order.Archive, faults).Request(subject, run.Plan, run.Name, folder: null);
 
-    /// <summary>The build of a nightly is the base of the next day's pull requests.</summary>
-    private void KeepAsBase(CampaignResult result)
+    /// <summary>A build of the main branch is the base of the next pull requests.</summary>
+    private async Task KeepAsBaseAsync(CampaignResult result)
     {
-        foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
+        foreach (var subject in order.Subjects.Where(one => one.Node.IsNamed && !signals.Stop.IsCancellationRequested))
         {
-            var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
-            if (run.Folder.ReadSubject() is not { IsNamed: true, Digest: { } digest })
-                continue;
-            var subject = order.Subjects.First(one => one.DriverName == outcome.Run.Driver);
-            new BaseResults(digest).Keep(CreateRequest(subject, outcome.Run), RunSample.Of(run, outcome.Policy));
+            var digest = await Subjects.DigestAsync(subject.Node, engine: null, signals.Abandon);
+            var stored = new BaseResults(await BuildKey.FindAsync(subject.Node, engine: null, signals.Abandon));
+            foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
+            {
+                // The binary may have been rebuilt since.
+                var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+                if (run.Folder.ReadSubject()?.Digest == digest)
+                    stored.Keep(CreateRequest(subject, outcome.Run), RunSample.Of(run, outcome.Policy));
+            }
         }
     }
 

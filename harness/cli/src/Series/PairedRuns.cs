@@ -228,13 +228,14 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
-    /// Chance decides which workloads a race hits. Once time is short, a few findings of known issues that the base has
-    /// shown are not pursued, unless they have already recurred.
+    /// Chance decides which workloads a race hits. A few findings of known issues that the base has shown are not
+    /// pursued if its stored results have them, or once time is short, unless they have already recurred.
     /// </summary>
     private bool IsStrayEffect(Question question, List<RunSample> baseRuns) =>
-        !question.Seen.EffectOf.IsEmpty && IsLate(question) && CountRecurrences(question) == 0
+        !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0
         && IsKnownAlike(question, findingsOfBase: 0)
-        && question.Seen.EffectOf.All(issue => baseRuns.Exists(run => run.Symptoms.Any(one => one.Known == issue)));
+        && question.Seen.EffectOf.All(issue => baseRuns.Exists(
+            run => (run.IsStored || IsLate(question)) && run.Symptoms.Any(one => one.Known == issue)));
 
     private int CountRecurrences(Question question) => _candidate.Count(question.Cause.IsShownBy) - 1;
 

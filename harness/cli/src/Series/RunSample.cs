@@ -22,6 +22,9 @@ internal sealed record RunSample(
     /// <summary>Whether a node hung when it was started.</summary>
     public bool HasHung { get; init; }
 
+    /// <summary>Whether it is from the stored results of a base.</summary>
+    internal bool IsStored { get; init; }
+
     public static RunSample Read(RunFolder folder, OutcomePolicy policy)
     {
         using var file = File.OpenRead(folder.Verdict);

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Cli.Projects;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repository;
 
@@ -59,6 +60,8 @@ internal sealed class WorkflowsTests
             await Checkout.RunAsync("cp", "-R", ".github", copy);
             Directory.CreateDirectory(Path.Combine(copy, ".git"));
             File.Copy(Action, Path.Combine(Directory.CreateDirectory(Path.Combine(copy, ".elastickv-jepsen")).FullName, "action.yml"));
+            var caller = ProjectTemplates.FormatWorkflow(".", "").Replace(".yml@", ".yml", StringComparison.Ordinal);
+            await File.WriteAllTextAsync(Path.Combine(copy, ProjectTemplates.WorkflowPath), caller);
             var campaign = Path.Combine(copy, ".github/workflows/campaign.yml");
             if (right is not null)
                 await File.WriteAllTextAsync(campaign, (await File.ReadAllTextAsync(campaign)).Replace(right, wrong, StringComparison.Ordinal));

@@ -87,7 +87,8 @@ internal sealed class ActionStepTests : IDisposable
             """);
 
         var run = await CommandLineRun.OfAsync(
-            "scenario", scenario, "--allow-program", program, "--driver", "process", "--store", _folder.At("runs"));
+            "scenario", scenario, "--allow-program", program, "--node-binary", BuiltPrograms.Node,
+            "--store", _folder.At("runs"));
 
         Assert.That(run.Code, Is.EqualTo(1), run.Output + run.Error);
         var verdict = StoredVerdict.Read(new RunFolder(_folder.At("runs/latest")), "latest");

@@ -157,10 +157,12 @@ internal sealed class PairedRunsTests
     [TestCase("U-7", 3, 0, ExpectedResult = Verdict.Invalid)]
     [TestCase("U-7", 30, 50, ExpectedResult = Verdict.Invalid)]
     [TestCase("U-8", 3, 50, ExpectedResult = Verdict.Invalid)]
-    public Verdict Lack_of_time_passes_a_few_other_effects_of_a_known_race_of_the_base(
-        string issue, int findings, int elapsed)
+    [TestCase("U-7", 3, 0, true, ExpectedResult = Verdict.Valid)]
+    [TestCase("U-7", 30, 0, true, ExpectedResult = Verdict.Invalid)]
+    public Verdict Lack_of_time_or_a_stored_base_passes_a_few_other_effects_of_its_known_race(
+        string issue, int findings, int elapsed, bool isStored = false)
     {
-        var other = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-7" }] };
+        var other = Clean with { Symptoms = [Stale with { IsAccepted = true, Known = "U-7" }], IsStored = isStored };
         var shown = other with { Symptoms = other.Symptoms.Add(Count("sets", findings) with { EffectOf = [issue] }) };
         var group = new ComparisonGroup(shares: 1) { Budget = 100, Elapsed = elapsed };
         var runs = group.Begin(shown);

@@ -69,7 +69,10 @@ internal static class CampaignPolicy
             missing.Add(unreached);
         if (result.Cost is { Suspect: true } cost)
             missing.Add(cost.Describe());
-        if (result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))
+        // The merge has the runs that a shard for answers or cost lacks.
+        var onlyCompares = result is { Campaign: { Runs.IsEmpty: true, Shard.Count: > 1 } }
+            and not { Twins: null, Cost: null };
+        if (!onlyCompares && result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))
             missing.Add("no run tested its plan");
         if (result.LacksRuns)
             missing.AddRange(result.Left.Select(run => $"{run.Id} was not run"));
