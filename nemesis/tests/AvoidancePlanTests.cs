@@ -108,9 +108,9 @@ public class AvoidancePlanTests
     [TestCase(
         "rewrite-and-retire",
         "Unsupported admin-early",
+        "Unsupported retire-raft-key",
         "Unsupported rewrite-values",
-        "Unsupported retire-storage-key",
-        "Unsupported retire-raft-key")]
+        "Unsupported retire-storage-key")]
     [TestCase("power-loss-each-step", "Unavailable power-loss")]
     [TestCase("stale-leader")]
     public void What_a_node_or_a_machine_lacks_is_known_before_the_run(string scenario, params string[] expected)
