@@ -16,6 +16,9 @@ internal static class RequestSigner
 
     private static readonly string[] Unsigned = ["user-agent", "x-amzn-trace-id", "expect", "transfer-encoding"];
 
+    /// <summary>More headers that the signature of one request leaves out, as other SDKs do.</summary>
+    public static HttpRequestOptionsKey<string[]> AlsoUnsigned { get; } = new(nameof(AlsoUnsigned));
+
     public static async Task SignAsync(HttpRequestMessage request, DateTime now, CancellationToken stop)
     {
         if (FindService(request) is not { } service)
@@ -67,6 +70,8 @@ internal static class RequestSigner
                 signed[name] = string.Join(' ', values.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries));
         }
 
+        foreach (var name in request.Options.TryGetValue(AlsoUnsigned, out var names) ? names : [])
+            signed.Remove(name.ToLowerInvariant());
         return signed;
     }
 

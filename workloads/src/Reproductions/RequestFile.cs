@@ -35,6 +35,9 @@ internal sealed class RequestFile
 
     public List<string> NodeArguments { get; } = [];
 
+    /// <summary>The names of optional settings for every node.</summary>
+    public List<string> Settings { get; } = [];
+
     public List<RequestRow> Rows { get; } = [];
 
     /// <summary>The signs that mean nothing where they stand, each with its file and line.</summary>
@@ -104,6 +107,9 @@ internal sealed class RequestFile
                 return true;
             case "node-arg":
                 NodeArguments.Add(text);
+                return true;
+            case "setting":
+                Settings.Add(text);
                 return true;
             case "encrypted" when text is "":
                 IsEncrypted = true;

@@ -61,6 +61,9 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
     /// <summary>A body that is not text. It is sent in place of <see cref="Body"/>.</summary>
     public byte[]? Bytes { get; init; }
 
+    /// <summary>The headers that its signature leaves out.</summary>
+    public string[] Unsigned { get; init; } = [];
+
     /// <exception cref="FormatException">The request cannot be expressed.</exception>
     public static HttpCall Create(string protocol, Request request)
     {
@@ -74,6 +77,9 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
                 $"{json[nameof(Path)]}",
                 [.. List(json[nameof(Headers)], "")],
                 $"{json[nameof(Body)]}")
+            {
+                Unsigned = [.. (json[nameof(Unsigned)] as JsonArray ?? []).Select(name => $"{name}")],
+            }
             : CreateS3(request.Operation, json);
         return call is { Method: not "", Path: ['/', ..] } && call.Method.All(char.IsAsciiLetter)
             && call.Path.All(letter => letter is > ' ' and <= '~')
@@ -128,6 +134,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
     {
         var verbatim = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
         var message = new HttpRequestMessage(new HttpMethod(Method), new Uri($"http://{server}{Path}", verbatim));
+        message.Options.Set(RequestSigner.AlsoUnsigned, Unsigned);
 
         // HttpClient resends a request without content if its connection breaks, so even a deletion has some.
         if (Body.Length > 0 || Method is "PUT" or "POST" or "DELETE")

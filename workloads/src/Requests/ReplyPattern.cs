@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -9,6 +10,7 @@ internal static class ReplyPattern
     public static bool Matches(JsonNode? pattern, JsonNode? reply) => (pattern, reply) switch
     {
         (JsonObject { Count: 0 }, _) => !HasError(reply),
+        (JsonObject bound, JsonValue) when bound["at-least"] is { } least => ReadNumber(reply) >= ReadNumber(least),
         (JsonObject wanted, JsonObject given) => wanted.All(one => one is { Key: ReplyJson.Error, Value: JsonValue }
             ? given[one.Key] is { } error && ReadText(error).Contains($"{one.Value}", StringComparison.Ordinal)
             : Matches(one.Value, given[one.Key])),
@@ -29,6 +31,9 @@ internal static class ReplyPattern
         JsonObject fields => fields.ContainsKey(ReplyJson.Error),
         _ => false,
     };
+
+    private static decimal? ReadNumber(JsonNode? value) =>
+        decimal.TryParse(value?.ToJsonString(), CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static string ReadText(JsonNode error) => error is JsonValue ? $"{error}" : ReplyJson.Format(error);
 }

@@ -68,6 +68,11 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
             : ReplyPattern.Matches(ParsePattern(pattern, space), reply);
     }
 
+    /// <summary>Whether the row names this way of getting no answer as the bug's reply.</summary>
+    public bool IsWrongLoss(string reason) =>
+        Wrong is not null && ReplyJson.Parse(Wrong) is JsonObject wrong && wrong["no-answer"] is { } text
+        && reason.Contains($"{text}", StringComparison.Ordinal);
+
     private static JsonNode? ParsePattern(string pattern, string space) =>
         ReplyJson.Parse(Placeholders.Fill(new Request("", pattern), space, (_, _) => null).Arguments);
 }

@@ -72,7 +72,7 @@ internal static class ModelOpinion
     }
 
     /// <summary>Empty if the history format cannot express the exchange.</summary>
-    private static OperationValue[] CreateStep(string protocol, Reply reply)
+    internal static OperationValue[] CreateStep(string protocol, Reply reply)
     {
         if (protocol == RequestTable.Redis)
             return [.. RedisWords.List(reply.Sent).Select(word => OperationValue.Of(word)), ConvertRedis(reply.Raw)];

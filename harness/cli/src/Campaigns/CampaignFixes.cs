@@ -1,18 +1,29 @@
+using System.Diagnostics;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>Sends the request files of fixed bugs, after the runs of a campaign's last shard.</summary>
 internal sealed class CampaignFixes
 {
+    /// <summary>How many run at once. Each has one or two clients, and much of its time is an election.</summary>
+    private const int Clusters = 4;
+
+    /// <summary>Leaves room within a minute for the first round of each file, which is always sent.</summary>
+    private static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(45);
+
+    private readonly Lock _reporting = new();
+    private readonly TimeSpan? _budget;
     private readonly CampaignSubject _subject;
     private readonly ReproFiles _files;
     private readonly List<KnownIssue> _bugs = [];
@@ -22,6 +33,7 @@ internal sealed class CampaignFixes
     public CampaignFixes(string name, CampaignOrder order)
     {
         (_subject, _files) = (order.Subjects[0], new ReproFiles(order.KnownIssues));
+        _budget = name == CampaignCatalogue.PullRequest ? PullRequestBudget : null;
         if (name is not (CampaignCatalogue.Soak or CampaignCatalogue.CrashSweep)
             && order.Shard.Number == order.Shard.Count)
             _bugs = HarmOrder.Sort(order.KnownIssues.Fixed);
@@ -32,47 +44,76 @@ internal sealed class CampaignFixes
     {
         if (_bugs.Count == 0)
             return;
-        var files = _bugs.Select(issue => (Issue: issue, File: _files.FindRequests(issue))).ToList();
-        var results = files.Where(one => one.File is null).Select(one => DescribeUnsent(one.Issue)).ToList();
-        if (results.Count < files.Count)
-            await output.WriteLineAsync($"\nsending the request files of fixed bugs ({files.Count - results.Count})");
+        var sent = (
+            from issue in _bugs
+            let file = _files.FindRequests(issue)
+            where file is not null
+            orderby file.Rounds
+            select (Issue: issue, File: file)).ToList();
+        if (sent.Count > 0)
+            await output.WriteLineAsync($"\nsending the request files of fixed bugs ({sent.Count})");
         await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error);
-        var settings = _subject.Setup.ApplyTo(ScenarioOptions.Usual);
-        var sent = files.Where(one => one.File is not null);
-        foreach (var (issue, file) in sent)
-        {
-            var result = await ConfirmAsync(() => RequestTrial.RunAsync(file!, _subject.Node, settings, null, stop), stop);
-            results.Add(Describe(issue, result));
-            foreach (var line in stop.IsCancellationRequested ? [] : results[^1].ListLines(isWhole: true))
-                await output.WriteLineAsync($"  {PrintableText.Of(line)}");
-        }
+        var (results, clock) = (new Dictionary<string, FixedBug>(StringComparer.Ordinal), Stopwatch.StartNew());
+        var setups = sent.GroupBy(one => RequestCluster.DescribeSetup(one.File), StringComparer.Ordinal);
+        await Parallel.ForEachAsync(
+            setups.OrderByDescending(same => same.Count()),
+            new ParallelOptions { MaxDegreeOfParallelism = Clusters },
+            async (same, _) => await SendAsync([.. same], clock, Report, stop));
+        FixedBugs.Write(folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
 
-        FixedBugs.Write(folder.Root, results);
+        void Report(FixedBug bug)
+        {
+            lock (_reporting)
+            {
+                results[bug.Id] = bug;
+                foreach (var line in stop.IsCancellationRequested ? [] : bug.ListLines(isWhole: true))
+                    output.WriteLine($"  {PrintableText.Of(line)}");
+            }
+        }
     }
 
     /// <summary>Files share a node to save its start, so a failure counts only if it repeats on a new one.</summary>
-    internal static async Task<ReproResult> ConfirmAsync(Func<Task<ReproResult>> send, CancellationToken stop)
+    internal static async Task<ReproResult> ConfirmAsync(Func<bool, Task<ReproResult>> send, CancellationToken stop)
     {
-        var first = await TryAsync();
+        var first = await TryAsync(isFirst: true);
         if (first.Verdict == Verdict.Valid)
             return first;
-        var second = await TryAsync();
+        var second = await TryAsync(isFirst: false);
         return second.Verdict == Verdict.Valid
             ? second with { Reason = $"{second.Reason} on a new node; at the first try, {first.Reason}" }
             : second;
 
-        async Task<ReproResult> TryAsync()
+        async Task<ReproResult> TryAsync(bool isFirst)
         {
             try
             {
                 stop.ThrowIfCancellationRequested();
-                return await send();
+                return await send(isFirst);
             }
-            catch (Exception failure)
-                when (failure is ClusterException or NodeFlagsException or BadInputException || stop.IsCancellationRequested)
+            catch (Exception failure) when (stop.IsCancellationRequested
+                || failure is ClusterException or NodeFlagsException or PlanException or BadInputException)
             {
                 return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
             }
+        }
+    }
+
+    /// <summary>Each file may take an equal part of the time that is left. A second try gets all its rounds.</summary>
+    private async Task SendAsync(
+        List<(KnownIssue Issue, RequestFile File)> files, Stopwatch clock, Action<FixedBug> report,
+        CancellationToken stop)
+    {
+        await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioOptions.Usual));
+        foreach (var (at, (issue, file)) in files.Index())
+        {
+            var share = (_budget - clock.Elapsed) / (files.Count - at);
+            report(Describe(issue, await ConfirmAsync(TryAsync, stop)));
+
+            Task<ReproResult> TryAsync(bool isFirst) => new RequestTrial(file, cluster)
+            {
+                OtherBugs = _files.FindOtherBugs(issue),
+                TimeLimit = (isFirst ? share : null) ?? TimeSpan.MaxValue,
+            }.RunAsync(stop);
         }
     }
 

@@ -37,6 +37,12 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
 
+    /// <summary>The signatures of the other open bugs; null for a file without an entry.</summary>
+    public HashSet<string>? FindOtherBugs(KnownIssue issue) => known.Listed.Any(one => one.Id == issue.Id)
+        ? known.Issues.Where(one => one.Id != issue.Id).SelectMany(one => one.Signature)
+            .ToHashSet(StringComparer.Ordinal)
+        : null;
+
     /// <summary>Reads the files now, so that a mistake in the last does not end a command after an hour.</summary>
     /// <returns>Their warnings.</returns>
     public List<string> Check(List<KnownIssue> issues)

@@ -44,10 +44,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         if (requests is null && issue is { Explanations.IsEmpty: true, MatchesBySymptom: false })
             return new(Verdict.Unknown, "no run could recognize it: give its entry \"explains\"");
         using var heartbeat = Announce(name);
-        var settings = Setup.ApplyTo(ScenarioOptions.Usual);
-        return requests is null
-            ? await RepeatScenarioAsync(issue, stop)
-            : await RequestTrial.RunAsync(requests, Template.Subject, settings, Repeat, stop);
+        if (requests is null)
+            return await RepeatScenarioAsync(issue, stop);
+        await using var cluster = new RequestCluster(Template.Subject, Setup.ApplyTo(ScenarioOptions.Usual));
+        var trial = new RequestTrial(requests, cluster) { Rounds = Repeat, OtherBugs = Files.FindOtherBugs(issue) };
+        return await trial.RunAsync(stop);
     }
 
     public async Task<ReproResult> RunWithoutAsync(

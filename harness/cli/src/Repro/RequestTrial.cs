@@ -1,41 +1,59 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Clusters;
-using Elastickv.Jepsen.Harness.Clusters.Processes;
-using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Repro;
 
-/// <summary>Sends a request file to a new node, round after round, until a reply is wrong.</summary>
-internal sealed class RequestTrial(RequestFile file, RequestHost host)
+/// <summary>Sends a request file, round after round, until a reply is wrong.</summary>
+internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 {
-    private const int MaxMissesInARow = 10, MaxReply = 300;
+    private const int MaxMissesInARow = 10, MaxReply = 300, MaxLines = 40;
+    private const string AnyError = """{"error":""}""";
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
+    private readonly Stopwatch _clock = new();
     private bool _hasLostAnswer;
 
+    /// <summary>How many rounds must pass; null for what the file says.</summary>
+    public int? Rounds { get; init; }
+
+    /// <summary>After this time, the rounds that have passed are enough.</summary>
+    public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
+
+    /// <summary>The signatures that the model lets pass; null if the file alone decides, as without an entry.</summary>
+    public IReadOnlySet<string>? OtherBugs { get; init; }
+
     /// <exception cref="ClusterException">The node does not start.</exception>
-    public static async Task<ReproResult> RunAsync(
-        RequestFile file, RunSubject build, PlanSettings settings, int? rounds, CancellationToken stop)
+    public async Task<ReproResult> RunAsync(CancellationToken stop)
     {
-        using var disk = TemporaryFolder.Create("repro");
-        await using var host = new RequestHost(file, build, settings, disk.Path);
-        return await new RequestTrial(file, host).RepeatAsync(rounds ?? file.Rounds, stop);
+        ReproResult? result = null;
+        try
+        {
+            return result = await RepeatAsync(Rounds ?? file.Rounds, stop);
+        }
+        finally
+        {
+            await cluster.ReleaseAsync(isReusable: result?.Verdict == Verdict.Valid);
+        }
     }
 
     private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
 
+    private static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
+        ? lines
+        : [.. lines.Take(MaxLines / 2), $"... {lines.Count - MaxLines} more lines", .. lines.TakeLast(MaxLines / 2)];
+
     private async Task<ReproResult> RepeatAsync(int needed, CancellationToken stop)
     {
         var (clean, misses) = (0, 0);
-        for (var round = 1; clean < needed; round++)
+        for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
         {
             var result = await SendRoundAsync(round, stop);
             if (result.Verdict == Verdict.Invalid && !_hasLostAnswer)
@@ -64,17 +82,24 @@ internal sealed class RequestTrial(RequestFile file, RequestHost host)
 
     private async Task<ReproResult> SendRoundAsync(int round, CancellationToken stop)
     {
-        var (lines, hasRaced, space) = (new List<string>(), true, Placeholders.FormatNamespace(round));
+        var (lines, hasRaced, space, host) = (new List<string>(), true, cluster.NextNamespace(), cluster.Open(file));
+
+        // A file that a comparison wrote has the replies of its base, right or not.
+        var model = OtherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new RoundModel(space, OtherBugs);
         foreach (var row in file.DrawRound(round))
         {
             lines.Add($"> {RequestRow.Fill(row.Text, space)}");
+            var began = _clock.Elapsed;
             var sent = await host.SendAsync(row, space, stop);
+
+            // The first row also waits for the start of the cluster.
+            _clock.Start();
             var exit = await host.FindExitAsync(waits: sent.Lost is not null, stop);
             _hasLostAnswer = exit is not null || sent.Lost is not null;
             if (exit is not null)
                 return End(Verdict.Invalid, "the node exited", exit);
             if (sent.Lost?.Loss is { } loss)
-                return End(Verdict.Unknown, "a request got no answer", loss);
+                return End(row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, "a request got no answer", loss);
             var reply = sent.Json;
             hasRaced &= sent.Overlapped;
             if (row.HalfCloses && ReplyPattern.HasError(reply))
@@ -86,12 +111,25 @@ internal sealed class RequestTrial(RequestFile file, RequestHost host)
                     : End(verdict, "a request failed", Format(reply));
             }
 
+            // A request that may fail can be refused, but a node that breaks on it has proved nothing.
+            if (model is not null && sent.Sides is [[{ IsServerError: true }]] && row.Right is [] or [AnyError])
+                return End(Verdict.Unknown, "a request failed", Format(reply));
+            model?.Add(sent, began, _clock.Elapsed);
             if (row.Sides is not [[{ IsSleep: true }]])
                 lines.Add($"  {TextLayout.Clip(Format(reply))}");
 
             ReproResult End(Verdict outcome, string reason, string actual) => new(outcome, reason)
             {
-                Details = [.. lines, $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],
+                Details =
+                    [.. Shorten(lines), $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],
+            };
+        }
+
+        if (model?.FindViolation() is { } violation)
+        {
+            return new(Verdict.Invalid, "the replies contradict each other")
+            {
+                Details = [.. Shorten(lines), $"The model says: {violation}"],
             };
         }
 

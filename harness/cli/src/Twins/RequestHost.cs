@@ -23,7 +23,7 @@ internal sealed class RequestHost : IAsyncDisposable
 
     public RequestHost(RequestFile file, RunSubject build, PlanSettings settings, string folder)
     {
-        settings = settings with
+        settings = file.Settings.Aggregate(settings, SettingTable.Add) with
         {
             Unencrypted = !file.IsEncrypted && !file.IsAdmin,
             Groups = file.Groups ?? settings.Groups,

@@ -21,7 +21,7 @@ internal sealed class FixedBugTests
     public async Task<Verdict> A_failure_must_repeat_on_a_new_node(Verdict first, Verdict second)
     {
         var results = new Queue<ReproResult>([new(first, ""), new(second, "")]);
-        return (await CampaignFixes.ConfirmAsync(() => Task.FromResult(results.Dequeue()), default)).Verdict;
+        return (await CampaignFixes.ConfirmAsync(_ => Task.FromResult(results.Dequeue()), default)).Verdict;
     }
 
     [TestCase(true, ExpectedResult = "rollout-quiet duplicate-forward u-63")]

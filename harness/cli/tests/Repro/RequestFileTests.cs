@@ -18,6 +18,8 @@ internal sealed class RequestFileTests
     [TestCase("GET k => {} not -1", Busy, ExpectedResult = Verdict.Unknown)]
     [TestCase("""GET k => 1 not {"error":"BUSY"}""", Busy, ExpectedResult = Verdict.Invalid)]
     [TestCase("""GET k => {"a":1}""", """{"a":1,"b":2}""", ExpectedResult = Verdict.Valid)]
+    [TestCase("""DBSIZE => {"at-least":5}""", "5", ExpectedResult = Verdict.Valid)]
+    [TestCase("""DBSIZE => {"at-least":5}""", "4", ExpectedResult = Verdict.Invalid)]
     [TestCase("INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Unknown)]
     [TestCase("~INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Valid)]
     [TestCase("~INCR k || INCR k", $"[{Busy},{Busy}]", ExpectedResult = Verdict.Unknown)]
@@ -29,6 +31,11 @@ internal sealed class RequestFileTests
     [TestCase("""{"a":{"b":2},"error":4}""", ExpectedResult = """{"a":{"b":2},"error":4}""")]
     public string? A_wrong_reply_is_shown_with_the_fields_that_its_row_checks(string reply) =>
         RequestFile.Parse("""GET k => {"a":{"b":1}}""", "f").Rows[0].Narrow(JsonNode.Parse(reply), "x")?.ToJsonString();
+
+    [TestCase("timeout", ExpectedResult = true)]
+    [TestCase("no connection", ExpectedResult = false)]
+    public bool Only_the_named_lack_of_an_answer_proves_the_bug(string reason) =>
+        RequestFile.Parse("""GET k => 1 not {"no-answer":"timeout"}""", "f").Rows[0].IsWrongLoss(reason);
 
     [Test]
     public void Separators_in_quotes_are_text_and_deeper_lines_continue_a_row()
