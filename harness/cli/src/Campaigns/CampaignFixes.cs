@@ -50,7 +50,7 @@ internal sealed class CampaignFixes
             where file is not null
             orderby file.Rounds
             select (Issue: issue, File: file)).ToList();
-        if (sent.Count > 0)
+        if (sent.Count > 0 && !stop.IsCancellationRequested)
             await output.WriteLineAsync($"\nsending the request files of fixed bugs ({sent.Count})");
         await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error);
         var (results, clock) = (new Dictionary<string, FixedBug>(StringComparer.Ordinal), Stopwatch.StartNew());

@@ -82,6 +82,8 @@ internal static class IssueReport
 
         if (issue.Reproduction?.Seen is { } seen)
             yield return $"Seen on the real node: {Markdown.Text(seen)}.";
+        else
+            yield return "This reproduction has not yet shown the bug on the real node.";
     }
 
     private static IEnumerable<string> Describe(RequestRow row)

@@ -61,7 +61,8 @@ public sealed class ReleasedStoresTests : IDisposable
 
         Assert.That(FindLostFields(stored, await File.ReadAllTextAsync(path)), Is.Empty);
         Assert.That(
-            await File.ReadAllTextAsync(Run.Summary), Does.Contain("new, 4 of 4 against 0 of 4: cleartext: store"));
+            await File.ReadAllTextAsync(Run.Summary),
+            Does.Contain("new (your change: 4 of 4 runs; base: 0 of 4): cleartext: store"));
         Assert.That(ReadReportContent(), Does.Contain("Worse than the base build"));
     }
 

@@ -38,8 +38,8 @@ internal sealed class PairedRunsTests
         Assert.That(
             result.Causes.Select(cause => $"{cause}"),
             Is.EqualTo(
-                ["new, 4 of 4 against 0 of 4: stale-read",
-                    "also in the base, 1 of 1 against 2 of 2: node-down: panic"]));
+                ["new (your change: 4 of 4 runs; base: 0 of 4): stale-read",
+                    "also in the base (your change: 1 of 1 runs; base: 2 of 2): node-down: panic"]));
     }
 
     [TestCase(true, Verdict.Valid)]

@@ -171,7 +171,7 @@ internal sealed class SeriesTests : IDisposable
         var merged = CampaignMerge.Read([folder.Root], []);
 
         Assert.That(merged.Verdict, Is.EqualTo(verdict));
-        Assert.That(CampaignConclusion.Of(merged, ""), Does.Contain("4 of 4 against 1 of 4"));
+        Assert.That(CampaignConclusion.Of(merged, ""), Does.Contain("4 of 4 runs; base: 1 of 4"));
     }
 
     [Test]

@@ -26,7 +26,7 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
     {
         CauseStatus.New => "new",
         CauseStatus.MoreFrequent => "more frequent",
-        CauseStatus.MoreDamage => $"more damage ({Candidate.Findings} findings against {Base.Findings})",
+        CauseStatus.MoreDamage => $"more damage, {Candidate.Findings} findings where the base has {Base.Findings}",
         CauseStatus.NotFixed => "not fixed",
         CauseStatus.Fixed => "fixed",
         CauseStatus.Shared => "also in the base",
@@ -35,8 +35,8 @@ public sealed record ComparedCause(string Signature, CauseStatus Status, Tally C
         _ => "unknown",
     };
 
-    /// <summary>The status and the counts, as in <c>new, 4 of 4 against 0 of 4</c>.</summary>
-    public string FormatStatus() => $"{Words}, {Candidate} against {Base}";
+    /// <summary>The status and the counts, as in <c>new (your change: 4 of 4 runs; base: 0 of 4)</c>.</summary>
+    public string FormatStatus() => $"{Words} (your change: {Candidate} runs; base: {Base})";
 
     public override string ToString() => $"{FormatStatus()}: {PrintableText.Of(Signature)}"
         + (Known is null ? "" : $" ({PrintableText.Of(IssueReference.Parse(Known).Id)})");
