@@ -66,12 +66,13 @@ internal static class IssueReport
         yield return Markdown.Block([command], "sh");
         if (files.FindRequests(issue) is { } file)
         {
-            yield return $"It sends these requests to one {(file.IsEncrypted ? "" : "un")}encrypted node"
+            yield return $"It sends these requests to {DescribeTarget(file)}"
                 + (file.Groups > 1 ? $" with {file.Groups} Raft groups" : "")
                 + string.Concat(file.NodeArguments.Select(argument => $", {Markdown.Code(argument)}"))
+                + string.Concat(file.Settings.Select(setting => $", with the setting {Markdown.Code(setting)}"))
                 + (file.Rows.Exists(row => row.Sides.Count > 1) ? ". Those joined by `||` are sent at once." : ".");
-            yield return Markdown.Block(
-                file.Rows.SelectMany(Describe).Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
+            yield return Markdown.Block(RequestTrial.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
+                .Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
         }
         else
         {
@@ -85,6 +86,13 @@ internal static class IssueReport
         else
             yield return "This reproduction has not yet shown the bug on the real node.";
     }
+
+    private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch
+    {
+        _ when file.IsAdmin => "the cluster of `START NODES GROUPS`",
+        var state when file.Route == Route.Direct => $"one {state} node",
+        var state => $"the last node of an {state} cluster whose first group n1 leads",
+    };
 
     private static IEnumerable<string> Describe(RequestRow row)
     {

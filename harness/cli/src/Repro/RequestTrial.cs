@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Cli.Repro;
 /// <summary>Sends a request file, round after round, until a reply is wrong.</summary>
 internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 {
-    private const int MaxMissesInARow = 10, MaxReply = 300, MaxLines = 40;
+    private const int MaxMissesInARow = 10, MaxReply = 300, MaxLines = 60;
     private const string AnyError = """{"error":""}""";
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -46,7 +46,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
 
     private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
 
-    private static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
+    /// <summary>Leaves out the middle of a round that repeats a row many times.</summary>
+    internal static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
         ? lines
         : [.. lines.Take(MaxLines / 2), $"... {lines.Count - MaxLines} more lines", .. lines.TakeLast(MaxLines / 2)];
 

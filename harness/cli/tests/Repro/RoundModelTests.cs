@@ -20,7 +20,7 @@ internal sealed class RoundModelTests
         GetObject {"Bucket":"b.ns","Key":"b"} => {"body":"v"} or {"error":"NoSuchKey"}
         """;
 
-    private const string Emptied = "SADD s.ns a\nSREM s.ns a\nEXISTS s.ns => 0 or 1";
+    private const string Hidden = "SET k.ns v\nSET k.ns w NX GET => {}";
     private const string Missing = "{'status':404,'error':{'Code':'NoSuchKey'}}";
 
     [TestCase(Race, "['OK','OK'] ['OK','OK'] '2'", ExpectedResult = false)]
@@ -34,13 +34,13 @@ internal sealed class RoundModelTests
     [TestCase("INCR n.ns => 7", "7", ExpectedResult = false)]
     [TestCase("INCR shared => {}", "7", ExpectedResult = false)]
     [TestCase("EVAL script 0\nINCR n.ns => {}", "1 7", ExpectedResult = false)]
-    [TestCase(Emptied, "1 1 1", ExpectedResult = true)]
+    [TestCase(Hidden, "'OK' null", ExpectedResult = true)]
     public bool Replies_that_each_row_allows_must_also_fit_together(string rows, string replies) =>
         Check(rows, replies) is not null;
 
     [Test]
     public void Another_open_bug_is_let_pass() =>
-        Assert.That(Check(Emptied, "1 1 1", "redis-incompatible: an emptied set is not deleted"), Is.Null);
+        Assert.That(Check(Hidden, "'OK' null", "redis-incompatible: SET NX GET returns the wrong reply"), Is.Null);
 
     /// <param name="replies">The last reply of each side of each row.</param>
     private static string? Check(string rows, string replies, params string[] otherBugs)
