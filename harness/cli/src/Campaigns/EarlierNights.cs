@@ -14,7 +14,7 @@ internal static class EarlierNights
 {
     private const int MaxRuns = 5_000;
 
-    /// <summary>The runs of this shard, beginning with those of fixed bugs and those that have waited longest.</summary>
+    /// <summary>The runs of this shard: first those of fixed bugs, then those that have waited longest.</summary>
     public static async Task<ImmutableArray<CampaignRun>> SortAsync(
         CampaignOrder order, TextWriter output, CancellationToken stop)
     {

@@ -24,7 +24,8 @@ internal static class DoctorCommand
         };
         var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store, binary };
         command.SetAction((parsed, stop) => ExamineAsync(
-            parsed.GetValue(binary), parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output, stop));
+            parsed.GetValue(binary), parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output,
+            stop));
         return command;
     }
 

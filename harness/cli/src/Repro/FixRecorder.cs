@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Cli.Repro;
 internal static class FixRecorder
 {
     /// <summary>Returns the lines to print.</summary>
-    /// <exception cref="BadInputException">There is no project, or its lists lack an id. Nothing is written.</exception>
+    /// <exception cref="BadInputException">There is no project, or its lists lack an id.</exception>
     public static List<string> Record(ProjectFile? project, string[] typed)
     {
         if (project is null)

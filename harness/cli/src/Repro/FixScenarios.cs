@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Repro;
 
-/// <summary>What a fix must pass after its reproduction: the scenarios that test what the changed code is for.</summary>
+/// <summary>What a fix must pass after its reproduction: scenarios that test what the changed code is for.</summary>
 internal static class FixScenarios
 {
     private const string Redis = "dense-redis", Aws = "dense-aws", Cluster = "dense-cluster", Groups = "dense-groups";

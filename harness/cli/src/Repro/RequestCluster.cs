@@ -17,7 +17,8 @@ internal sealed class RequestCluster(RunSubject build, PlanSettings settings) : 
     /// <summary>The same text for files that can share a cluster.</summary>
     public static string DescribeSetup(RequestFile file) => file.IsAdmin || file.SharesNames
         ? file.Source
-        : string.Join('\n', [$"{file.Route} {file.Groups} {file.IsEncrypted}", .. file.NodeArguments, .. file.Settings]);
+        : string.Join(
+            '\n', [$"{file.Route} {file.Groups} {file.IsEncrypted}", .. file.NodeArguments, .. file.Settings]);
 
     public string NextNamespace() => Placeholders.FormatNamespace(++_rounds);
 

@@ -32,7 +32,7 @@ internal static class ReferenceDefault
         if (!build.IsNamed)
         {
             throw new BadInputException(
-                "--bisect needs the build of each commit: add --node-binary or --image. Older commits lack jepsen.json.");
+                "--bisect needs each commit's build: add --node-binary or --image. Older commits lack jepsen.json.");
         }
     }
 
