@@ -147,8 +147,8 @@ sensitivity: build ## Measure how often each planted defect is found over SEEDS;
 	  $(call option,--driver,DRIVER) $(call option,--store,STORE)
 
 mutants: ## Mutation-test the checker into artifacts/mutants/report.html; AREA=Disks/Nonces, SAMPLE=600, SURVIVORS=1
-	@.ci/mutants artifacts/mutants $(call option,--area,AREA) $(call option,--sample,SAMPLE) $(call option,--seed,SEED) $(call option,--patience,PATIENCE) \
-	  $(call option,--filter,TESTS) $(call switch,--survivors,SURVIVORS)
+	@TESTS=$(call text,TESTS) .ci/mutants artifacts/mutants $(call option,--area,AREA) $(call option,--sample,SAMPLE) $(call option,--seed,SEED) $(call option,--patience,PATIENCE) \
+	  $(call switch,--survivors,SURVIVORS)
 
 soak: build ## Run rollouts without a defect over SEEDS; every one must be valid
 	@bad=0; for seed in $(SEEDS); do code=0; $(JEPSEN) rollout --seed $$seed --name soak $(call option,--driver,DRIVER) $(call option,--store,STORE) >/dev/null 2>&1 || code=$$?; \

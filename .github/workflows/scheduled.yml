@@ -60,7 +60,8 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
-      - run: make mutants
+      # A new sample each day, with enough time for a mutant to meet the recordings.
+      - run: make mutants SAMPLE=150 PATIENCE=40 SEED="$GITHUB_RUN_NUMBER"
       - if: always()
         uses: actions/upload-artifact@v4
         with:

@@ -12,7 +12,7 @@ internal static class CommandLine
     public static int Run(string[] arguments, TextWriter output, TextWriter error, CancellationToken stop)
     {
         var planted = new Option<DirectoryInfo>("--planted") { Description = "The folder with Stryker's mutated assembly and its reports.", Required = true };
-        var tests = new Option<FileInfo>("--tests") { Description = "The assembly of the tests.", Required = true };
+        var tests = new Option<FileInfo[]>("--tests") { Description = "An assembly of tests; may be repeated.", Required = true };
         var reasons = new Option<DirectoryInfo>("--reasons") { Description = "The folder with the recorded reasons why mutants survive.", Required = true };
         var folder = new Option<DirectoryInfo>("--output") { Description = "The folder for outcomes and reports.", Required = true };
         var areas = new Option<string[]>("--area") { Description = "Only these folders or files below checker/src.", AllowMultipleArgumentsPerToken = true };
@@ -26,7 +26,9 @@ internal static class CommandLine
         command.SetAction(parsed =>
         {
             var settings = new Settings(
-                parsed.GetRequiredValue(planted).FullName, parsed.GetRequiredValue(tests).FullName, parsed.GetRequiredValue(reasons).FullName, parsed.GetRequiredValue(folder).FullName,
+                parsed.GetRequiredValue(planted).FullName,
+                Array.ConvertAll(parsed.GetRequiredValue(tests), file => file.FullName),
+                parsed.GetRequiredValue(reasons).FullName, parsed.GetRequiredValue(folder).FullName,
                 parsed.GetValue(areas) ?? [], parsed.GetValue(sample), parsed.GetValue(seed), parsed.GetValue(patience), new Regex(parsed.GetRequiredValue(filter)), parsed.GetValue(survivors),
                 parsed.GetValue(workers));
             if (settings is not { Sample: > 0, Patience: > 0, Workers: > 0 })

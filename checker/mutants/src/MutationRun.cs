@@ -65,19 +65,20 @@ internal sealed class MutationRun(Settings settings, TextWriter output)
         if (File.Exists(rewired))
             return rewired;
         Directory.CreateDirectory(Path.GetDirectoryName(rewired)!);
-        Rewiring.Write(mutated, Path.GetDirectoryName(settings.Tests)!, rewired + ".new");
+        Rewiring.Write(mutated, Path.GetDirectoryName(settings.Tests[0])!, rewired + ".new");
         File.Move(rewired + ".new", rewired);
         return rewired;
     }
 
-    /// <summary>Measured once for the same mutants, tests and filter.</summary>
+    /// <summary>Measured once for the same mutants, tests, filter and patience.</summary>
     private Coverage Covered(Crew crew, string rewired)
     {
         var file = Path.Combine(settings.Output, "coverage.jsonl");
-        var stamp = JsonSerializer.Serialize($"{Convert.ToHexString(SHA256.HashData([.. File.ReadAllBytes(rewired), .. File.ReadAllBytes(settings.Tests)]))} {settings.Filter}");
+        var digest = SHA256.HashData([.. settings.Tests.Prepend(rewired).SelectMany(File.ReadAllBytes)]);
+        var stamp = JsonSerializer.Serialize($"{Convert.ToHexString(digest)} {settings.Filter} {settings.Patience}");
         if (File.Exists(file) && File.ReadAllLines(file) is [var known, var of] && of == stamp)
             return JsonSerializer.Deserialize<Coverage>(known)!;
-        var coverage = Coverage.Measure(crew, settings.Filter);
+        var coverage = Coverage.Measure(crew, settings.Filter, settings.Patience);
         File.WriteAllLines(file, [JsonSerializer.Serialize(coverage), stamp]);
         return coverage;
     }

@@ -8,7 +8,7 @@ using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
 
-if (args is not [TestHost.Verb, var tests, var mutated])
+if (args is not [TestHost.Verb, var mutated, .. var tests])
     return CommandLine.Run(args, Console.Out, Console.Error, stop.Token);
 
 var replies = Console.Out;

@@ -17,13 +17,13 @@ internal sealed record Part(string Area, int Population, IReadOnlyList<Mutant> D
     public double Bar => Critical.Any(critical => $"{Area}/".StartsWith($"{critical}/", StringComparison.Ordinal)) ? 0.95 : 0.85;
 
     /// <summary>A simple random sample of each area. A mutant's lot hangs on its id and the seed only, so a change elsewhere leaves the sample as it was.</summary>
-    /// <param name="areas">None for the whole and the critical parts.</param>
+    /// <param name="areas">None for the whole, the critical parts and the explanations.</param>
     /// <param name="sample">How many of each, at the most.</param>
     /// <exception cref="InvalidDataException">An area has no mutant.</exception>
     public static List<Part> Draw(IEnumerable<Mutant> mutants, string[] areas, int sample, int seed)
     {
         var shuffled = mutants.OrderBy(mutant => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {mutant.Id}")))).ToList();
-        return [.. (areas.Length > 0 ? areas : ["", .. Critical]).Select(area => shuffled.FindAll(mutant => mutant.IsIn(area)) is { Count: > 0 } all
+        return [.. (areas.Length > 0 ? areas : ["", .. Critical, "Explanations"]).Select(area => shuffled.FindAll(mutant => mutant.IsIn(area)) is { Count: > 0 } all
             ? new Part(area, all.Count, [.. all.Take(sample)])
             : throw new InvalidDataException($"checker/src/{area} has no mutant: name a folder or a file below checker/src, such as Disks/Nonces."))];
     }

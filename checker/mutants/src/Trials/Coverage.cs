@@ -9,19 +9,20 @@ namespace Elastickv.Jepsen.Mutants.Trials;
 /// <param name="AtLoad">The numbers of the mutants that static constructors reach.</param>
 internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
 {
-    /// <summary>About half a second: more than one test gets of a mutant's time.</summary>
+    /// <summary>About half a second: more than one test gets of each second of a mutant's time.</summary>
     private const long MostSteps = 100_000_000;
 
     /// <summary>Runs once every test whose full name the filter finds something in.</summary>
     /// <exception cref="InvalidDataException">There is no such test, or one fails: it would seem to notice every mutant.</exception>
-    public static Coverage Measure(Crew crew, Regex filter)
+    public static Coverage Measure(Crew crew, Regex filter, double patience)
     {
         var survey = crew.First.Ask(new Request(Test: null));
         var names = survey.Tests.Where(test => filter.IsMatch(test.FullName)).ToList();
         if (names.Count == 0)
             throw new InvalidDataException($"none of {survey.Tests.Length} tests has \"{filter}\" in its name: use part of a test's name, or no filter.");
         var replies = new ConcurrentDictionary<TestName, Reply>();
-        crew.Do("tests", names, (worker, name) => replies[name] = worker.Ask(new Request(name, Steps: MostSteps) { Covers = true }));
+        var steps = (long)(MostSteps * Math.Max(1, patience));
+        crew.Do("tests", names, (worker, name) => replies[name] = worker.Ask(new Request(name, Steps: steps) { Covers = true }));
         var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant; fix that first: {replies[name].Message?.Trim()}").ToList();
         return failures.Count == 0
             ? new Coverage([.. names.Select(name => new CoveringTest(name, replies[name].Steps, replies[name].Seconds, replies[name].Reached, replies[name].Ending == Ending.CutOff))], [.. survey.Reached])

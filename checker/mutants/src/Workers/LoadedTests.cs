@@ -9,11 +9,19 @@ using NUnit.Framework.Internal;
 namespace Elastickv.Jepsen.Mutants.Workers;
 
 /// <summary>The tests and the mutated code, with static fields of their own. NUnit runs them, a class being looked at when it is first needed.</summary>
-/// <param name="tests">The file of the tests' assembly.</param>
+/// <param name="tests">The files of the tests' assemblies.</param>
 /// <param name="mutated">The file of the rewired assembly, named as the one it stands for.</param>
-internal sealed class LoadedTests(string tests, string mutated) : AssemblyLoadContext
+internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoadContext
 {
     private readonly Dictionary<string, (NUnitTestAssemblyRunner Runner, List<ITest> Cases)> _fixtures = [];
+
+    private readonly List<string> _own =
+    [
+        mutated,
+        .. tests,
+        .. tests.SelectMany(file => Directory.GetFiles(Path.GetDirectoryName(file)!, "?lastickv??epsen*.dll"))
+            .Where(file => Path.GetFileName(file) != Path.GetFileName(typeof(MutantSwitch).Assembly.Location)),
+    ];
 
     /// <summary>Runs every static constructor of the mutated code, so that no mutant that is switched on later leaves its mark in a static field.</summary>
     public void Initialize()
@@ -23,14 +31,19 @@ internal sealed class LoadedTests(string tests, string mutated) : AssemblyLoadCo
     }
 
     public TestName[] List() =>
-        [.. Cases(Runner([]).LoadedTest!).GroupBy(test => test.ClassName!).SelectMany(fixture => fixture.Select((test, place) => new TestName(fixture.Key, place, test.FullName)))];
+    [
+        .. from file in tests
+           from fixture in Cases(Runner(file, []).LoadedTest!).GroupBy(test => test.ClassName!)
+           from test in fixture.Index()
+           select new TestName(fixture.Key, test.Index, test.Item.FullName) { Assembly = file },
+    ];
 
     /// <summary>Builds the cases of a test's class, and gives what runs the test: that answers why it failed, or null.</summary>
     public Func<string?> Prepare(TestName name)
     {
         if (!_fixtures.TryGetValue(name.Fixture, out var fixture))
         {
-            var runner = Runner([name.Fixture]);
+            var runner = Runner(name.Assembly, [name.Fixture]);
             _fixtures[name.Fixture] = fixture = (runner, [.. Cases(runner.LoadedTest!).Where(test => test.ClassName == name.Fixture)]);
         }
 
@@ -39,15 +52,18 @@ internal sealed class LoadedTests(string tests, string mutated) : AssemblyLoadCo
             : null;
     }
 
+    /// <summary>The suite's other assemblies are loaded here too, so that they call the mutated code.</summary>
     protected override Assembly? Load(AssemblyName assemblyName) =>
-        Array.Find([mutated, tests], file => Path.GetFileNameWithoutExtension(file) == assemblyName.Name) is { } own ? LoadFromAssemblyPath(own) : null;
+        _own.Find(file => Path.GetFileNameWithoutExtension(file) == assemblyName.Name) is { } own
+            ? LoadFromAssemblyPath(own)
+            : null;
 
     private Assembly Named(string file) => LoadFromAssemblyName(new AssemblyName(Path.GetFileNameWithoutExtension(file)));
 
-    private NUnitTestAssemblyRunner Runner(List<string> fixtures)
+    private NUnitTestAssemblyRunner Runner(string file, List<string> fixtures)
     {
         var runner = new NUnitTestAssemblyRunner(new DefaultTestAssemblyBuilder());
-        runner.Load(Named(tests), new Dictionary<string, object>
+        runner.Load(Named(file), new Dictionary<string, object>
         {
             [FrameworkPackageSettings.LOAD] = fixtures,
             [FrameworkPackageSettings.RunOnMainThread] = true,

@@ -5,9 +5,9 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Mutants.Workers;
 
 /// <summary>The inside of a worker's process: a line of JSON in, a test, a line of JSON out. It stays warm from mutant to mutant.</summary>
-/// <param name="tests">The file of the tests' assembly.</param>
+/// <param name="tests">The files of the tests' assemblies.</param>
 /// <param name="mutated">The file of the rewired assembly.</param>
-internal sealed class TestHost(string tests, string mutated)
+internal sealed class TestHost(string[] tests, string mutated)
 {
     /// <summary>The first argument of such a process.</summary>
     public const string Verb = "host";
@@ -17,8 +17,12 @@ internal sealed class TestHost(string tests, string mutated)
 
     public void Serve(TextReader input, TextWriter output)
     {
-        var packages = new AssemblyDependencyResolver(tests);
-        AssemblyLoadContext.Default.Resolving += (context, name) => packages.ResolveAssemblyToPath(name) is { } file ? context.LoadFromAssemblyPath(file) : null;
+        foreach (var packages in tests.Select(file => new AssemblyDependencyResolver(file)))
+        {
+            AssemblyLoadContext.Default.Resolving += (context, name) =>
+                packages.ResolveAssemblyToPath(name) is { } file ? context.LoadFromAssemblyPath(file) : null;
+        }
+
         _warm.Initialize();
         var atLoad = MutantSwitch.Reached();
         while (input.ReadLine() is { } line)

@@ -4,10 +4,10 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Mutants.Workers;
 
 /// <summary>A <see cref="TestHost"/> in a process of its own, started when it is needed and again after a mutant has ended it.</summary>
-/// <param name="tests">The file of the tests' assembly.</param>
+/// <param name="tests">The files of the tests' assemblies.</param>
 /// <param name="mutated">The file of the rewired assembly.</param>
 /// <param name="stop">Ends the test under way, with an <see cref="OperationCanceledException"/>.</param>
-internal sealed class WorkerProcess(string tests, string mutated, CancellationToken stop) : IWorker, IDisposable
+internal sealed class WorkerProcess(string[] tests, string mutated, CancellationToken stop) : IWorker, IDisposable
 {
     private const int MostCopies = 150;
     private const int LookEveryMilliseconds = 250;
@@ -76,7 +76,7 @@ internal sealed class WorkerProcess(string tests, string mutated, CancellationTo
 
     private Process Start()
     {
-        var process = Process.Start(new ProcessStartInfo("dotnet", [typeof(TestHost).Assembly.Location, TestHost.Verb, tests, mutated])
+        var process = Process.Start(new ProcessStartInfo("dotnet", [typeof(TestHost).Assembly.Location, TestHost.Verb, mutated, .. tests])
         {
             UseShellExecute = false,
             RedirectStandardInput = true,

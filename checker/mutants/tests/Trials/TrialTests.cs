@@ -53,7 +53,7 @@ public sealed class TrialTests
         var crew = new Crew([new Scripted(_ => new Reply(Ending.Failed) { Tests = [Test("broken", 0).Name], Message = "why" })], TextWriter.Null);
 
         Assert.That(
-            () => Coverage.Measure(crew, new Regex(Mutant.Replacement)),
+            () => Coverage.Measure(crew, new Regex(Mutant.Replacement), patience: 1),
             Throws.TypeOf<InvalidDataException>().With.Message.Match(@"broken.*without a mutant.*why"));
     }
 
