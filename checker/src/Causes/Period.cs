@@ -37,7 +37,7 @@ internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Be
            let fault = begin.Data as FaultBegan
            select new Period(begin.Name, begin.Nodes, begin.Time, end?.Time)
            {
-               Actions = fault?.Actions ?? ReleasedFaults.ActionsOf(begin.Name),
+               Actions = ReleasedFaults.Complete(begin.Name, fault?.Actions),
                FailingPlace = fault?.FailingPlace ?? ReleasedFaults.FindFailingPlace(timeline, begin),
            },
     ];

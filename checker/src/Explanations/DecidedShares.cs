@@ -36,7 +36,9 @@ internal static class DecidedShares
                 sent.Key ? "writes" : "reads",
                 Decided: answered - skipped,
                 Failed: rest.Count - answered,
-                Excused: sent.Count() - rest.Count,
-                skipped);
+                Excused: sent.Count() - rest.Count, skipped)
+            {
+                Loose = rest.Count(one => !one.HasFailed && evidence.LooselyChecked.Contains(one.Completion.Index)),
+            };
     }
 }

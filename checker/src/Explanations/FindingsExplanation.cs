@@ -50,6 +50,9 @@ public sealed record FindingsExplanation : IssueExplanation
         Parameters.Require(AtMost is null or > 0, "\"at-most\" must be 1 or more");
     }
 
+    /// <summary>A trigger may take a replay of the log, which a finding without a key is not worth then.</summary>
+    internal override bool MayExcuse(Finding finding) => Key is null || finding.Key is not null;
+
     internal override void Apply(ExplanationContext context)
     {
         var evidence = context.Evidence;

@@ -70,6 +70,9 @@ public abstract record IssueExplanation
             context, attempt => steps.MetDamage(attempt, accepts) || keys.MetDamage(attempt, accepts));
     }
 
+    /// <inheritdoc cref="LogProofs.FindNewRoutes"/>
+    internal static IEnumerable<TriggerWindow> FindNewRoutes(RunEvidence evidence) => LogProofs.FindNewRoutes(evidence);
+
     /// <summary>Whether a diagnosis names a race that the Raft log proves.</summary>
     internal static bool IsRace(string? diagnosis) =>
         Array.Exists(Enum.GetValues<RaceReason>(), reason => StepEffects.Of(reason) == diagnosis);

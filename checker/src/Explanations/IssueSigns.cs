@@ -32,5 +32,5 @@ internal static class IssueSigns
     /// <summary>A crash counts even where a fault allowed the node to stop. A refusal may have been its duty.</summary>
     private static bool HasStop(NodeDownExplanation down, RunEvidence evidence) =>
         evidence.Share(() => NodeStops.Of(evidence.Run).ToList()).Exists(stop =>
-            stop.Error.IsCrash && down.Signature.Contains(Signatures.Join(Cause.NodeDown, stop.Error.Signature)));
+            stop.Error.IsCrash && down.Lists(Signatures.Join(Cause.NodeDown, stop.Error.Signature)));
 }

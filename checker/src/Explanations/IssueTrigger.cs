@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.IO.Enumeration;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -31,6 +32,11 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>Another trigger, which ends the effect on the same node.</summary>
     public IssueTrigger? Until { get; init; }
 
+    /// <summary>What the fault must do to its nodes, whatever its name.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal FaultEffect? Does { get; init; }
+
     internal static IEnumerable<IssueTrigger> Flatten(IssueTrigger? trigger) =>
         trigger is null ? [] : [trigger, .. Flatten(trigger.During), .. Flatten(trigger.Until)];
 
@@ -41,6 +47,7 @@ public sealed record IssueTrigger(TriggerEvent Event)
         Parameters.Require(
             Event == TriggerEvent.Log ? Line is not null : Line is null,
             "\"line\" and \"event\": \"log\" belong together: give both or neither");
+        Parameters.Require(Does is null || Event == TriggerEvent.Fault, "\"does\" needs \"event\": \"fault\"");
         Parameters.CheckSeconds(Seconds, "seconds");
         Parameters.CheckTexts(Name, "name");
         var names = Event == TriggerEvent.Start ? TriggerEvents.StartReasons : namesOf(Event);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
@@ -20,6 +21,11 @@ public sealed record NodeDownExplanation : IssueExplanation
     /// <summary>Limits the first stop to the nodes and the time of a trigger.</summary>
     public IssueTrigger? When { get; init; }
 
+    /// <summary>The Go functions in which it panics, with whatever message.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<string>? PanicIn { get; init; }
+
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
@@ -27,9 +33,14 @@ public sealed record NodeDownExplanation : IssueExplanation
     internal override void CheckParameters()
     {
         Parameters.CheckPattern(Error, "error");
-        if (Error is null || !Signature.IsEmpty)
+        Parameters.CheckTexts(PanicIn ?? [], "panic-in");
+        if ((Error is null && PanicIn is null or []) || !Signature.IsEmpty)
             Parameters.CheckSignatures(Signature);
     }
+
+    internal bool Lists(string signature) => Signature.Contains(signature)
+        || (signature.StartsWith($"{Cause.NodeDown}: panic", StringComparison.Ordinal)
+            && PanicIn?.Any(function => signature.EndsWith($" in {function}", StringComparison.Ordinal)) == true);
 
     internal override void Apply(ExplanationContext context)
     {
@@ -39,7 +50,7 @@ public sealed record NodeDownExplanation : IssueExplanation
         foreach (var stop in evidence.Stops)
         {
             var (node, signature) = (new StoppedNode(evidence, stop), evidence.SignatureOf(stop));
-            var isOwn = Signature.Contains(signature) || (Error is not null && Parameters.Matches(Error, node.Error));
+            var isOwn = Lists(signature) || (Error is not null && Parameters.Matches(Error, node.Error));
             if (outages.TryContinue(stop, isOwn))
                 continue;
             var logged = evidence.TimeOf(node.FirstReport);
@@ -49,7 +60,7 @@ public sealed record NodeDownExplanation : IssueExplanation
                 context.Decline($"{stop.Node} stopped with its error, but without its trigger");
             else if (isOwn && FitsDisk(context, node))
                 outages.Begin(stop);
-            else if (!isOwn && isTriggered && !evidence.KnownStops.Any(known => known.Signature.Contains(signature)))
+            else if (!isOwn && isTriggered && !evidence.KnownStops.Any(known => known.Lists(signature)))
                 NearMatches.ReportFinding(context, Signature, stop);
         }
     }

@@ -58,7 +58,7 @@ internal sealed class NodeOutages
         // No plan can keep the restart after a crash away from other known bugs. Nor is the node to blame for refusing
         // a sidecar that the suite made in trying to repair it.
         bool IsKnownRefusal(TriggerWindow down) => _evidence.KnownStops.Any(known =>
-                known.Signature.Contains(_evidence.SignatureOf(stop))
+                known.Lists(_evidence.SignatureOf(stop))
                 && StopProofs.Check(known.Proof, new StoppedNode(_evidence, stop)) != false)
             || (stop.Frames.IsEmpty && EventsOf(stop.Node).Any(entry =>
                 entry.Name == RunNote.SidecarRebuilt && entry.Time > down.Begin && entry.Time < stop.Time));

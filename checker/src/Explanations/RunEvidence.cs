@@ -55,6 +55,9 @@ internal sealed class RunEvidence(
     /// <summary>The nodes that a known issue has left unable to serve at the end of the run.</summary>
     public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The completions of the requests that only had to show some mix of stored and sent values.</summary>
+    public HashSet<long> LooselyChecked { get; } = [];
+
     /// <summary>What could not be checked because too much was excused.</summary>
     public List<Untested> NotTested { get; } = [];
 
@@ -76,6 +79,10 @@ internal sealed class RunEvidence(
         ?? (finding.Capture is { } label
             ? TimeOfCapture(label)
             : OperationsOf(finding).Max(operation => (long?)operation.Time) ?? long.MaxValue);
+
+    /// <summary>The time of an event of the history, or of its last.</summary>
+    public long TimeOf(long index) =>
+        run.History.Count == 0 ? 0 : run.History[(int)Math.Min(index, run.History.Count - 1)].Time;
 
     public long TimeOfCapture(string label) =>
         run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == label)?.Time

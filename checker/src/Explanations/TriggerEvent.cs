@@ -37,4 +37,7 @@ public enum TriggerEvent
 
     /// <summary>Different nodes led the Raft groups, whether by a fault or by elections.</summary>
     LeadersApart,
+
+    /// <summary>The route catalog changed, whoever split the range.</summary>
+    NewRoutes,
 }

@@ -37,6 +37,9 @@ internal static class TriggerEvents
                 .Where(entry => entry.Data is KilledAtPoint kill && trigger.HasName(kill.Point.Name))
                 .Select(At),
             TriggerEvent.LeadersApart => FindLeadersApart(timeline),
+            TriggerEvent.NewRoutes => IssueExplanation.FindNewRoutes(evidence).Concat(
+                from split in FindPeriods(Period.Faults(timeline).RemoveAll(fault => fault.Name != "split-range"))
+                select split with { Nodes = [] }),
             TriggerEvent.Snapshot => evidence.Snapshots,
             TriggerEvent.Log => FindLines(trigger.Line!, evidence),
             TriggerEvent.Elected => timeline
@@ -52,7 +55,7 @@ internal static class TriggerEvents
 
         IEnumerable<TriggerWindow> FindPeriods(ImmutableArray<Period> periods) =>
             from period in periods
-            where trigger.HasName(period.Name)
+            where trigger.HasName(period.Name) && (trigger.Does is null || period.Does((FaultActions)trigger.Does))
             select new TriggerWindow(period.Nodes, period.Begin, period.End ?? timeline[^1].Time);
 
         bool HasError(string? text) => Parameters.Matches(trigger.Error, text);

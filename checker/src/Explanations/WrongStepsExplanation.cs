@@ -1,20 +1,28 @@
 using System.Collections.Immutable;
 using System.IO.Enumeration;
+using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Accepts the steps of some names. Checking goes on from the rows that such a step stored, so it hides no other.
+/// Accepts wrong steps by their triggers or their names. Checking goes on from the rows that such a step stored, so it
+/// hides no other.
 /// </summary>
 internal sealed record WrongStepsExplanation : IssueExplanation
 {
     /// <summary>The effect that no name accepts.</summary>
     internal const string Invented = "a value appears that no row held";
 
-    private const string AnyRequest = "many kinds of request";
+    private const string AnyRequest = "many kinds of request", TriggerMark = "triggered by ";
 
     /// <summary>The names, as the causes have them. They may contain <c>*</c>.</summary>
     public ImmutableArray<string> Steps { get; init; } = [];
+
+    /// <summary>
+    /// The triggers: commands with their context and the state of their key. They may contain <c>*</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Requests { get; init; }
 
     internal override ExplanationStage Stage => ExplanationStage.Search;
 
@@ -24,16 +32,30 @@ internal sealed record WrongStepsExplanation : IssueExplanation
 
     internal static bool CanAccept(string step) => !step.EndsWith(Invented, StringComparison.Ordinal);
 
+    internal static string NameTrigger(string request) => TriggerMark + request;
+
     internal override void CheckParameters()
     {
         Parameters.Require(
-            !Steps.IsDefaultOrEmpty, "wrong steps need \"steps\": draft them with the command known-issue");
-        Parameters.CheckTexts(Steps, "steps");
+            !Steps.IsDefaultOrEmpty || Requests is [_, ..],
+            "wrong steps need \"steps\" or \"requests\": draft them with the command known-issue");
+        foreach (var (names, field) in new[] { (Steps, "steps"), (Requests ?? [], "requests") })
+        {
+            Parameters.CheckTexts(names, field);
+            Parameters.Require(
+                names.All(name => name.Any(char.IsLetter)), $"\"{field}\" matches every step: make it specific");
+        }
+
         Parameters.Require(
-            Steps.All(step => step.Any(char.IsLetter)), "\"steps\" matches every step: make it specific");
+            Requests?.Any(name => name.Contains(':', StringComparison.Ordinal)) != true,
+            "\"requests\" names no effect: remove the colon and what follows it, or move the name to \"steps\"");
     }
 
-    internal override void Apply(ExplanationContext context) => AcceptSteps(context, step => CanAccept(step)
-        && Steps.Any(
-            name => name == Generalize(step) || FileSystemName.MatchesSimpleExpression(name, step, ignoreCase: false)));
+    internal override void Apply(ExplanationContext context) => AcceptSteps(context, step =>
+        step.StartsWith(TriggerMark, StringComparison.Ordinal)
+            ? Requests?.Any(name => Matches(NameTrigger(name), step)) == true
+            : CanAccept(step) && Steps.Any(name => name == Generalize(step) || Matches(name, step)));
+
+    private static bool Matches(string name, string step) =>
+        FileSystemName.MatchesSimpleExpression(name, step, ignoreCase: false);
 }

@@ -2,7 +2,7 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>What became of the reads or the writes of one workload.</summary>
 /// <param name="Access"><c>reads</c> or <c>writes</c>.</param>
-/// <param name="Decided">Answered, and checked in full.</param>
+/// <param name="Decided">Answered and checked.</param>
 /// <param name="Failed">Refused or not answered.</param>
 /// <param name="Excused">A known issue explains the failure, or weakened the check of the reply.</param>
 /// <param name="Skipped">Answered, but its checker was quarantined, or could not trust the clocks.</param>
@@ -11,12 +11,19 @@ internal sealed record DecidedShare(string Workload, string Access, long Decided
     /// <summary>The name under which a checker counts the reads that it skipped.</summary>
     public const string SkippedReads = "skipped-reads";
 
+    /// <summary>Those of the decided that only had to show some mix of stored and sent values.</summary>
+    public long Loose { get; init; }
+
     internal long Sent => Decided + Failed + Excused + Skipped;
 
     internal long Percent => Sent == 0 ? 0 : Decided * 100 / Sent;
 
     public DecidedShare Add(DecidedShare other) => new(
-        Workload, Access, Decided + other.Decided, Failed + other.Failed, Excused + other.Excused, Skipped + other.Skipped);
+        Workload, Access, Decided + other.Decided, Failed + other.Failed, Excused + other.Excused,
+        Skipped + other.Skipped)
+    {
+        Loose = Loose + other.Loose,
+    };
 
     public override string ToString() => FormattableString.Invariant($"{Percent} % of {Sent:N0} {Access}");
 }

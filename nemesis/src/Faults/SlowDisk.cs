@@ -27,6 +27,8 @@ public sealed record SlowDisk : DiskFault
         "Stalls a node's disk writes repeatedly, for up to a second at a time. It must not acknowledge a write before "
         + "it is durable.";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.StallsDisks;
+
     /// <summary>How long it waits at a time, in seconds.</summary>
     [JsonRequired]
     public double Seconds

@@ -24,6 +24,8 @@ internal sealed record StallDisk : StallFault
         "Stalls a leader's disk writes until it is healed, while half of the clients wait at least 45 s for answers. "
         + "A write that it refuses for certain must not take effect later.";
 
+    public override FaultTraits Traits => base.Traits | FaultTraits.StallsDisks;
+
     public override bool NeedsVolumes => true;
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) => new SlowDisk().ObstacleOn(machine);

@@ -19,7 +19,7 @@ internal abstract record StallFault : Fault
 
     private bool _hasBegun;
 
-    public sealed override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.Disables;
+    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.RunsAlone | FaultTraits.Disables;
 
     internal sealed override FaultProof Proof => FaultProof.None;
 

@@ -23,4 +23,7 @@ public enum FaultActions
 
     /// <summary>It leaves the other nodes and the links between them alone, so a majority of them can serve.</summary>
     SparesOthers = 1 << 6,
+
+    /// <summary>Writes to their disks wait, and so does their Raft loop.</summary>
+    StallsDisks = 1 << 7,
 }

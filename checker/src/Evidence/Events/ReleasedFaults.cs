@@ -7,7 +7,7 @@ internal static class ReleasedFaults
 {
     private const FaultActions Removes = FaultActions.Disconnects | FaultActions.SparesOthers;
 
-    public static FaultActions ActionsOf(string name) => name switch
+    private static FaultActions ActionsOf(string name) => name switch
     {
         "pause" => Removes | FaultActions.Pauses,
         "partition-halves" or "partition-leader" => Removes | FaultActions.Partitions,
@@ -28,6 +28,10 @@ internal static class ReleasedFaults
         "idle" or "rogue-client" => FaultActions.SparesOthers,
         _ => FaultActions.None,
     };
+
+    /// <summary>Later timelines record what a fault does, but not all of them say that it stalls a disk.</summary>
+    public static FaultActions Complete(string name, FaultActions? recorded) => (recorded ?? ActionsOf(name))
+        | (name is "stall-disk" or "slow-disk" ? FaultActions.StallsDisks : FaultActions.None);
 
     /// <summary>Those timelines name the failing part of a disk only in the note that follows the injection.</summary>
     public static Place? FindFailingPlace(IEnumerable<RunEvent> timeline, RunEvent begin) => begin.Name != "write-error"

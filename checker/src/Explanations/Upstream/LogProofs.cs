@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
+using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -7,7 +8,16 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 internal static class LogProofs
 {
     public static LoggedWrites Read(RunEvidence evidence) => evidence.Share(() => new LoggedWrites(
-        evidence.Run, evidence.Attempts, evidence.Share(() => LogReplay.Of(evidence.Run, evidence.CancellationToken))));
+        evidence.Run,
+        evidence.Attempts,
+        Derived.From(evidence.Run, inputs: null, () => LogReplay.Of(evidence.Run, evidence.CancellationToken))));
+
+    /// <summary>When the Raft log first names each new version of the route catalog.</summary>
+    public static IEnumerable<TriggerWindow> FindNewRoutes(RunEvidence evidence) =>
+        from request in Read(evidence).Replay.Requests.Where(RouteChanges.NamesNewVersion)
+        group Read(evidence).SpanOf(request) by request.RouteVersion into spans
+        let first = spans.MinBy(span => span.After)
+        select new TriggerWindow([], evidence.TimeOf(first.After), evidence.TimeOf(first.Before));
 
     /// <param name="context">Takes what was corrected, and what evidence was missing.</param>
     /// <param name="correct">Corrects the history, and returns how often the bug had the chance to show.</param>

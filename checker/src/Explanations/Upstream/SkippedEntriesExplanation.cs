@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
@@ -29,6 +30,8 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(NewRoutes);
 
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
+
+    internal override bool MayExcuse(Finding finding) => finding.Key is not null;
 
     internal override void Apply(ExplanationContext context)
     {

@@ -19,6 +19,7 @@ internal static class FaultDescription
             FailingPlace = fault.FailingPlace,
             Actions = actions
                 | If(fault.StopsNodes && !fault.RestartsNodes, FaultActions.Pauses)
+                | If(fault.Traits.HasFlag(FaultTraits.StallsDisks), FaultActions.StallsDisks)
                 | If(cuts && !fault.ForcesSnapshot && !fault.RunsAlone, FaultActions.Partitions)
                 | If(fault.DisablesNodes, FaultActions.Disconnects)
                 | If(onlyRemoves || fault.Group == FaultGroup.Clients, FaultActions.SparesOthers),

@@ -49,4 +49,7 @@ public enum FaultTraits
 
     /// <summary>Swarm plans draw it after everything else, so that it changes none of a seed's other faults.</summary>
     DrawnLast = 1 << 14,
+
+    /// <summary>Writes to its nodes' disks wait.</summary>
+    StallsDisks = 1 << 15,
 }

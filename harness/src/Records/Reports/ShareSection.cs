@@ -11,11 +11,12 @@ internal static class ShareSection
     /// <summary>The heading and the rows; nothing for a verdict without shares.</summary>
     public static List<string[]> Rows(RunVerdict verdict) => verdict.Shares.IsEmpty ? [] :
     [
-        ["workload", "sent", "checked", "failed", "excused", "skipped"],
+        ["workload", "sent", "checked", "failed", "excused", "skipped", "loosely"],
         .. verdict.Shares.Select(row => new[]
         {
             $"{row.Workload} {row.Access}", Format(row.Sent), $"{Format(row.Percent)} %",
             Format(row.Failed), Format(row.Excused), Format(row.Skipped),
+            FormattableString.Invariant($"{Math.Ceiling(row.Loose * 1000.0 / Math.Max(1, row.Sent)) / 10} %"),
         }),
     ];
 

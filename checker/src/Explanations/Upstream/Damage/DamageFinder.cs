@@ -44,10 +44,12 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
 
         foreach (var (missed, reason) in FindMissed(commit, position))
         {
-            // A late commit was only possibly missed. Where it was overwritten whole, LostUpdates knows the effect.
+            // A late commit was only possibly missed, so it is not blamed for the damage of dropped rows. Where it was
+            // overwritten whole, LostUpdates knows the effect.
             var overwritten = FindChanged(missed).ToLookup(row =>
                 commit.Stored.Exists(own => own.Key == row && RowName.Of(own).IsData));
-            if (reason == RaceReason.LateCommit && (HasTransactions || !overwritten.Contains(false)))
+            if (reason == RaceReason.LateCommit
+                && (HasTransactions || commit.Dropped.Count > 0 || !overwritten.Contains(false)))
                 continue;
             var since = Math.Min(from, index.SpanOf(missed).After);
             if (rows.IsDamagedBy(position) || CreatesQueueAgain(commit, missed)
@@ -73,7 +75,7 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
         for (var at = Math.Max(0, position - MaxRivals); at < position && commit.Snapshot < commit.Timestamp; at++)
         {
             var missed = rows.Commits[at];
-            if (missed.Timestamp <= commit.Snapshot && !RaceReasons.MayLandBelow(index.Replay, missed, commit))
+            if (missed.Timestamp <= commit.Snapshot && !index.MayLandBelow(missed, commit))
                 continue;
 
             // To miss a write that was acknowledged before the request began is a stale read.

@@ -24,7 +24,7 @@ internal sealed class GroupReplay
         {
             request.Order = order;
             request.Outcome = Rules.Apply(request);
-            request.IsLate = request.Commit <= highestApplied && request.Written.Count > 0;
+            request.HighestBefore = highestApplied;
             if (request.Outcome == RequestOutcome.Applied)
                 highestApplied = Math.Max(highestApplied, request.Commit);
             _highest = Math.Max(_highest, request.Commit);

@@ -45,8 +45,11 @@ internal sealed class LoggedRequest
 
     public RequestOutcome Outcome { get; set; }
 
+    /// <summary>The highest timestamp that its group had applied before it.</summary>
+    public ulong HighestBefore { get; set; }
+
     /// <summary>Whether it wrote rows after its group had applied the same or a higher timestamp.</summary>
-    public bool IsLate { get; set; }
+    public bool IsLate => Commit <= HighestBefore && Written.Count > 0;
 
     /// <summary>Whether it passed the check for conflicts only because a longer name hid a row or lock.</summary>
     public bool OverlookedConflict { get; set; }

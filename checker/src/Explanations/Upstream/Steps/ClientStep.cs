@@ -13,9 +13,15 @@ internal abstract class ClientStep(Call call, int turn)
 
     public abstract bool IsReadOnly { get; }
 
+    /// <summary>Whether its reply says that it has changed something.</summary>
+    public virtual bool ReportsChange => false;
+
     /// <summary>Whether it may use the rows of this key.</summary>
     public abstract bool Names(string owner);
 
     /// <summary>Compares its reply, and the rows that it left, with those that follow from the rows before.</summary>
-    public abstract StepResult Check(RowSet before, RowSet after);
+    public abstract StepResult Check(RowSet before, RowSet after, LooseKeys loose);
+
+    /// <summary>The names that known issues can give its writes, each with its key.</summary>
+    public virtual IEnumerable<(string Owner, string Name)> ListTriggers(RowSet before) => [];
 }

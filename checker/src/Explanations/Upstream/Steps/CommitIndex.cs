@@ -1,8 +1,11 @@
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Consistency.Services;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
@@ -13,6 +16,7 @@ internal sealed class CommitIndex
     private readonly LoggedWrites _log;
     private readonly Dictionary<string, string> _tables = new(StringComparer.Ordinal);
     private readonly ILookup<string, LoggedCommit> _commits;
+    private readonly Dictionary<LoggedRequest, ulong?> _overtakers = [];
 
     private CommitIndex(RunEvidence evidence)
     {
@@ -42,6 +46,11 @@ internal sealed class CommitIndex
     private ILookup<long?, LoggedCommit> BySender =>
         field ??= All.ToLookup(commit => SenderOf(commit)?.Invocation.Index);
 
+    private ILookup<string?, HistorySpan> Refused => field ??= Replay.Requests
+        .Where(request => request.Outcome == RequestOutcome.Refused)
+        .SelectMany(request => request.Rows, (request, row) => (Key: (string?)KeyOf(row), Span: _log.SpanOf(request)))
+        .ToLookup(one => one.Key, one => one.Span, StringComparer.Ordinal);
+
     public static CommitIndex Of(RunEvidence evidence) => evidence.Share(() => new CommitIndex(evidence));
 
     /// <summary>Null unless the logs hold every write of the key, and a store confirms them.</summary>
@@ -69,7 +78,7 @@ internal sealed class CommitIndex
 
     public IEnumerable<LoggedCommit> CommitsBy(Attempt sender) => BySender[sender.Invocation.Index];
 
-    public long TimeOf(long index) => _evidence.Run.History[(int)Math.Min(index, _evidence.Run.History.Count - 1)].Time;
+    public long TimeOf(long index) => _evidence.TimeOf(index);
 
     /// <summary>Whether a transaction can have held a lock on a row of these keys while a call ran.</summary>
     public bool MayBeLocked(Call call, Func<string, bool> isOwner) =>
@@ -79,6 +88,48 @@ internal sealed class CommitIndex
             && prepare.Rows.Exists(row =>
                 (group.Rules.UnlockerOf(prepare, row.Key) is not { } end || _log.SpanOf(end).Before > call.InvokeIndex)
                 && isOwner(RowName.OwnerOf(row.Key)))));
+
+    /// <summary>
+    /// Whether the log refused a write of its key while a call ran, or writes may not have reached the log: near a
+    /// fault, in a rollout step, or while another write failed without a conflict.
+    /// </summary>
+    public bool MayHaveFailed(Call call)
+    {
+        var (begin, end) = (TimeOf(call.InvokeIndex), TimeOf(call.CompleteIndex));
+        return Refused[call.Key].Any(span => span.After < call.CompleteIndex && span.Before > call.InvokeIndex)
+            || _evidence.Requests.Disturbances.Exists(cause => cause.Overlaps(begin, end, Disturbance.Grace))
+            || Period.Steps(_evidence.Run.Timeline).Any(step => step.Covers(end, grace: end - begin))
+            || _evidence.Requests.Entries.Any(one => one.Attempt is { HasFailed: true, Request.Writes: true }
+                && one.Meaning is not (ErrorMeaning.Conflict or ErrorMeaning.Busy or ErrorMeaning.Answer)
+                && new HistorySpan(call.InvokeIndex, call.CompleteIndex).Overlaps(one.Attempt));
+    }
+
+    /// <summary>Whether a commit can have been applied after a snapshot that includes it was taken.</summary>
+    /// <param name="reader">The commit that names the snapshot; null for a request that has no entry.</param>
+    public bool MayLandBelow(LoggedCommit commit, LoggedCommit? reader)
+    {
+        var (entry, own) = (commit.Entries[0], reader?.Entries[0]);
+        if (entry.Phase == RequestPhase.Commands || reader?.Snapshot >= reader?.Timestamp)
+            return false;
+        if (Replay.Groups.Count == 1)
+            return entry.IsLate && (own is null || own.Order < entry.Order || Replay.LandedBelow(entry, own));
+        if (!_overtakers.TryGetValue(entry, out var lowest))
+            _overtakers[entry] = lowest = FindOvertaker(commit);
+        return lowest <= (reader?.Snapshot ?? ulong.MaxValue);
+    }
+
+    /// <summary>
+    /// A snapshot is the highest timestamp that any group has applied. This is the lowest one that includes a commit,
+    /// and can have been applied before the commit had all its locks.
+    /// </summary>
+    private ulong? FindOvertaker(LoggedCommit commit) => (
+        from check in commit.Checks
+        from raft in Replay.Groups
+        from third in raft.Requests.Take(raft == Replay.GroupOf(check) ? check.Order : int.MaxValue)
+            .Where(one => one.Commit >= commit.Timestamp && one.Outcome == RequestOutcome.Applied)
+            .TakeWhile(one => _log.SpanOf(one).After < _log.SpanOf(check).Before)
+        where third.Phase != RequestPhase.Prepare && !commit.Entries.Contains(third)
+        select (ulong?)third.Commit).Min();
 
     /// <summary>A history may have a table, a field of a hash, or all accounts together as one key.</summary>
     private string KeyOf(Mutation row)

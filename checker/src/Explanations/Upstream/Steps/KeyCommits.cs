@@ -84,37 +84,48 @@ internal sealed class KeyCommits
 
     private StepPlacement Place(ClientStep step, int position, LoggedCommit? commit)
     {
-        var result = step.Check(_states[position], _states[commit is null ? position : position + 1]);
+        var result = step.Check(_states[position], _states[commit is null ? position : position + 1], LooseKeys.None);
         var plain = StepPlacement.Of(step, commit, result);
         if (result.Fault is null && (commit is null || !result.IsApproximate))
             return plain;
 
         var views = ListViews(step, position, commit).ConvertAll(view =>
-            (view.Missed, Result: step.Check(view.Rows, view.Rows.With(commit?.Proposed ?? []))));
+            new View(view.Missed, view.Rows, Check(view.Rows, LooseKeys.None)));
         if (result.Fault is null)
         {
             // Almost anything fits damaged rows, which it may never have seen.
             var exact =
                 views.Find(view => view.Result is { Fault: null, IsApproximate: false } && view.Missed.TrueForAll(at =>
                 _commits[at].Timestamp > commit!.Snapshot && FindReason(step, commit, at) is not null));
-            return plain.Add(0, (exact.Missed ?? []).Select(at => Miss(step, commit, at)));
+            return plain.Add(0, (exact?.Missed ?? []).Select(at => Miss(step, commit, at)));
         }
 
         var drops = commit is null ? [] : FindDrops(commit).ToList();
-        if (commit is { IsMixed: true } && views.Exists(view => view.Result.WrongReplies.IsEmpty))
-            return new StepPlacement(step, commit, StepPlacement.Torn, [.. drops]);
-
-        var best = views.Select(view => AddMisses(StepPlacement.Of(step, commit, view.Result), view.Missed, position))
-            .Concat(IsListed(result.Fault.Name) ? [] : FindTorn(step, commit, views))
-            .Select(placement => placement.Add(drops.Count == 0 ? 0 : StepPlacement.Proven, drops))
-            .MinBy(placement => placement.Cost)!;
+        var best = views.Select(view => Complete(view, view.Result)).MinBy(placement => placement.Cost)!;
         if (commit is null && best.Cost >= StepPlacement.Wrong)
             best = NameCircumstances(best, position);
 
         // A known bug of one kind of request is the likeliest reason, however often it shows.
-        return best.Faults is [{ Request: not null } fault, ..] && IsListed(fault.Name)
-            ? best with { Cost = best.Cost - StepPlacement.Wrong + StepPlacement.Approximate }
-            : best;
+        if (best.Faults is [{ Request: not null } fault, ..] && IsListed(fault.ListedAs))
+            return best with { Cost = best.Cost - StepPlacement.Wrong + StepPlacement.Approximate };
+        if (commit is not { IsMixed: true } && best.Faults.All(one => IsListed(one.ListedAs)))
+            return best;
+
+        var races = FindRaces(step, commit, views).ToList();
+        return (
+            from view in views
+            let all = FindListed(step, view).Concat(races).ToList()
+            from trigger in all.Count > 1 ? all.Append(all.Aggregate((sum, one) => sum.Add(one))) : all
+            let loose = Check(view.Rows, trigger)
+            where loose.Fault is null
+            select Complete(view, loose).Add(trigger.Cost, trigger.Faults))
+            .Prepend(best).MinBy(placement => placement.Cost)!;
+
+        StepPlacement Complete(View view, StepResult seen) =>
+            AddMisses(StepPlacement.Of(step, commit, seen), view.Missed, position)
+                .Add(drops.Count == 0 ? 0 : StepPlacement.Proven, drops);
+
+        StepResult Check(RowSet rows, LooseKeys keys) => step.Check(rows, rows.With(commit?.Proposed ?? []), keys);
     }
 
     /// <summary>
@@ -144,7 +155,7 @@ internal sealed class KeyCommits
             : step.Call.InvokeIndex < _spans[position].Before && other.Owners.Any(step.Names)
                 && (_senders[position].Exists(IsConcurrent) || IsInvisible(_states[position], other.Stored, position));
         return isRival && (other.Timestamp > commit?.Snapshot || Overtakes(commit, other)
-            || RaceReasons.MayLandBelow(_log.Replay, other, commit));
+            || _log.MayLandBelow(other, commit));
 
         // Beside an acknowledged sender, one that has ended without an answer must not keep the write open for ever.
         bool IsConcurrent(ClientStep sender) => sender.Call.Index != step!.Call.Index
@@ -176,7 +187,8 @@ internal sealed class KeyCommits
     private WrongStep Miss(ClientStep? step, LoggedCommit? commit, int missed) => new(
         null,
         StepEffects.Of(FindReason(step, commit, missed)),
-        () => $"It did not see the write of {_log.Replay.Describe(_commits[missed].Entries[0])}.");
+        () => $"It did not see the write of {_log.Replay.Describe(_commits[missed].Entries[0])}"
+            + (_senders[missed].FindAll(one => one != step) is [var rival] ? $", sent as {rival}." : "."));
 
     /// <summary>
     /// A write that left no trace may count as just before those that it missed, whatever the reason.
@@ -193,33 +205,58 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// A late commit can land between two reads of one request. Then each reply fits a view of its own, or the rows
-    /// that it wrote fit none.
+    /// The triggers that known issues list for what a step sends, and the state in which it found a key.
     /// </summary>
-    private IEnumerable<StepPlacement> FindTorn(
-        ClientStep step, LoggedCommit? commit, List<(List<int> Missed, StepResult Result)> views)
+    private IEnumerable<LooseKeys> FindListed(ClientStep step, View view) =>
+        from trigger in view.Result.Fault is null ? [] : step.ListTriggers(view.Rows)
+        where IsListed(trigger.Name)
+        group trigger.Name by trigger.Owner into names
+        select new LooseKeys([names.Key], [], Cost: 1, view.Result.Fault! with { ListedAs = names.First() });
+
+    /// <summary>
+    /// The triggers that the log proves. Transactions with one identity mix their rows. A late commit can land between
+    /// two reads of one request, which then sees the rows from both sides of it.
+    /// </summary>
+    private IEnumerable<LooseKeys> FindRaces(ClientStep step, LoggedCommit? commit, List<View> views)
     {
-        var results = views.ConvertAll(view => view.Result);
-        var isTorn = commit is not null && results.TrueForAll(one => one.HasWrongRows)
-            ? results.Exists(one => one.Fault?.Effect != StepEffects.Invented)
-            : results.Exists(one => !one.HasWrongRows)
-                && !results[0].WrongReplies.Any(at => results.TrueForAll(one => one.WrongReplies.Contains(at)));
-        return views.SelectMany(view => view.Missed)
-            .Where(at => isTorn && !(_commits[at].Timestamp > commit?.Snapshot))
-            .Take(1)
-            .Select(at => new StepPlacement(step, commit, StepPlacement.Torn, Miss(step, commit, at)));
+        var seen = views.ConvertAll(view => view.Rows);
+        if (commit is { IsMixed: true } && views.Exists(view => view.Result.WrongReplies.IsEmpty))
+        {
+            yield return new LooseKeys(
+                [.. commit.Owners], [.. seen, .. commit.Proposed.Select(row => seen[0].With([row]))],
+                StepPlacement.Mixed);
+        }
+
+        var late = views.SelectMany(view => view.Missed).Distinct()
+            .Where(at => _commits[at].IsLate && !(_commits[at].Timestamp > commit?.Snapshot))
+            .SelectMany(at => _commits[at].Owners, (at, owner) => (At: at, Owner: owner))
+            .Where(one => step.Names(one.Owner) && _states[one.At][one.Owner] != _states[one.At + 1][one.Owner])
+            .ToList();
+        if (late.Count == 0
+            || (commit is null && step.ReportsChange && views.TrueForAll(one => one.Result.HasWrongRows)))
+            yield break;
+        var both = seen[^1].With(late.SelectMany(one => _commits[one.At].Stored).Where(row => row.Value is not null));
+        yield return new LooseKeys(
+            late.ConvertAll(one => one.Owner), [.. seen, both], StepPlacement.Torn, Miss(step, commit, late[0].At));
     }
 
     /// <summary>Adds what only the log shows to the name of a wrong reply.</summary>
     private StepPlacement NameCircumstances(StepPlacement placement, int position)
     {
         var (step, fault) = (placement.Step!, placement.Faults[0]);
-        if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
+        var failed = WrongStepsExplanation.NameTrigger($"{fault.Request} whose write failed");
+        if (fault.Effect == StepEffects.NothingStored && IsListed(failed) && _log.MayHaveFailed(step.Call))
+            fault = fault with { ListedAs = failed };
+        else if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
             step.Call, owner => step.Names(owner) && _states[^1].Owners.Contains(owner, StringComparer.Ordinal)))
             fault = fault with { Request = $"{fault.Request} that is locked" };
         else if (fault.Effect is StepEffects.WrongReply or StepEffects.Invented
-            && _states.Take(position).TakeLast(2 * MaxMissed).Any(old => step.Check(old, old) == StepResult.Right))
+            && _states.Take(position).TakeLast(2 * MaxMissed)
+                .Any(old => step.Check(old, old, LooseKeys.None) == StepResult.Right))
             fault = fault with { Request = null, Effect = StepEffects.Stale };
         return placement with { Faults = placement.Faults.SetItem(0, fault) };
     }
+
+    /// <summary>The rows without some concurrent commits, and how a step fits them.</summary>
+    private sealed record View(List<int> Missed, RowSet Rows, StepResult Result);
 }

@@ -19,6 +19,9 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
 
     public bool IsTwoPhase => entries[0].Phase == RequestPhase.Commit;
 
+    /// <summary>Whether one log proves that a snapshot included it before it had its locks, or was applied.</summary>
+    public bool IsLate => checks.Exists(check => Timestamp <= check.HighestBefore);
+
     /// <summary>The rows that it stored.</summary>
     public List<Mutation> Stored { get; private init; } =
         [.. entries.SelectMany(entry => entry.Written, (_, one) => one.Row)];

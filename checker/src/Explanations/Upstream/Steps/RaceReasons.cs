@@ -9,22 +9,6 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <summary>Tells from their log entries why two concurrent writes did not conflict.</summary>
 internal static class RaceReasons
 {
-    /// <summary>
-    /// Whether a commit can have been applied after a snapshot that includes its timestamp was taken.
-    /// </summary>
-    /// <param name="replay">The logs. The order between those of several groups is unknown.</param>
-    /// <param name="commit">The commit.</param>
-    /// <param name="reader">The commit that names the snapshot; null for a request that has no entry.</param>
-    public static bool MayLandBelow(LogReplay replay, LoggedCommit commit, LoggedCommit? reader)
-    {
-        var entry = commit.Entries[0];
-        if (entry.Phase == RequestPhase.Commands || reader?.Snapshot >= reader?.Timestamp)
-            return false;
-        return replay.Groups.Count > 1
-            || (entry.IsLate
-                && (reader?.Entries[0] is not { } own || own.Order < entry.Order || replay.LandedBelow(entry, own)));
-    }
-
     /// <summary>Null if no known mechanism fits.</summary>
     /// <param name="replay">The logs.</param>
     /// <param name="unaware">The commit that missed a write.</param>

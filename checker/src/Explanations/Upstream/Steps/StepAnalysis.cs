@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Services;
@@ -55,9 +56,11 @@ internal sealed class StepAnalysis(RunEvidence evidence)
         if (!result.HasIndependentKeys || result.Unexplained.IsEmpty)
             return result;
 
+        var listed = new ConcurrentDictionary<(string Kind, string Step), bool>();
         var found = result.Unexplained.Select(finding => finding with { Checker = result.Checker })
             .GroupBy(finding => finding.Key, StringComparer.Ordinal)
-            .SelectMany(same => Explain(result.Model!, [.. same], isExcused))
+            .SelectMany(same => Explain(result.Model!, [.. same], isExcused, name => listed.GetOrAdd(
+                (same.First().Kind, name), one => isExcused(new Finding(one.Kind, "") { Step = one.Step }))))
             .ToList();
         var findings = MergeKinds(found, isExcused).Concat(result.Findings.Except(result.Unexplained))
             .DistinctBy(
@@ -77,13 +80,16 @@ internal sealed class StepAnalysis(RunEvidence evidence)
         return (
             from place in placements ?? []
             where place.Commit is { } commit && Log.SpanOf(commit).After < attempt.Completion.Index
-                && place.Faults.Any(fault => accepts(fault.Name))
-            let rows = Log.CommitsOf(key)!
-                .Where(one =>
-                    one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
-                .Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored))
+                && !place.Faults.IsEmpty
+            let triggers = place.Step?.ListTriggers(Store(one => one.Timestamp < place.Commit!.Timestamp)) ?? []
+            where place.Faults.Any(fault => accepts(fault.Name)) || triggers.Any(trigger => accepts(trigger.Name))
+            let rows = Store(
+                one => one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
             from owner in RedisKeys.Of(attempt).Where(place.Commit!.Owners.Contains)
             select new StoredKey(new RedisRows(rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
+
+        RowSet Store(Func<LoggedCommit, bool> counts) =>
+            Log.CommitsOf(key)!.Where(counts).Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored));
     }
 
     private static IEnumerable<Finding> MergeKinds(List<Finding> findings, Predicate<Finding> isExcused)
@@ -98,12 +104,14 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             : finding);
     }
 
-    private List<Finding> Explain(string model, List<Finding> rejections, Predicate<Finding> isExcused)
+    private List<Finding> Explain(
+        string model, List<Finding> rejections, Predicate<Finding> isExcused, Predicate<string> isListed)
     {
         var first = rejections[0];
-        if (rejections.TrueForAll(isExcused) || FindWrongSteps(
-            model, first.Key!, name => isExcused(new Finding(first.Kind, "") { Step = name })) is not { } placements)
+        if (rejections.TrueForAll(isExcused) || FindWrongSteps(model, first.Key!, isListed) is not { } placements)
             return rejections;
+        evidence.LooselyChecked.UnionWith(
+            placements.Where(one => one.IsApproximate).Select(one => one.Step!.Call.CompleteIndex));
 
         var steps = placements.SelectMany(one => one.Faults, (one, fault) => Report(first, one, fault)).ToList();
         var deviations =
@@ -168,7 +176,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             Node = place.Step?.Call.Node,
             Subject = fault.Name,
             Variant = former ?? (rejection.Variant is null ? null : fault.Name),
-            Step = fault.Name,
+            Step = fault.ListedAs,
             Diagnosis = fault.Name,
         };
     }

@@ -11,13 +11,16 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 internal sealed record StepPlacement(
     ClientStep? Step, LoggedCommit? Commit, int Cost, params ImmutableArray<WrongStep> Faults)
 {
-    public const int Approximate = 1, Deviating = 3, Proven = 10, Torn = 16, Wrong = 24, Unrequested = 30, Invented =
-        40;
+    public const int Approximate = 1, Deviating = 3, Mixed = 5, Proven = 10, Torn = 16;
+    public const int Wrong = 24, Unrequested = 30, Invented = 40;
 
     public ImmutableArray<Deviation> Deviations { get; init; } = [];
 
     /// <inheritdoc cref="StepResult.LeavesOtherRows"/>
     public bool LeavesOtherRows { get; init; }
+
+    /// <inheritdoc cref="StepResult.IsApproximate"/>
+    public bool IsApproximate { get; init; }
 
     public static StepPlacement Of(ClientStep step, LoggedCommit? commit, StepResult result)
     {
@@ -27,6 +30,7 @@ internal sealed record StepPlacement(
         {
             Deviations = result.Deviations,
             LeavesOtherRows = result.LeavesOtherRows,
+            IsApproximate = result.IsApproximate,
         };
         return result.Fault is { } fault
             ? placement.Add(

@@ -19,7 +19,7 @@ internal sealed record StepResult
     /// <summary>Whether it needs a deviation, and stored other rows than the model expects after that.</summary>
     public bool LeavesOtherRows { get; init; }
 
-    /// <summary>Whether some of the rows formed no legal value, so that no exact answer follows from them.</summary>
+    /// <summary>Whether a key was checked loosely: under a trigger, or as its rows formed no legal value.</summary>
     public bool IsApproximate { get; init; }
 
     /// <summary>The differences from the specification that the model needs for it.</summary>

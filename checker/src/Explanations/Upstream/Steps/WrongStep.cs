@@ -6,6 +6,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <param name="Describe">Makes its proof, which most results of a search never need.</param>
 internal sealed record WrongStep(string? Request, string Effect, Func<string> Describe)
 {
-    /// <summary>What known issues call it.</summary>
     public string Name => Request is null ? Effect : $"{Request}: {Effect}";
+
+    /// <summary>What a known issue must list to accept it: its proven trigger, or else its name.</summary>
+    public string ListedAs { get => field ?? Name; init; }
 }

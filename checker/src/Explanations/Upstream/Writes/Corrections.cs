@@ -50,8 +50,11 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     /// <summary>The operation may or may not have happened.</summary>
     public void MakeIndeterminate(Attempt attempt) => SetOutcome(attempt, OperationType.Info);
 
+    /// <summary>No bug explains an invented value, so a reply with one stays.</summary>
     public void Remove(Attempt attempt)
     {
+        if (Log.HasUnsent(attempt.Completion.Value))
+            return;
         History.Remove(attempt);
         Count(attempt);
     }
@@ -92,7 +95,7 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
         var (invocation, result) = (History[attempt.Invocation.Index], ResultOf(attempt));
         var steps = result.Value.Count == invocation.Value.Count ? result.Value : invocation.Value;
         var kept = Enumerable.Range(0, Math.Max(0, steps.Count))
-            .Where(at => steps[at].Count != 3 || !isRemoved(steps[at])).ToList();
+            .Where(at => steps[at].Count != 3 || !isRemoved(steps[at]) || Log.HasUnsent(steps[at])).ToList();
         if (kept.Count == 0)
         {
             Remove(attempt);

@@ -156,8 +156,7 @@ internal sealed class DroppedWrites(Corrections corrections)
     private void CorrectModel(LoggedRequest request, Mutation row, Attempt? writer)
     {
         var isTorn = corrections.Replay.PartsOf(request).SelectMany(part => part.Written).Any(version =>
-            RowName.Of(version.Row) is { IsData: true } or { Family: RowFamily.Size }
-            && version.Row.Key != row.Key
+            RowName.Of(version.Row).IsData && version.Row.Key != row.Key
             && !version.Row.HasValue(version.Previous?.Row.Value));
         if (isTorn)
             _models.Abandon(row, request);

@@ -74,6 +74,10 @@ internal sealed class LoggedWrites
     public bool IsCanary(string text) => text.Length == _sample.Length && text.Length >= MarkLength
         && Ascii.Equals(_sample.Span[..MarkLength], text.AsSpan(0, MarkLength));
 
+    /// <summary>Whether a reply has a canary that no operation sent.</summary>
+    public bool HasUnsent(OperationValue reply) =>
+        reply.Items?.Any(HasUnsent) ?? (reply.Text is { } text && IsCanary(text) && !_writers.Contains(text));
+
     /// <summary>The canaries of a version that the one before it lacks.</summary>
     public List<string> AddedBy(RowVersion version) =>
         [.. CanariesIn(version.Row).Except(CanariesIn(version.Previous?.Row), StringComparer.Ordinal)];

@@ -168,16 +168,13 @@ internal sealed class LostUpdates(Corrections corrections)
     {
         var (row, name) = (version.Row, RowName.Of(version.Row));
         var (kept, added) = (Log.CanariesIn(row), Log.AddedBy(missed));
-        var (existed, exists) = (missed.Previous?.Row.Value is not null, missed.Row.Value is not null);
-        var isRepeated = existed != exists && exists == row.Value is not null;
-        if (name.Family == RowFamily.Deduplication && isRepeated && exists)
+        if (name.Family == RowFamily.Deduplication
+            && (missed.Previous?.Row.Value, missed.Row.Value, row.Value) is (null, not null, not null))
             _models.SeparateSend(row, Log.SpanOf(missed.Writer));
         if (!name.IsData || !missed.Writer.IsLate || missed.Row.HasValue(missed.Previous?.Row.Value))
             return;
 
-        // Both counted one element into or out of its collection, whose size is wrong from now on.
-        var isMiscounted = isRepeated && ChangesSize(version.Writer, name) && ChangesSize(missed.Writer, name);
-        if (isMiscounted || TookSameMessage(version, missed))
+        if (TookSameMessage(version, missed))
         {
             _models.Abandon(row, missed.Writer);
         }
@@ -193,8 +190,4 @@ internal sealed class LostUpdates(Corrections corrections)
             _models.RemoveReads(row, Log.SpanOf(missed.Writer) with { Before = Log.SpanOf(version.Writer).Before });
         }
     }
-
-    private static bool ChangesSize(LoggedRequest request, RowName collection) => request.Written.Exists(version =>
-        version.Row.Value is not null && RowName.Of(version.Row) is { Family: RowFamily.Size } size
-            && size.Name == collection.Name);
 }

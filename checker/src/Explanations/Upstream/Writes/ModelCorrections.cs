@@ -30,10 +30,7 @@ internal sealed class ModelCorrections(Corrections corrections)
         List<Attempt> writes = operation is null
             ? [.. corrections.AcknowledgedOn(row).Where(attempt => IsModelled(attempt) && span.Overlaps(attempt))]
             : [operation];
-        if (writes.Exists(IsSequence))
-            Abandon(row, request);
-        else
-            writes.ForEach(corrections.MakeIndeterminate);
+        writes.ForEach(corrections.MakeIndeterminate);
     }
 
     public void RemoveReads(Mutation row, HistorySpan span)
@@ -54,7 +51,7 @@ internal sealed class ModelCorrections(Corrections corrections)
             corrections.History.RemoveAdded(later[0].Invocation.Key, end);
         foreach (var attempt in later)
         {
-            if (attempt.Invocation.Index <= end && !IsSequence(attempt))
+            if (attempt.Invocation.Index <= end)
                 corrections.MakeIndeterminate(attempt);
             else
                 corrections.Remove(attempt);
@@ -88,6 +85,4 @@ internal sealed class ModelCorrections(Corrections corrections)
         static bool Has(Operation operation, string text) =>
             operation.Value.ToString().Contains(text, StringComparison.Ordinal);
     }
-
-    private static bool IsSequence(Attempt attempt) => attempt.Invocation.Function == RedisHistory.Sequence;
 }

@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <summary>The DynamoDB requests on one group of items, and what their rows mean.</summary>
 internal sealed class DynamoRowModel : IRowModel
 {
+    private const int MaxMixes = 256;
+
     private readonly Dictionary<RowSet, Rows> _contents = [];
     private readonly Dictionary<byte[], JsonObject> _items = [];
     private readonly DynamoTables _tables;
@@ -82,7 +84,7 @@ internal sealed class DynamoRowModel : IRowModel
 
         public override bool Names(string owner) => true;
 
-        public override StepResult Check(RowSet before, RowSet after)
+        public override StepResult Check(RowSet before, RowSet after, LooseKeys loose)
         {
             var (old, stored) = (model.Read(before), model.Read(after));
             var outcomes = call.Run(old, Call.IsOk, IsAdmitted).ToList();
@@ -91,6 +93,8 @@ internal sealed class DynamoRowModel : IRowModel
             if (isRepeat && before == after && !call.Exchange.IsRefused)
                 return StepResult.Right;
 
+            if (loose.Views.Count > 0 && FitsMix([old, .. loose.Views.Select(model.Read)], stored))
+                return new StepResult { IsApproximate = true };
             var effect = outcomes.Count > 0 ? before == after ? StepEffects.NothingStored : StepEffects.WrongValue
                 : before == after && call.Run(KeepTables(old), isAnswered: true, IsAdmitted).Any()
                     ? StepEffects.NotFound
@@ -113,5 +117,20 @@ internal sealed class DynamoRowModel : IRowModel
 
         private static Rows KeepTables(Rows rows) =>
             rows.Under(DynamoTables.MarkPrefix).Aggregate(Rows.Empty, (kept, mark) => kept.With(mark.Key, mark.Value));
+
+        /// <summary>Whether it is right if it has read each item from a view of its own.</summary>
+        private bool FitsMix(List<Rows> views, Rows stored)
+        {
+            var mixes = NamesIn(views).Aggregate(views.Take(1), (all, name) => all
+                .SelectMany(_ => views, (mix, view) => mix.With(name, view[name])).Distinct().Take(MaxMixes));
+            return mixes.SelectMany(mix => call.Run(mix, Call.IsOk, IsAdmitted)).Select(one => KeepStored(one.Contents))
+                .Any(left => NamesIn([left, stored]).All(
+                    name => left[name] == stored[name] || (IsHeld(name, left) && IsHeld(name, stored))));
+
+            bool IsHeld(string name, Rows rows) => views.Exists(view => view[name] == rows[name]);
+
+            static IEnumerable<string> NamesIn(List<Rows> all) =>
+                all.SelectMany(rows => rows.Under(""), (_, row) => row.Key).Distinct(StringComparer.Ordinal);
+        }
     }
 }

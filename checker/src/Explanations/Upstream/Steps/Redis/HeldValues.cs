@@ -8,7 +8,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// All that a request can know: what the rows of its keys hold, and what it sends. No bug in how rows are combined
 /// makes it return or store anything else.
 /// </summary>
-internal sealed class HeldValues(RedisCall call, List<StoredKey> keys)
+/// <param name="views">Its keys, in each state that it can have seen.</param>
+internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
 {
     private static readonly string[] Statuses =
     [
@@ -16,39 +17,55 @@ internal sealed class HeldValues(RedisCall call, List<StoredKey> keys)
         RedisEntry.Stream,
     ];
 
-    private readonly ILookup<string, string> _texts = keys.SelectMany(key => key.Texts)
-        .Concat(call.Commands.SelectMany(command => command.Words))
-        .Concat(Statuses)
-        .ToLookup(Normalize, StringComparer.Ordinal);
+    /// <summary>How often each text stands in each view.</summary>
+    private readonly ILookup<string, int> _texts = views
+        .SelectMany(keys => keys.SelectMany(key => key.Texts)
+            .Concat(call.Commands.SelectMany(command => command.Words))
+            .Concat(Statuses)
+            .CountBy(Normalize, StringComparer.Ordinal))
+        .ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal);
 
-    private readonly bool _computes =
-        call.Commands.Any(command => command.Form.Contains("INCR", StringComparison.Ordinal));
+    /// <summary>What its increments can make of the numbers that it knows.</summary>
+    private HashSet<double> Sums => field ??= call.Commands.Select(IncrementOf).OfType<double>().Aggregate(
+        new HashSet<double>(),
+        (sums, step) => [.. sums, .. _texts.Select(one => RedisNumbers.ParseScore(one.Key) ?? 0).Concat(sums)
+            .Select(number => number + step)]);
 
-    private long MaxCount =>
-        keys.SelectMany(key => key.Values)
-            .Sum(value => Math.Max(value.Count + value.Strays.Count, Math.Abs(value.Length)))
+    private long MaxCount => views.Max(keys => keys.SelectMany(key => key.Values)
+            .Sum(value => Math.Max(value.Count + value.Strays.Count, Math.Abs(value.Length))))
         + call.Commands.Where(command => !command.IsReadOnly).Sum(command => command.Words.Length - 2);
 
     public bool Includes(string text) =>
-        _texts.Contains(Normalize(text)) || (_computes && RedisNumbers.ParseScore(text) is not null);
+        _texts.Contains(Normalize(text)) || (RedisNumbers.ParseScore(text) is { } number && IsSum(number));
 
     public bool Allows(RedisStep step)
     {
         var (command, reply) = step;
         if (reply.Integer is { } number)
-            return FindLimit(command) is not { } limit || (number <= limit && number >= -MaxCount);
+        {
+            return IncrementOf(command) is not null ? IsSum(number)
+                : FindLimit(command) is not { } limit || (number <= limit && number >= -MaxCount);
+        }
+
         return RedisReply.ErrorOf(reply) is not null
             || StoredKey.TextsIn(reply).CountBy(text => text, StringComparer.Ordinal).All(one => Includes(one.Key)
-                && (command.Name == "HMGET" || one.Value <= _texts[one.Key].Count()
+                && (command.Name == "HMGET" || one.Value <= _texts[one.Key].DefaultIfEmpty().Max()
                     || RedisNumbers.ParseScore(one.Key) is not null));
     }
 
     private static string Normalize(string text) =>
         RedisNumbers.ParseScore(text) is { } number ? RedisNumbers.Format(number) : text;
 
+    private static double? IncrementOf(RedisCommand command) => command.Name == "INCR" ? 1
+        : command.HasWrongArity || !command.Form.Contains("INCR", StringComparison.Ordinal) ? null
+        : RedisNumbers.ParseScore(command.Words[command.Name == "HINCRBY" ? ^1 : ^2]);
+
+    /// <summary>A large integer may be rounded here, and wrap around in the node.</summary>
+    private bool IsSum(double number) => Sums.Any(sum => sum == number || Math.Abs(sum) >= 1L << 53);
+
     private long? FindLimit(RedisCommand command) => command.Name switch
     {
-        "INCR" or "HINCRBY" or "TTL" or "PTTL" => null,
+        "TTL" or "PTTL" => null,
         "SETNX" or "EXPIRE" or "PEXPIRE" or "HEXISTS" or "SISMEMBER" => 1,
         "DEL" or "EXISTS" => command.Keys.Length,
         "SADD" or "SREM" or "HDEL" or "ZREM" => command.Words.Length - 2,

@@ -56,10 +56,19 @@ internal sealed class RedisRowModel : IRowModel
 
         public override bool IsReadOnly { get; } = call.IsReadOnly;
 
+        public override bool ReportsChange => call.Steps.Any(step =>
+            step.Command is { IsReadOnly: false, Name: not "LTRIM" } && RedisReply.ErrorOf(step.Reply) is null
+            && step.Reply is { Integer: > 0 } or { Count: > 0 } or { Text: not null });
+
         public override bool Names(string owner) => _owners.Contains(owner);
 
-        public override StepResult Check(RowSet before, RowSet after) =>
-            new RedisStepCheck(model, call, before, after).Run();
+        public override StepResult Check(RowSet before, RowSet after, LooseKeys loose) =>
+            new RedisStepCheck(model, call, before, after, loose).Run();
+
+        public override IEnumerable<(string Owner, string Name)> ListTriggers(RowSet before) =>
+            from owner in _owners
+            from name in RedisStepNames.ListTriggers(call, owner, model.Read(before, owner).Entry)
+            select (owner, WrongStepsExplanation.NameTrigger(name));
 
         public override string ToString() => call.IsTransaction
             ? $"{(Call.Function == RedisHistory.Script ? "The script" : "MULTI")} [{string.Join("; ", call.Commands)}]"

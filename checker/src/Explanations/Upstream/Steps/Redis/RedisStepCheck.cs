@@ -10,24 +10,25 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
 /// Runs one command, transaction or script on stored rows, and compares its replies and the rows that it left. On a
-/// key whose rows form no legal value, it may only show and store what those rows hold.
+/// loose key, or one whose rows form no legal value, see <see cref="HeldValues"/> and <see cref="SentValues"/>.
 /// </summary>
-internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet before, RowSet after)
+internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet before, RowSet after, LooseKeys loose)
 {
     private const int MaxPaths = 64;
 
     private readonly List<string> _keys =
         [.. call.Commands.SelectMany(command => command.Keys).Distinct(StringComparer.Ordinal)];
 
-    /// <summary>The damaged keys, and those that a command has changed together with one.</summary>
+    /// <summary>The loose and damaged keys, and those that a command has changed together with one.</summary>
     private readonly HashSet<string> _uncertain = new(StringComparer.Ordinal);
     private readonly List<int> _wrong = [];
 
-    private HeldValues Held => field ??= new HeldValues(call, _keys.ConvertAll(Old));
+    private HeldValues Held => field ??= new HeldValues(
+        call, [.. loose.Views.Prepend(before).Select(rows => _keys.ConvertAll(key => Read(rows, key)))]);
 
     public StepResult Run()
     {
-        _uncertain.UnionWith(_keys.Where(key => !Old(key).IsLegal));
+        _uncertain.UnionWith(_keys.Where(key => IsLoose(key) || !Old(key).IsLegal));
         List<Path> paths = [new([_keys.Aggregate(Keyspace.Empty, (all, key) => all.With(key, Old(key).Entry))], [])];
         for (var at = 0; at < call.Steps.Length; at++)
             paths = RunCommand(paths, at);
@@ -37,7 +38,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             ?? paths.FindLast(one => one.Deviations.Length == paths[0].Deviations.Length)!;
         var wrongKey = _keys.Find(key => !IsStored(path, key) && (path.Deviations.IsEmpty || StoresUnknown(key)));
         var changesOther = after.Owners.Except(_keys.Select(RedisKeys.ToOwner), StringComparer.Ordinal)
-            .Any(owner => after[owner] != before[owner]);
+            .Any(owner => after[owner] != before[owner] && !loose.Owners.Contains(owner));
         return new StepResult
         {
             Fault = changesOther
@@ -54,14 +55,23 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         };
     }
 
-    private StoredKey Old(string key) => model.Read(before, RedisKeys.ToOwner(key));
+    private StoredKey Read(RowSet rows, string key) => model.Read(rows, RedisKeys.ToOwner(key));
 
-    private StoredKey New(string key) => model.Read(after, RedisKeys.ToOwner(key));
+    private StoredKey Old(string key) => Read(before, key);
+
+    private StoredKey New(string key) => Read(after, key);
+
+    private bool IsLoose(string key) => loose.Owners.Contains(RedisKeys.ToOwner(key));
+
+    /// <summary>An element that it may have found there already needs no row in its entry.</summary>
+    private string? FindMissing(string key) =>
+        SentValues.FindMissing(call, key, loose.Views.Append(after).SelectMany(rows => Read(rows, key).Values));
 
     private bool StoresUnknown(string key) => !New(key).Texts.All(Held.Includes);
 
-    private bool IsStored(Path path, string key) =>
-        _uncertain.Contains(key) ? !StoresUnknown(key) : New(key).Holds(path.States[^1][key], call.Time);
+    private bool IsStored(Path path, string key) => _uncertain.Contains(key)
+        ? !StoresUnknown(key) && FindMissing(key) is null
+        : New(key).Holds(path.States[^1][key], call.Time);
 
     private List<Path> RunCommand(List<Path> paths, int at)
     {
@@ -70,8 +80,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         {
             if (call.Call.IsOk && !FitsDamagedKey(step, at))
                 _wrong.Add(at);
-            _uncertain.UnionWith(step.IsReadOnly ? [] : step.Command.Keys);
-            return paths.ConvertAll(path => path with { States = path.States.Add(path.States[^1]) });
+            var deletes = !call.IsTransaction && step.Command.Name == "DEL" && call.Steps[at].Reply.IsNumber;
+            _uncertain.UnionWith(step.IsReadOnly || deletes ? [] : step.Command.Keys);
+            return paths.ConvertAll(
+                path => path with { States = path.States.Add(deletes ? Keyspace.Empty : path.States[^1]) });
         }
 
         if (Follow(call.Call.IsOk) is [_, ..] right)
@@ -94,6 +106,8 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     /// <summary>A single read of intact rows must show one of the key's values, under one of its deadlines.</summary>
     private bool FitsDamagedKey(CommandStep step, int at)
     {
+        if (loose.Views.Count > 0 && step.Command.Keys is [var raced] && IsLoose(raced))
+            return Held.Allows(call.Steps[at]) && FitsRace(step, at, raced);
         if (call.IsTransaction || !step.IsReadOnly || step.Command.Keys is not [var name])
             return Held.Allows(call.Steps[at]);
         var key = Old(name);
@@ -113,6 +127,20 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         bool IsAmbiguous(StoredValue value) => !value.IsIntact
             && (value.Strays.Count > 0 || value.Length <= 0 || call.Steps[at].Reply.IsNumber
                 || value.Entry.Type is RedisEntry.List or RedisEntry.Stream);
+    }
+
+    /// <summary>A mix of views counts no more than one of them, and a string is one row, which is read whole.</summary>
+    private bool FitsRace(CommandStep step, int at, string key)
+    {
+        var (views, reply) = (loose.Views.ConvertAll(rows => Read(rows, key)), call.Steps[at].Reply);
+        if (call.Commands.Take(at).Any(earlier => earlier.Keys.Contains(key)) || step.Command.Type is null
+            || views.Exists(view => view.Values.Exists(value => value.Length > value.Count || value.Strays.Count > 0)))
+            return true;
+        var held = views.SelectMany(view => view.Values, (_, value) => Keyspace.Empty.With(key, value.Entry)).ToList();
+        return held.Exists(contents => step.Run(contents, isAnswered: true, _ => true).Any())
+            || (!views.TrueForAll(view => view is { IsLegal: true, Entry: { Type: RedisEntry.Text, Expiry: null } })
+                && (!reply.IsNumber
+                    || held.Append(Keyspace.Empty).Any(one => step.Expect(one).Reply.Value.Integer >= reply.Integer)));
     }
 
     private WrongStep BlameReply(Path path, int at)
@@ -137,15 +165,19 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             && (before[owner].Any(row => after[owner].GetValueOrDefault(row.Key) == row.Value)
                 || stored.Deadlines.Intersect(Old(key).Deadlines).Any(deadline => deadline is not null))
             && (expected is null || stored.Values.Exists(value => value.Entry.Type == expected.Type));
+        var missing = FindMissing(key);
         var effect = StoresUnknown(key) ? StepEffects.Invented
             : after[owner] == before[owner] ? StepEffects.NothingStored
+            : missing is not null ? StepEffects.WrongValue
             : keepsOld ? StepEffects.OldRows
             : stored.Values is not [{ Strays.Count: 0 }] || !stored.HasContentsOf(expected) ? StepEffects.WrongValue
             : stored.IsLegal ? StepEffects.WrongTtl
             : StepEffects.WrongLength;
         return new WrongStep(NameRequest(path, at, key), effect, () =>
-            $"{PrintableText.Of(key)} held {Old(key)}. It now holds {stored}, but in Redis "
-            + $"{CallText.Shorten(PrintableText.Of(expected?.ToString() ?? "nothing"))}.");
+            $"{PrintableText.Of(key)} held {Old(key)}. It now holds {stored}, "
+            + CallText.Shorten(PrintableText.Of(missing is null
+                ? $"but in Redis {expected?.ToString() ?? "nothing"}."
+                : $"without the acknowledged {missing}.")));
 
         bool Changes(int one) =>
             !call.Steps[one].Command.IsReadOnly && path.States[one][key] != path.States[one + 1][key];
@@ -166,7 +198,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             && Old(source).Entry is { IsEmptied: true } moved
             ? moved
             : Old(key).Entry;
-        var type = old?.Type == RedisEntry.SortedSet ? "sorted set" : old?.Type;
+        var type = RedisStepNames.TypeOf(old);
         var state = _uncertain.Contains(key) ? "a damaged key"
             : old is null ? "an absent key"
             : path.States.Take(at + 1).Any(one => one[key] is null && one.GetAside(CommandStep.Expired, key) is null)
@@ -175,9 +207,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             : call.Time.Latest >= old.Expiry?.Earliest && (!old.IsEmptied || call.Steps[at].Command.Type is not null)
                 ? "an expired key"
             : $"{(old.IsEmptied ? "an emptied" : "a")} {type}";
-        var context = !call.IsTransaction ? "" : call.Call.Function == RedisHistory.Script
-            ? " in a script" : " in MULTI";
-        return $"{call.Steps[at].Command.Name}{context} on {state}";
+        return RedisStepNames.Join(call.Steps[at].Command.Name, call, state);
     }
 
     /// <summary>One way through the commands, with the contents before the first and after each.</summary>

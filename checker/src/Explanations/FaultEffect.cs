@@ -1,0 +1,16 @@
+using System.Text.Json.Serialization;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+
+namespace Elastickv.Jepsen.Checker.Explanations;
+
+/// <summary>What a trigger can demand that a fault does to its nodes.</summary>
+[JsonConverter(typeof(KebabCaseEnum<FaultEffect>))]
+internal enum FaultEffect
+{
+    Freezes = FaultActions.Pauses | FaultActions.StallsDisks,
+    Partitions = FaultActions.Partitions,
+    TransfersLeadership = FaultActions.TransfersLeadership,
+    CallsAdmin = FaultActions.CallsAdmin,
+    FailsWrites = FaultActions.FailsWrites,
+    Disconnects = FaultActions.Disconnects,
+}

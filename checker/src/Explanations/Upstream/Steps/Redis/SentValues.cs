@@ -1,0 +1,48 @@
+using Elastickv.Jepsen.Checker.Consistency.Redis;
+using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+
+namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+
+/// <summary>What an acknowledged request must store under a key, whatever the key held or it raced with.</summary>
+internal static class SentValues
+{
+    /// <summary>The writes that keep at least as much of the request's own elements as on an absent key.</summary>
+    private static readonly string[] Independent =
+    [
+        "SET", "SETEX", "EXPIRE", "PEXPIRE", "LPUSH", "RPUSH", "LPOP", "RPOP", "LREM", "XADD", "XTRIM",
+        "HSET", "HMSET", "HDEL", "HINCRBY", "SADD", "SREM", "ZADD", "ZREM", "ZINCRBY",
+    ];
+
+    /// <summary>The first element that it sent and that none of these values has; null if there is none.</summary>
+    public static string? FindMissing(RedisCall call, string key, IEnumerable<StoredValue> stored)
+    {
+        var steps = call.Steps.RemoveAll(step => !step.Command.Keys.Contains(key));
+        if (!call.Call.IsOk || steps.Any(step => RedisReply.ErrorOf(step.Reply) is not null))
+            return null;
+        var sent = steps.Where(step => !step.Command.IsReadOnly).Aggregate(Keyspace.Empty, Apply)[key];
+
+        // An increment or a conditional ZADD decides only that its member exists.
+        var width = steps.Any(
+            step => step.Command is { Name: "HINCRBY" or "ZINCRBY" } or { Name: "ZADD", Form: not "ZADD" }) ? 1 : 2;
+        var held = stored.Where(value => value.Entry.Type == sent?.Type)
+            .SelectMany(value => ListElements(value.Entry, width).Concat(value.Strays));
+        return sent is null ? null : ListElements(sent, width).Except(held, StringComparer.Ordinal).FirstOrDefault();
+
+        Keyspace Apply(Keyspace before, RedisStep step) => step.Command.Form.Split(' ') switch
+        {
+            ["SET" or "SETNX", ..] when step.Reply.Text == "OK" || step.Reply.Integer == 1 =>
+                before.With(key, new RedisEntry(RedisEntry.Text, RedisReply.Of([step.Command.Words[2]]).Value)),
+            ["SET", "NX" or "XX", ..] => Keyspace.Empty,
+            var form =>
+                Independent.Contains(form[0]) ? step.Command.Execute(before, call.Time).Keyspace : Keyspace.Empty,
+        };
+    }
+
+    private static IEnumerable<string> ListElements(RedisEntry entry, int width) => entry.Type switch
+    {
+        RedisEntry.Hash or RedisEntry.SortedSet =>
+            StoredKey.TextsIn(entry.Items).Chunk(2).Select(pair => string.Join(' ', pair.Take(width))),
+        RedisEntry.Stream => entry.Items.Items!.Value.Skip(1).Select(item => item.ToString()),
+        _ => StoredKey.TextsIn(entry.Items),
+    };
+}
