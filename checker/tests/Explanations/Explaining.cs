@@ -41,6 +41,12 @@ internal static class Explaining
     public static RunSketch Elect(this RunSketch sketch, double time, string node) =>
         sketch.Event(time, RaftObserved.Kind, "leader-elected", node, new RaftObserved(RaftChange.LeaderElected, 1));
 
+    public static RunSketch Step(
+        this RunSketch sketch, double time, string name, uint? storageKey = null, uint? raftKey = null) =>
+        sketch.Event(time, RunEventKind.RolloutBegin, name).Event(
+            time + 0.1, RunEventKind.RolloutEnd, name,
+            data: new RolloutEnded(RolloutResult.Done) { StorageKey = storageKey, RaftKey = raftKey });
+
     /// <summary>Ten calls a second.</summary>
     public static RunSketch Calls(
         this RunSketch sketch, int from, int to, string node, string function, string? error = null)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -99,13 +98,5 @@ public sealed class MissingKeysTests
         var found = new Reporting(
             new Finding(kind, "") { Node = node, File = file, Capture = CaptureLabel.Final, Variant = variant });
         return Explaining.Explain(sketch.Run with { Disks = [disk] }, issue, found).Labels();
-    }
-
-    private sealed class Reporting(Finding finding) : IChecker
-    {
-        public string Name => "disks";
-
-        public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
-            new(Name, Verdict.Invalid, [finding], ImmutableSortedDictionary<string, long>.Empty);
     }
 }

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
+using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -100,6 +102,40 @@ internal sealed partial class LoggedRun
         return this;
     }
 
+    /// <summary>Changes the phase of the last entry.</summary>
+    public LoggedRun As(RequestPhase phase)
+    {
+        Log[^1].Phase = phase;
+        return this;
+    }
+
+    /// <summary>Lists a row as read by the last entry.</summary>
+    public LoggedRun Reads(string row)
+    {
+        Log[^1].Reads.Add(row);
+        return this;
+    }
+
+    /// <summary>Makes the last entry the retry of an earlier attempt. It stores nothing.</summary>
+    public LoggedRun Retries(ulong commit)
+    {
+        Log[^1].PreviousCommit = commit;
+        return this;
+    }
+
+    public LoggedRun During(RunSketch events)
+    {
+        Timeline.AddRange(events.Run.Timeline);
+        return this;
+    }
+
+    public LoggedRun WithoutStores()
+    {
+        for (var at = 0; at < Groups.Count; at++)
+            Groups[at] = Groups[at] with { Store = [] };
+        return this;
+    }
+
     /// <summary>Adds a commit that lands below the snapshot of the next.</summary>
     public LoggedRun Race(string[] late, string[] unaware) =>
         Entry(50, 52, "!other=").Entry(50, 51, late).Entry(52, 53, unaware);
@@ -110,7 +146,7 @@ internal sealed partial class LoggedRun
 
     public (Verdict Before, Verdict After) Check(string model, IssueExplanation explanation, out IssueOutcome outcome)
     {
-        var checker = new ModelChecker(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
+        var checker = CreateChecker(model);
         var context = CreateContext(explanation, checker);
         explanation.Apply(context);
         outcome = context.Outcome;
@@ -123,7 +159,11 @@ internal sealed partial class LoggedRun
     public static CheckResult CheckAgain(ExplanationContext context, IChecker checker) => IssueExplanation.BlameSteps(
         context.Evidence, checker.Check(context.History.ApplyTo(context.Run), CancellationToken.None), context.Excuses);
 
-    public ExplanationContext CreateContext(IssueExplanation explanation, IChecker? checker = null)
+    public static ModelChecker CreateChecker(string model) =>
+        new(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
+
+    /// <summary>A run without disks, whose replay is that of <see cref="Groups"/>.</summary>
+    public RunRecord ToRecord()
     {
         var canaries =
             from operation in History
@@ -138,11 +178,18 @@ internal sealed partial class LoggedRun
             Canaries = [.. canaries],
             Timeline = [.. Timeline],
             Nodes = ["n1", "n2"],
+            RequestOf = RequestOf,
         };
+        Derived.From(run, inputs: null, () => new LogReplay(Groups.ConvertAll(Replay), []));
+        return run;
+    }
+
+    public ExplanationContext CreateContext(IssueExplanation explanation, IChecker? checker = null)
+    {
+        var run = ToRecord();
         var evidence = checker is null
             ? new RunEvidence(run, [], RequestOf, CancellationToken.None)
             : new RunEvidence(run, [checker.Check(run, CancellationToken.None)], RequestOf, CancellationToken.None);
-        evidence.Share(() => new LogReplay(Groups.ConvertAll(Replay), []));
         return new ExplanationContext(evidence, new ExplainedIssue("K-1", "K-1", [explanation]));
     }
 
@@ -160,7 +207,8 @@ internal sealed partial class LoggedRun
     {
         group.Requests.ForEach(request => request.Written.Clear());
         var rows = group.Store
-            ?? group.Requests.SelectMany(request => request.Rows, (request, row) => new Stored(row, request.Commit))
+            ?? group.Requests.Where(request => request is { PreviousCommit: 0, Phase: not RequestPhase.Prepare })
+            .SelectMany(request => request.Rows, (request, row) => new Stored(row, request.Commit))
             .DistinctBy(stored => (stored.Row.Key, stored.Timestamp));
         var store = new GroupStore("n1", ulong.MaxValue, 0, [.. rows.Select(stored => (stored.Row, stored.Timestamp))]);
         return new GroupReplay(group.Requests, store) { Leaders = group.Leaders };

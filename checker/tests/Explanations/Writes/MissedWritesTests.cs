@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
+using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
@@ -15,31 +16,6 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 public sealed class MissedWritesTests
 {
     private const string One = "\0\0\0\0\0\0\0\u0001";
-
-    [TestCase("two-types", "redis", "LateCommit")]
-    [TestCase("rename", "redis", "LateCommit")]
-    [TestCase("create-queue", "sqs", "LateCommit")]
-    [TestCase("pop", "queue", "LateCommit")]
-    [TestCase("empty-pop", "queue", "LateCommit")]
-    [TestCase("sorted-pop", "queue", "LateCommit")]
-    [TestCase("score", "sorted-set", "LateCommit")]
-    [TestCase("script", "redis", "ScriptRead")]
-    [TestCase("setnx", "redis", "NoFence")]
-    [TestCase("del", "redis", "NoFence")]
-    [TestCase("absent", "redis", "AbsentKey")]
-    [Category("Slow")]
-    public void Only_its_own_mechanism_explains_a_cut(string cut, string model, string reason) =>
-        Assert.That(FindReasons(LoggedRun.Read(cut), model), Is.EqualTo(reason));
-
-    [TestCase("setnx")]
-    [TestCase("absent")]
-    public void Nothing_is_excused_if_the_store_differs(string cut)
-    {
-        var run = LoggedRun.Read(cut);
-        run.Groups[0] = run.Groups[0] with { Store = [] };
-
-        Assert.That(FindReasons(run, "redis"), Is.Empty);
-    }
 
     [Test]
     public void A_quarantine_does_not_take_a_proven_race_that_no_issue_lists()
@@ -125,8 +101,6 @@ public sealed class MissedWritesTests
             Is.EqualTo(Verdict.Invalid));
         return run.Check("register", new DroppedWritesExplanation { Because = [DropReason.LockHidden] }).After;
     }
-
-    private static string Text(string key, string value) => $"!redis|str|{key}=\u00ff\u0001\0{value}";
 
     /// <summary>The mechanisms that are needed to leave no violation but named differences, or nothing.</summary>
     private static string FindReasons(LoggedRun run, string model)

@@ -7,7 +7,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
 /// <summary>Cuts of runs in which the real elastickv lost or repeated a write.</summary>
-[Category("Slow")]
 public sealed class RealWritesTests
 {
     private static readonly Dictionary<string, IssueExplanation> Kinds = new(StringComparer.Ordinal)
@@ -31,27 +30,7 @@ public sealed class RealWritesTests
     ];
 
     [TestCaseSource(nameof(Cuts))]
-    public void Only_its_own_mechanism_explains_a_run(string cut, string model, string kind)
-    {
-        var run = LoggedRun.Read(cut);
-        foreach (var (name, explanation) in Kinds)
-        {
-            var expected = (Verdict.Invalid, name == kind ? Verdict.Valid : Verdict.Invalid);
-            Assert.That(run.Check(model, explanation), Is.EqualTo(expected), name);
-        }
-    }
-
-    [TestCaseSource(nameof(Cuts))]
-    public void Nothing_is_excused_if_the_store_differs(string cut, string model, string kind)
-    {
-        var run = LoggedRun.Read(cut);
-        run.Groups.ForEach(group => group.Store!.Clear());
-
-        Assert.That(run.Check(model, Kinds[kind], out var outcome).After, Is.EqualTo(Verdict.Invalid));
-        Assert.That(outcome.Declined, Has.Some.Contains("differ"));
-    }
-
-    [TestCaseSource(nameof(Cuts))]
+    [Category("Slow")]
     public void A_further_loss_in_the_same_key_stays_a_violation(string cut, string model, string kind)
     {
         var run = LoggedRun.Read(cut);
@@ -75,6 +54,27 @@ public sealed class RealWritesTests
 
         OperationValue WithReply(OperationValue reply) =>
             OperationValue.Of([OperationValue.Of(value[0][0], value[0][1], reply)]);
+    }
+
+    [TestCase("lost-version", "one-identity", DropReason.SharedIdentity, ExpectedResult = true)]
+    [TestCase("value-twice", "mixed-items", DropReason.SharedIdentity, ExpectedResult = true)]
+    [TestCase("failed-value", "mixed-items", DropReason.SharedIdentity, ExpectedResult = true)]
+    [TestCase("canary-leak", "mixed-items", DropReason.SharedIdentity, ExpectedResult = false)]
+    [TestCase("lost-version", "mixed-items", DropReason.LockAborted, ExpectedResult = false)]
+    [TestCase("lost-version", "other-group", DropReason.SharedIdentity, ExpectedResult = false)]
+    [TestCase("part-missing", "lock-aborted", DropReason.LockAborted, ExpectedResult = true)]
+    [TestCase("part-missing", "lock-aborted", DropReason.LockHidden, ExpectedResult = false)]
+    public bool A_disk_may_differ_only_in_the_rows_that_were_mixed_or_dropped(
+        string kind, string cut, DropReason reason)
+    {
+        var (run, entry) = (LoggedRun.Read(cut), new DroppedWritesExplanation { Because = [reason] });
+        var context = run.CreateContext(entry);
+        context.Apply(entry);
+        var finding = new Finding(kind, "") { IsDoubt = kind == "part-missing", Key = "other", Operations = [-1] };
+
+        Assert.That(context.Excuses(finding), Is.False);
+        return context.Excuses(
+            finding with { Key = run.History[0].Key, Operations = [.. run.History.Select(one => one.Index)] });
     }
 
     [Test]

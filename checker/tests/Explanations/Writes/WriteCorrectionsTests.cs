@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using static Elastickv.Jepsen.Checker.Tests.Explanations.Writes.TestRows;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
@@ -142,11 +143,6 @@ public sealed class WriteCorrectionsTests
         IsExplained("list-append", Repeated, new LoggedRun().Entry(1, 2, Item("l", 0, "CNRYa"), Item("l", 1, "CNRYa"))
             .Calls("txn - [[append l CNRYa]]").Calls("txn - [[r l [CNRYa CNRYa]]]")),
         Is.False);
-
-    private static string Text(string key, string value) => $"!redis|str|{key}=\u00ff\u0001\0{value}";
-
-    private static string Item(string list, int at, string? value = null) =>
-        $"!lst|itm|{list}{at:D8}{(value is null ? "" : "=")}{value}";
 
     private static string Claim(int at) => $"!lst|claim|\0\0\0\u0001q{at:D8}=";
 

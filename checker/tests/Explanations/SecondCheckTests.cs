@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Tests.Explanations;
+
+public sealed class SecondCheckTests
+{
+    private static readonly Finding Stale = new("stale-read", "") { Key = "a", Operations = [1] };
+    private static readonly Finding Gap = new("not-reached", "") { IsDoubt = true };
+    private static readonly Finding Row =
+        new("nonce-reused", "twice") { Key = "k", Node = "n1", File = "f", Capture = "final" };
+    private static readonly StaleReadsExplanation Old = new() { Age = 1 };
+    private static readonly FindingsExplanation Reused = new() { Signature = ["nonce-reused"] };
+
+    [TestCase(false, ExpectedResult = "a b")]
+    [TestCase(true, ExpectedResult = "a b; all")]
+    public string Only_corrected_and_invalid_keys_are_checked_again_unless_a_sample_changes(bool hasNewDoubt)
+    {
+        var asked = new List<string>();
+        var first = Result(Stale) with { HasIndependentKeys = true };
+        Check(first, Old, run =>
+        {
+            asked.Add(string.Join(' ', (run.OnlyKeys?.AsEnumerable() ?? ["all"]).Order(StringComparer.Ordinal)));
+            return Result(hasNewDoubt ? [Gap] : []);
+        });
+        return string.Join("; ", asked);
+    }
+
+    [Test]
+    public void A_check_that_fails_has_explained_nothing([Values("checker-failed", "malformed-history")] string kind)
+    {
+        var verdict = Check(Result(Stale), Old, _ => Result(new Finding(kind, "why") { IsDoubt = true }));
+
+        Assert.That(verdict.Labels(), Is.EqualTo("new"));
+        Assert.That(verdict.Issues.Single().Declined.Single(), Does.EndWith("corrected history: why"));
+    }
+
+    [TestCase(false, "K-1")]
+    [TestCase(true, null)]
+    public void A_witness_belongs_to_the_issue_whose_correction_removed_it(bool wasMissing, string? issue)
+    {
+        var after = Result(Gap, Gap with { Kind = "unreadable" }) with
+        {
+            NotTested = [new(UntestedReason.NotReached, "a", ""), new(UntestedReason.Quarantined, "b", "")],
+        };
+
+        var left = Check(Result(wasMissing ? [Stale, Gap] : [Stale]), Old, _ => after).Remaining.Single();
+
+        Assert.That(left.Findings.Select(one => one.Issue), Is.EqualTo([issue, null]));
+        Assert.That(left.NotTested.Select(one => one.Issue), Is.EqualTo([issue, null]));
+    }
+
+    [Test]
+    public void An_excused_sample_is_checked_in_full_and_listed_in_short()
+    {
+        var all = Result([.. Enumerable.Repeat(Row, 25), .. Enumerable.Repeat(Row with { Kind = "key-leak" }, 30)]);
+
+        var verdict =
+            Check(Result(Row) with { IsSample = true }, Reused, run => run.ListsAllFindings ? all : Result(Row));
+
+        Assert.That(verdict.Causes.Single(cause => cause.Known is not null).Findings, Is.EqualTo(25));
+        Assert.That(
+            verdict.Remaining[0].Findings.Select(one => one.Weight), Is.EqualTo([.. Enumerable.Repeat(1, 19), 11]));
+    }
+
+    [Test]
+    public void Each_field_of_an_entry_narrows_its_findings()
+    {
+        var exact =
+            Reused with { Checker = "c", FindingKind = Row.Kind, Message = "twice", Key = "k", File = "f", AtMost = 2 };
+        FindingsExplanation[] others =
+        [
+            exact with { Checker = "x" }, exact with { FindingKind = "x" }, exact with { Message = "x" },
+            exact with { Key = "x" }, exact with { File = "x" }, exact with { Fact = FindingFact.BeforeRaftCutover },
+            exact with { AtMost = 1 },
+        ];
+
+        Assert.That(Check(Result(Row, Row), exact).Labels(), Is.EqualTo("known"));
+        Assert.That(others.Select(entry => Check(Result(Row, Row), entry).Labels()), Is.All.EqualTo("new"));
+        Assert.That(Check(Result(Row, Row), others[^1]).Issues[0].Declined, Has.One.EndsWith("the run has 2"));
+    }
+
+    private static CheckResult Result(params Finding[] findings) => new(
+        "c",
+        findings.Length == 0 ? Verdict.Valid : findings[0].IsDoubt ? Verdict.Unknown : Verdict.Invalid,
+        [.. findings],
+        ImmutableSortedDictionary<string, long>.Empty);
+
+    private static RunVerdict Check(
+        CheckResult first, IssueExplanation entry, Func<RunRecord, CheckResult>? again = null)
+    {
+        var sketch = new RunSketch();
+        sketch.Call(5, "n1", "read", "b");
+        sketch.Call(6, "n1", "write", "c");
+        return new SecondCheck(sketch.Run, (_, run) => again!(run))
+            .Apply(new RunVerdict([first]), [new("K-1", "K-1", [entry])], CancellationToken.None);
+    }
+}
