@@ -30,7 +30,7 @@ known_issues = $(if $(shell test -e $(call text,KNOWN_ISSUES) && echo one),$(cal
 
 # What is tested, and where its runs are kept.
 subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY) $(call option,--driver,DRIVER) $(call option,--image,IMAGE) \
-  $(call option,--requests,REQUESTS) \
+  $(call option,--requests,REQUESTS) $(call option,--allow-program,ALLOW_PROGRAM) \
   $(call option,--commit,COMMIT) $(call each,--node-arg,$(value NODE_ARG)) $(call each,--node-env,$(node_env)) $(call switch,--no-encryption,NO_ENCRYPTION) \
   $(call option,--admin-binary,ADMIN_BINARY) $(call option,--settings-file,SETTINGS_FILE) $(call each,--setting,$(value SETTING)) \
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
@@ -109,7 +109,7 @@ repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINAR
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
   $(call option,--diff,DIFF) $(call switch,--same-answers,SAME_ANSWERS) \
-  $(call option,--approved-changes,APPROVED_CHANGES) \
+  $(call option,--approved-changes,APPROVED_CHANGES) $(call option,--scenarios,SCENARIOS) $(call switch,--separate,SEPARATE) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 
 .PHONY: nightly gate pull-request
