@@ -53,6 +53,7 @@ internal static class LogRules
         Cut("debit", "bank-balances", Dropped(DropReason.PrepareSkipped)),
         Cut("register", "register", Dropped(DropReason.PrepareSkipped)),
         Cut("prepare-skipped", "redis", Dropped(DropReason.PrepareSkipped)),
+        Cut("unchecked-prepare", "redis", Dropped(DropReason.PrepareSkipped), Dropped(DropReason.LockHidden)),
         Cut("member", "set", Dropped(DropReason.LockAborted)),
         Cut("lock-aborted", "redis", Dropped(DropReason.LockAborted)),
         Cut("lock-hidden", "redis", Dropped(DropReason.LockHidden)),

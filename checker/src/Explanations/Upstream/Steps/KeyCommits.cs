@@ -162,14 +162,20 @@ internal sealed class KeyCommits
             && (sender.Call.CompleteIndex > step.Call.InvokeIndex || !_senders[position].Exists(one => one.Call.IsOk));
     }
 
-    /// <summary>The check for conflicts that failed is that of the write which was applied second.</summary>
-    private RaceReason? FindReason(ClientStep? step, LoggedCommit? commit, int position)
+    /// <summary>
+    /// Names why a write was missed. The check for conflicts that failed is that of the write which was applied second.
+    /// A transaction that has lost its locks is no longer kept apart from any other.
+    /// </summary>
+    private string? FindReason(ClientStep? step, LoggedCommit? commit, int position)
     {
         var other = _commits[position];
         var reversed = commit?.Timestamp > other.Snapshot && Overtakes(commit, other)
             ? _senders[position].Where(sender => sender != step).Min(sender => Find(sender, other, commit))
             : null;
-        return commit is null ? RaceReason.LateCommit : reversed ?? Find(step, commit, other);
+        var race = commit is null ? RaceReason.LateCommit : reversed ?? Find(step, commit, other);
+        return race is not null ? StepEffects.Of(race) : commit!.Dropped.Concat(other.Dropped)
+            .Where(one => one.Reason is DropReason.PrepareSkipped or DropReason.LockAborted)
+            .Select(one => StepEffects.Of(one.Reason)).FirstOrDefault();
 
         RaceReason? Find(ClientStep? sender, LoggedCommit unaware, LoggedCommit missed) => RaceReasons.Find(
             _log.Replay,
@@ -186,7 +192,7 @@ internal sealed class KeyCommits
 
     private WrongStep Miss(ClientStep? step, LoggedCommit? commit, int missed) => new(
         null,
-        StepEffects.Of(FindReason(step, commit, missed)),
+        FindReason(step, commit, missed) ?? StepEffects.Of(reason: null),
         () => $"It did not see the write of {_log.Replay.Describe(_commits[missed].Entries[0])}"
             + (_senders[missed].FindAll(one => one != step) is [var rival] ? $", sent as {rival}." : "."));
 
