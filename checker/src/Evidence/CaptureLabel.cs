@@ -6,7 +6,9 @@ public static class CaptureLabel
     /// <summary>The disks of all nodes, once they were healed, had served and were stopped.</summary>
     public const string Final = "final";
 
-    /// <summary>Holds the folder of each program, by the id of its step. No plan can give a capture this label.</summary>
+    /// <summary>
+    /// Holds the folder of each program, by the id of its step. No plan can give a capture this label.
+    /// </summary>
     internal const string Exports = "_exports";
 
     /// <summary>Begins the label of a cluster's last capture, before a restored cluster takes its place.</summary>

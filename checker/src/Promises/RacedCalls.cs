@@ -51,7 +51,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
                 : null;
             if (change is not null)
             {
-                yield return (first, refusal with { Answer = $"{refusal.Answer}; yet the log has {change.Describe()}" });
+                yield return (
+                    first, refusal with { Answer = $"{refusal.Answer}; yet the log has {change.Describe()}" });
             }
             else if (calls.All(IsRefused))
             {
@@ -97,14 +98,19 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
             && !race.Exists(entry => entry.Data is KeyChangeAcknowledged reply && reply.Change == logged.Change));
     }
 
-    /// <summary>The replies of a round that was given up are not recorded, nor are the removals that clean up.</summary>
+    /// <summary>
+    /// The replies of a round that was given up are not recorded, nor are the removals that clean up.
+    /// </summary>
     private MemberChangeAcknowledged? FindAddition(LoggedMembers log) =>
         race.Count(IsList) < run.Nodes.Length * Groups * Rounds || ListStarts(run, race[0].Name).Skip(1).Any()
             ? null
             : OperatorProbes.Learners.SelectMany(log.ListAdditions).FirstOrDefault(logged => !race.Exists(
-                entry => entry.Data is MemberChangeAcknowledged reply && reply with { Index = logged.Index } == logged));
+                entry => entry.Data is MemberChangeAcknowledged reply
+                    && reply with { Index = logged.Index } == logged));
 
-    /// <summary>A list does not name its group. It must show the result of a round that no earlier list showed.</summary>
+    /// <summary>
+    /// A list does not name its group. It must show the result of a round that no earlier list showed.
+    /// </summary>
     private IEnumerable<(RunEvent, ProbeAnswered)> CheckLists(IEnumerable<RunEvent> ofNode)
     {
         var rounds = (

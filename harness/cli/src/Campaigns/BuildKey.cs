@@ -20,7 +20,8 @@ internal static class BuildKey
 
     private static readonly byte[] GoHeader = [0xFF, .. " Go buildinf:"u8];
 
-    public static string NameFolder(string store, string key) => Path.Combine(store, "base-results", key.Split(':')[^1]);
+    public static string NameFolder(string store, string key) =>
+        Path.Combine(store, "base-results", key.Split(':')[^1]);
 
     public static async Task<string> FindAsync(RunSubject build, EngineAddress? engine, CancellationToken stop)
     {
@@ -32,7 +33,9 @@ internal static class BuildKey
             : await Subjects.DigestAsync(build, engine, stop) ?? "missing";
     }
 
-    /// <summary>What <c>go version -m</c> prints. Null if local changes or a local module may be in the build.</summary>
+    /// <summary>
+    /// What <c>go version -m</c> prints. Null if local changes or a local module may be in the build.
+    /// </summary>
     private static string? ReadGoBuild(string path)
     {
         if (NodeCommit.Find(path, GoHeader) is not { } header)

@@ -39,7 +39,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     /// <summary>Whether a second survey, with snapshots as Pebble tables, looks for the calls that the first missed.</summary>
     public bool TriesSstSnapshots { get; init; }
 
-    /// <summary>Whether a call that has survived is also killed under the triggers that need a run for each kill.</summary>
+    /// <summary>
+    /// Whether a call that has survived is also killed under the triggers that need a run for each kill.
+    /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
     /// <summary>Tells the surveys of shards apart.</summary>

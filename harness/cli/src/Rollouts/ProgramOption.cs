@@ -39,7 +39,8 @@ internal sealed class ProgramOption : Option<string[]>
                 + $"the plan, add {Flag} FOLDER/{name}, or list that path under \"allow-program\" in jepsen.json."),
             [var path] when File.Exists(path) && File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute) => path,
             [var path] =>
-                throw new BadInputException($"{Flag} {path} is not an executable file: build it, or run chmod +x on it."),
+                throw new BadInputException(
+                    $"{Flag} {path} is not an executable file: build it, or run chmod +x on it."),
             _ => throw new BadInputException($"{Flag} names several programs called {name}: rename one."),
         };
 }

@@ -60,7 +60,8 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
         var (code, line) = await ProcessGroup.RunAsync(
             new ProcessCommand(program, [.. step.Args ?? []], Path.GetDirectoryName(program)!, variables), log, stop);
 
-        var walk = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
+        var walk =
+            new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
         var files = Directory.Exists(export) ? Directory.EnumerateFiles(export, "*", walk).Count() : 0;
         var outcome = $"exit code {code}, {TextLayout.Count(files, "file")} to search"
             + (code == 0 || line is null ? "" : $"; {Path.GetRelativePath(run.Root, log)} ends with: {line}");

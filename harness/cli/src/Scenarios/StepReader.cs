@@ -97,7 +97,8 @@ internal sealed class StepReader
 
     private void AddAction(ScenarioStep step, Trigger when)
     {
-        var id = step.Id ?? $"{(step.Call is null ? "program" : "call")}-{_plan.Steps.OfType<ActionStep>().Count() + 1}";
+        var id = step.Id
+            ?? $"{(step.Call is null ? "program" : "call")}-{_plan.Steps.OfType<ActionStep>().Count() + 1}";
         ActionStep action = step.Call is { } method
             ? new CallStep { Id = id, When = when, Call = method.Replace('/', '.'), With = step.With, Until = step.Until }
             : new ProgramStep { Id = id, When = when, Program = step.Program!, Args = step.Args };

@@ -4,6 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
@@ -36,7 +38,17 @@ internal sealed class CampaignComparison(
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
         if (against is null || against.Node.Node == order.Subjects[0].Node.Node)
-            await KeepAsBaseAsync(result);
+        {
+            try
+            {
+                await KeepAsBaseAsync(result);
+            }
+            catch (Exception e) when (e is EngineException or ClusterException or IOException)
+            {
+                await output.WriteLineAsync(ErrorLine.Of($"The results were not kept as a base: {e.Message}"));
+            }
+        }
+
         if (against is null || open.IsEmpty)
             return;
 

@@ -13,7 +13,8 @@ public sealed class KeptVerdictTests
     public Verdict A_run_without_disks_loses_what_a_dropped_issue_accepted(string dropped)
     {
         var leak = new Finding("canary-leak", "a value is in cleartext");
-        var stored = new RunVerdict([new("scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty)])
+        var stored =
+            new RunVerdict([new("scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty)])
         {
             Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
             Issues = [new("U-08") { Excused = [new(Count: 1, Total: 9, Unit: "writes")] }],

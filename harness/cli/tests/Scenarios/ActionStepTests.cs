@@ -63,7 +63,8 @@ internal sealed class ActionStepTests : IDisposable
         var programs = new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = WriteProgram(script) };
         var step = new ProgramStep { Id = "p", When = new Trigger(), Program = "a", MayFail = mayFail };
 
-        return (await new ScenarioActions(new RunFolder(_folder.Path), programs).RunAsync(step, [], [], default)).IsDone;
+        return (await new ScenarioActions(new RunFolder(_folder.Path), programs).RunAsync(step, [], [], default))
+            .IsDone;
     }
 
     [Test]
@@ -94,14 +95,16 @@ internal sealed class ActionStepTests : IDisposable
         var verdict = StoredVerdict.Read(new RunFolder(_folder.At("runs/latest")), "latest");
         var doubts = verdict.Results.SelectMany(result => result.Findings).Where(finding => finding.IsDoubt);
         Assert.That(
-            verdict.Causes.Where(cause => !cause.First.IsDoubt).Select(cause => (cause.Signature, cause.Nodes.Single())),
+            verdict.Causes.Where(cause => !cause.First.IsDoubt)
+                .Select(cause => (cause.Signature, cause.Nodes.Single())),
             Is.EqualTo([("cleartext: export", "clear")]));
         Assert.That(doubts.Select(doubt => doubt.Subject), Is.EqualTo(["missing", "slow"]), run.Output);
     }
 
     private string Write(string steps)
     {
-        File.WriteAllText(_folder.At("own.json"), $$"""{"version": 1, "settings": {"nodes": 1}, "steps": [{{steps}}]}""");
+        File.WriteAllText(
+            _folder.At("own.json"), $$"""{"version": 1, "settings": {"nodes": 1}, "steps": [{{steps}}]}""");
         return _folder.At("own.json");
     }
 

@@ -64,7 +64,9 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public Task<CapabilityReport> GetCapabilityAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
         Encryption(node).GetCapabilityAsync(limit, cancellationToken);
 
-    /// <summary>Where the reply has no epochs, the sidecar's serve. A proposal with a lower one halts the cluster.</summary>
+    /// <summary>
+    /// Where the reply has no epochs, the sidecar's serve. A proposal with a lower one halts the cluster.
+    /// </summary>
     public async Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         var state = await Encryption(node).GetSidecarStateAsync(limit, cancellationToken);

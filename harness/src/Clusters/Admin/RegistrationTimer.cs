@@ -25,7 +25,8 @@ internal sealed class RegistrationTimer(ICluster cluster, IClusterControl contro
 
         async Task ObserveAsync(INode node)
         {
-            var hasLeader = await control.FindPositionAsync(node, timeout, stop) is { Follows: true } or { Leads: true };
+            var hasLeader =
+                await control.FindPositionAsync(node, timeout, stop) is { Follows: true } or { Leads: true };
             var sidecar = SidecarContent.Parse(await node.ReadSidecarAsync(stop));
             lock (_lock)
             {

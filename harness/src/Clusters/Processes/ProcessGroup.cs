@@ -15,7 +15,8 @@ internal static class ProcessGroup
     {
         using var log = new LogFile(logPath, MaxLogBytes);
         using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
-        var watched = command with { Program = "sh", Arguments = ["-c", Watched, command.Program, .. command.Arguments] };
+        var watched =
+            command with { Program = "sh", Arguments = ["-c", Watched, command.Program, .. command.Arguments] };
         var child = await ChildProcess.StartAsync(watched, registry, line => log.Append(line.Span));
         try
         {

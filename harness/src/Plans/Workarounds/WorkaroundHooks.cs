@@ -24,7 +24,9 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>Whether a node that joins a cluster with keys needs <see cref="BeforeJoinAsync"/>.</summary>
     public virtual bool PreparesNewcomers => false;
 
-    /// <summary>The bug's trigger, which is avoided from the moment at which the build refuses the workaround.</summary>
+    /// <summary>
+    /// The bug's trigger, which is avoided from the moment at which the build refuses the workaround.
+    /// </summary>
     public virtual AvoidedFault? Fallback => null;
 
     public bool IsRefused { get; private set; }

@@ -65,7 +65,8 @@ internal sealed class ActionDriver(IActions actions, FaultDriver faults, PhaseLo
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            return new(IsDone: false, FormattableString.Invariant($"timed out after {step.Limit.TotalSeconds} s{last}"));
+            return new(
+                IsDone: false, FormattableString.Invariant($"timed out after {step.Limit.TotalSeconds} s{last}"));
         }
     }
 

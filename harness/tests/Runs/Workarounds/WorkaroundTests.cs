@@ -237,7 +237,8 @@ public sealed class WorkaroundTests
     {
         var (kill, done) = (PlanSample.Kill("f1", "n2"), new TaskCompletionSource());
         var plan = PlanSample.Of(kill, PlanSample.End("f1"));
-        var gate = new AvoidanceGate(plan, _workarounds.All, rule => Task.FromResult(haveRegistered || !rule.Registered));
+        var gate =
+            new AvoidanceGate(plan, _workarounds.All, rule => Task.FromResult(haveRegistered || !rule.Registered));
         var call = _workarounds.AddTo(RolloutCalls.Create(_cluster, _control)[RolloutAction.RotateStorage]);
         var state = await _control.GetSidecarStateAsync(_node, Limit, default);
         _control.Position = _ => new LogPosition(10, 10) { Leads = true };
