@@ -58,6 +58,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
         verdict = verdict with { Shares = DecidedShares.Count(evidence, Workloads) };
         var showed = contexts.FindAll(context => context.Explained.Count > 0);
+        if (contexts.Count > 0)
+            verdict = UnreadKeys.Apply(verdict, results, run.History, isFinal: showed.Count == 0);
         var causes = new ExplainedCauses(evidence, invocation => RequestOf(invocation).Commands[0]);
         if (showed.Count == 0)
         {

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -13,6 +14,9 @@ namespace Elastickv.Jepsen.Checker.Promises;
 /// <param name="log">Every committed entry that can be read; null for one that is not about keys.</param>
 internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
 {
+    /// <summary>The first entry that cannot be decoded, and so may have changed the keys.</summary>
+    private ulong? FirstUnread { get; init; }
+
     public static LoggedKeys Read(RunRecord run)
     {
         using var keys = new DiskKeys(run);
@@ -30,7 +34,11 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
             });
         }
 
-        return new LoggedKeys(log);
+        // Without a sidecar that can be read, it is not even known which entries are encrypted.
+        var unread = run.Disks.Select(image =>
+            SidecarFile.Of(image) is { } file && SidecarReader.IsOfLaterVersion(file)
+                ? 0 : KeyEntries.Of(image, keys).FirstUnknown);
+        return new LoggedKeys(log) { FirstUnread = unread.Where(at => at != ulong.MaxValue).Min(at => (ulong?)at) };
     }
 
     /// <summary>The right reply for each bootstrap, rotation and cutover. A repeat changes nothing.</summary>
@@ -60,10 +68,13 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
     private static uint? FindEpoch(KeysReported state, uint key) =>
         state.Epochs is { } epochs && epochs.TryGetValue(key, out var epoch) ? epoch : null;
 
-    private static ProbeAnswered Choose(string probe, EventData reply, IEnumerable<EventData> right)
+    private ProbeAnswered Choose(string probe, EventData reply, IEnumerable<EventData> right)
     {
         var (answer, allowed) = (reply.Describe()!, right.Select(one => one.Describe()).ToList());
         var expected = allowed.Contains(answer) ? answer : allowed.FirstOrDefault();
+        var last = (reply as KeysReported)?.Until ?? (reply as KeyChangeAcknowledged)?.Index;
+        if (expected != answer && FirstUnread <= last)
+            return new(ProbeResult.Inconclusive, "the log has entries of an unknown format") { Probe = probe };
         return expected is null
             ? new(ProbeResult.Inconclusive, "the captured logs lack the entries to compare it with") { Probe = probe }
             : new(ProbeResult.Accepted, answer) { Probe = probe, Expected = expected };

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
@@ -35,7 +36,14 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     internal bool WasPassed(string refusal) =>
         LaterRefusal is not null && refusal.Contains(LaterRefusal, StringComparison.Ordinal);
 
+    /// <summary>The line that takes a refusal for this guard's, by its longest clause that never varies.</summary>
+    internal InventoryLine? Reword(string refusal) =>
+        Regex.Split(refusal, @"\S*[\d/=""]\S*|[:;()\p{C}]", RegexOptions.None, TimeSpan.FromMinutes(1))
+            .Select(clause => clause.Trim()).MaxBy(clause => clause.Length) is { Length: < 200 } words
+            ? new InventoryLine(Formats.Inventories.Topic.Refusal, [words]) { Like = Reason }
+            : null;
+
     internal bool IsOwnReason(string refusal) =>
-        Regex.IsMatch(
+        Inventory.Current.Rewords(Reason!, refusal) || Regex.IsMatch(
             refusal, Reason!, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromMinutes(1));
 }

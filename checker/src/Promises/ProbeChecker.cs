@@ -101,6 +101,10 @@ public sealed class ProbeChecker : IChecker
             Variant = probe.Variant,
             Subject = probe.Promise,
             IsDoubt = true,
+
+            // A phrase of another guard is no rewording.
+            Addition = Probes.All.Any(other => other.Reason?.Contains(' ', StringComparison.Ordinal) == true
+                && other.IsOwnReason(one.Answer.Answer)) ? null : probe.Reword(one.Answer.Answer),
         };
 
     private static string Describe(Probe probe, ProbeAnswered refusal, string? node) =>

@@ -52,6 +52,12 @@ internal static class EnvelopeKinds
         Meaning = "The store contains rows of an unknown format.",
     };
 
+    public static readonly FindingKind WrongClaim = new(
+        "wrong-claim", "a disk contradicts a line of your formats file", "rows and files are as their lines say")
+    {
+        Meaning = "Rows or files are not as a line of --formats says: correct the line or the node.",
+    };
+
     public static readonly FindingKind TombstoneBody = new(
         "tombstone-body", "a tombstone has a body", "a tombstone carries no value")
     {

@@ -35,11 +35,13 @@ internal static class EvidenceKinds
         "an envelope carries the version of the format that it uses")
     {
         Meaning = "Rows use an envelope version that this suite does not support.",
+        Advice = Remedies.CheckFormat,
     };
 
     public static readonly FindingKind FormatVersion = new("format-version")
     {
         Meaning = "A log, snapshot or store has a format version that this suite does not support.",
+        Advice = Remedies.CheckFormat,
     };
 
     public static readonly FindingKind TooManyRows = new("too-many-rows")

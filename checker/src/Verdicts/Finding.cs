@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
@@ -79,6 +80,12 @@ public sealed record Finding(string Kind, string Message)
 
     /// <summary>Where it is about one version of a row, the commit timestamp of that version.</summary>
     internal ulong? Version { get; init; }
+
+    /// <summary>For something that the inventory lacks, the line that would list it.</summary>
+    internal InventoryLine? Addition { get; init; }
+
+    /// <summary>For an unknown format, whether it holds writes or rows of a key of the history.</summary>
+    internal Predicate<string>? HidesKey { get; init; }
 
     /// <summary>The checker that found it. Only <see cref="CheckResult.Violations"/> sets this.</summary>
     internal string? Checker { get; init; }

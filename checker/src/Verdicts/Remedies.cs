@@ -12,7 +12,8 @@ internal static class Remedies
     public const string RunSmaller = "The run is too large to check. Use a lower --rate or --time-limit.";
 
     public const string CheckFormat =
-        "Check whether this build changed a file format. If so, the suite needs a reader for it.";
+        "If this build changed a format, \"elastickv-jepsen formats RUN\" prints the lines that describe it "
+        + "(docs/new-formats.md).";
 
     public const string UseOtherBuild =
         "Test a build that has this feature, or choose a scenario or faults that do not need it.";

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>Something that a run did not test.</summary>
@@ -11,6 +13,11 @@ public sealed record Untested(UntestedReason Reason, string Name, string Why)
 
     /// <summary>The id of the known issue that prevented the test, if one did.</summary>
     public string? Issue { get; init; }
+
+    /// <summary>For a new flag or call, the setting or scenario that a project says tests it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? TestedBy { get; init; }
 
     /// <summary>The node whose stop looks like a known issue, if the proof of that is what is missing.</summary>
     internal string? StoppedNode { get; init; }

@@ -61,7 +61,9 @@ public static class CommandLine
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,
             };
-            return await parsed.InvokeAsync(configuration, signals.Stop);
+            return await (FormatsOption.Read(parsed)?.Apply(Invoke) ?? Invoke());
+
+            Task<int> Invoke() => parsed.InvokeAsync(configuration, signals.Stop);
         }
         catch (Exception exception) when (IsBadInput(exception))
         {
@@ -114,6 +116,7 @@ public static class CommandLine
             ReproCommand.Create(),
             ExplainCommand.Create(faults),
             KnownIssueCommand.Create(faults),
+            FormatsCommand.Create(faults),
             ArchiveCommand.Create(faults),
             TrendsCommand.Create(),
             ServeCommand.Create(),
@@ -130,6 +133,7 @@ public static class CommandLine
             CompactCommand.Create(),
             CompletionCommand.Create(),
         };
+        FormatsOption.Install(root);
         ProjectOptions.Install(root);
         DetailedHelp.Install(root);
         return root;

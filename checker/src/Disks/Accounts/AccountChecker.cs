@@ -1,4 +1,5 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Accounts;
@@ -24,15 +25,18 @@ public sealed class AccountChecker : IConcurrentChecker
     {
         var notes = new AuditNotes(Name, run.ListsAllFindings);
         var moments = new CaptureMoments(run);
+        var claims = new FileClaims(isRun: run.History.Count > 0, notes);
         foreach (var image in run.Disks)
         {
+            claims.FindStores(image);
             var dumped = LogicalDump.FindAll(image).SelectMany(dump => dump.Files.Values).ToHashSet();
             foreach (var file in dumped)
                 notes.Count("parsed", file.Length);
             foreach (var file in image.Files.Where(file => file.Length > 0 && !dumped.Contains(file)))
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                DiskWalk.Guard(image, notes, file.Path, () => Account(image, file, moments.IsLast(image), notes));
+                DiskWalk.Guard(image, notes, file.Path, () =>
+                    Account(image, file, moments.IsLast(image), claims, notes));
             }
         }
 
@@ -42,10 +46,15 @@ public sealed class AccountChecker : IConcurrentChecker
     /// <summary>What a process prints or dumps has no structure to account for; it is searched for values.</summary>
     private static bool IsOfDataFolder(DiskFile file) => Places.Of(file) is not (Place.NodeLog or Place.Dump);
 
-    private static void Account(DiskImage image, DiskFile file, bool isLast, AuditNotes notes)
+    private static void Account(DiskImage image, DiskFile file, bool isLast, FileClaims claims, AuditNotes notes)
     {
         if (!IsOfDataFolder(file))
+        {
+            if (Places.Of(file.Path) == Place.NodeLog && !RowSources.IsPebbleLog(file))
+                claims.TryCheck(image, file);
             return;
+        }
+
         var account = FileAccounts.Of(image, file);
         var known = new ByteRanges();
         known.Add(account.Parsed);
@@ -60,6 +69,8 @@ public sealed class AccountChecker : IConcurrentChecker
             part.Add(file, start, end);
             notes.Count("zeros", end - start - part.Length);
             notes.Count("unexplained", part.Length);
+            if (end - start == file.Length && part.Length > 0 && claims.TryCheck(image, file))
+                return;
             // A disk that was captured in the midst of a run may show what was just being written.
             if (part.Length >= ShortestPart && part.LooksRandom && isLast)
                 notes.Doubt(EvidenceKinds.BytesUnexplained, image.Node, kind => Unexplained(kind, image, file, part));

@@ -33,7 +33,7 @@ internal sealed record StructuredFile(DiskImage Image, DiskFile File) : ScanItem
     private IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> TableBlocks(long start, DiskFile file, List<(long Offset, string Reason)> damage)
     {
         using var table = new TableFile(file);
-        var isUnfinished = (file != File || Places.IsInScratchStore(file.Path)) && UnfinishedTable.Is(file);
+        var isUnfinished = file != File ? UnfinishedTable.Is(file) : PebbleFolder.IsUnfinished(Image, file);
         var blocks = isUnfinished ? UnfinishedTable.Blocks(file) : table.Blocks();
         foreach (var block in blocks.Where(block => block.Compressed))
             yield return (start + block.Offset, block.Content, "a compressed table block");

@@ -23,6 +23,7 @@ internal sealed class BackupChecker : IChecker
         foreach (var image in run.Disks)
         {
             var isBackup = ClusterDisks.IsBackup(image);
+            AddedStores.Check(image, rows, notes);
             foreach (var dump in LogicalDump.FindAll(image))
                 DiskWalk.Guard(image, notes, dump.Root, () => CheckDump(run, image, dump, notes));
             foreach (var file in image.Files)
@@ -38,6 +39,8 @@ internal sealed class BackupChecker : IChecker
             }
         }
 
+        if (rows.IsValueCreated)
+            rows.Value.Claims.Close();
         if (rows.IsValueCreated && notes.Counted("sealed-rows") == 0 && run.PhasesReached.Contains(Phase.Phase1)
             && run.Disks.All(ClusterDisks.IsBackup))
         {

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -17,9 +18,11 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// </summary>
 internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotations rotations, NodeDuties duties, Origins origins, RetiredKeys retired, RotationEffect effect, AuditNotes notes)
 {
-    private const byte LastOpcode = 5;
-    private const byte FirstReserved = 6;
-    private const byte LastReserved = 7;
+    /// <summary>Counts the entries that are not decoded and may write rows.</summary>
+    public const string Undecoded = "undecoded-entries";
+
+    /// <summary>The keys whose values are in entries of an unknown format.</summary>
+    private readonly HashSet<string> _hidden = new(StringComparer.Ordinal);
 
     /// <summary>Judges the whole log of an image.</summary>
     /// <returns>The log, with what was seen of it.</returns>
@@ -36,7 +39,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         if (OpenedEntries.UnknownFraming(entry, keys) is { } format)
         {
-            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format);
+            notes.UnknownFormat(image, entry.File, entry.Offset, format, AuditNotes.EveryKey);
             return;
         }
 
@@ -65,8 +68,6 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     private void JudgeClear(DiskImage image, WalEntry entry, ReadOnlyMemory<byte> body)
     {
         notes.Count("clear-entries");
-        if (body.Span[0] is >= FirstReserved and <= LastReserved)
-            Found(image, entry, EnvelopeKinds.OpcodeReserved, $"has the reserved opcode {body.Span[0]:x2}");
         if (Envelope.Fits(body) && OpensAsRaft(new Envelope(body)))
             Found(image, entry, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted, although it is at or below the raft cutover ({keys.RaftCutover})");
@@ -82,7 +83,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             return;
         }
 
-        if (!Envelope.Fits(body) || envelope.Version != Envelope.KnownVersion || envelope.Flag != 0)
+        if (!Envelope.Fits(body) || !envelope.HasRaftVersion || envelope.Flag != 0)
         {
             JudgeUnsealed(image, entry, body.Span);
             return;
@@ -122,7 +123,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     /// <summary>Bytes that are no command and hold no value are damage, such as a torn record, and not a leak.</summary>
     private void JudgeUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
     {
-        if (body[0] > LastReserved && origins.In(body).Count == 0)
+        if (EntryFormat.Find(body).Kind == EntryKind.Unlisted && origins.In(body).Count == 0)
             Found(image, entry, EnvelopeKinds.EntryCorrupt,
                 $"is neither an envelope nor a command: it starts with {body[0]:x2}");
         else
@@ -134,7 +135,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     {
         notes.Count("opened-entries");
         notes.Count(EnvelopeChecker.OpenedEntries(key.Id));
-        if (plain.IsEmpty || plain[0] is > LastOpcode and <= LastReserved)
+        if (plain.IsEmpty)
             Found(image, entry, EnvelopeKinds.OpcodeReserved, "has no valid opcode");
         var inner = plain.ToArray();
         JudgeFormat(image, entry, inner);
@@ -147,12 +148,20 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
     private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
     {
-        if (EntryFormat.Unknown(plain) is { } format && plain[0] is not (FirstReserved or LastReserved))
-            notes.UnknownFormat(EvidenceKinds.FormatVersion, image, entry.File, entry.Offset, format.What);
+        var decoded = DecodedEntry.Inspect(plain);
+        if (decoded.SkippedField is { } field)
+            notes.NotApplicable("new-fields", $"{field.What} is unknown, and was skipped; to list it: {field.Line}");
+        if (decoded.Unlisted is not null || decoded.Claim?.Writes is [_, ..])
+            notes.Count(Undecoded);
+        if (decoded.Unlisted is not { } format)
+            return;
+        _hidden.UnionWith(origins.In(plain).Select(value => value.Key));
+        var hides = EntryFormat.HasRequests(plain) ? AuditNotes.EveryKey : (Predicate<string>)_hidden.Contains;
+        notes.UnknownFormat(image, entry.File, entry.Offset, format, hides);
     }
 
     private bool OpensAsRaft(Envelope envelope) =>
-        envelope.Version == Envelope.KnownVersion && envelope.Flag == 0 && keys.Ring.Find(envelope.KeyId) is { } key
+        envelope.HasRaftVersion && envelope.Flag == 0 && keys.Ring.Find(envelope.KeyId) is { } key
         && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out _);
 
     private void Found(

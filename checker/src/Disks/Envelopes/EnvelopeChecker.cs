@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
@@ -42,12 +43,14 @@ public sealed class EnvelopeChecker : IChecker
         var newest = new NewestValues(keys.Ring, written, notes);
         var owners = new KeyOwners(groups, keys.Ring, written);
         var unencrypted = new List<RaftGroup>();
+        var claims = new RowClaims(notes);
         Rotations? rotations = null;
         groups.CheckEach(notes, (group, groupKeys) =>
         {
             var (opened, live) = (notes.Counted("opened-rows"), LiveRows(notes));
-            var logged = JudgeGroup(group.Run, groupKeys, written, isRewritten, notes, cancellationToken);
+            var logged = JudgeGroup(group.Run, groupKeys, written, isRewritten, claims, notes, cancellationToken);
             rotations = group.IsDefault ? logged : rotations;
+            newest.HasMoved = key => notes.Counted(EntryAuditor.Undecoded) > 0 && owners.IsNewerElsewhere(key, group);
             JudgeValues(group.Run, groupKeys, newest, key => owners.Locate(key, group), cancellationToken);
 
             // The group for timestamps, and one whose key range is unused, has no rows to encrypt.
@@ -55,6 +58,7 @@ public sealed class EnvelopeChecker : IChecker
                 unencrypted.Add(group);
         });
         newest.Close();
+        claims.Close();
         Control(run, groups, unencrypted, notes);
         NoteRuledOut(run, rotations, isRewritten, notes);
         NoteGroupLimits(groups, keys, notes);
@@ -74,6 +78,7 @@ public sealed class EnvelopeChecker : IChecker
         DiskKeys keys,
         WrittenValues written,
         bool isRewritten,
+        RowClaims claims,
         AuditNotes notes,
         CancellationToken cancellationToken)
     {
@@ -83,7 +88,7 @@ public sealed class EnvelopeChecker : IChecker
         var rotations = Rotations.Of(run, keys, committed);
         var retired = new RetiredKeys(run, keys, rotations);
         var writes = LogWrites.Of(run, keys, committed, versions: null);
-        var rows = new RowAuditor(keys, duties, written, origins, retired, writes, notes);
+        var rows = new RowAuditor(keys, duties, written, origins, retired, writes, notes) { Claims = claims };
         var effect = new RotationEffect(keys, rotations, notes);
         var entries = new EntryAuditor(keys, committed, rotations, duties, origins, retired, effect, notes);
         var placed = new PlacedRows(

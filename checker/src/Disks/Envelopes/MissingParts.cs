@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Accounts;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -41,8 +42,8 @@ internal sealed class MissingParts(
         if (log.Files.Count == 0)
             Missing(image, "its Raft log (wal)");
         if (PebbleFolder.UnknownFormat(image) is var (marker, version))
-            notes.UnknownFormat(
-                EvidenceKinds.FormatVersion, image, marker.Path, 0, $"Pebble format major version {version}");
+            notes.UnknownFormat(image, marker.Path, 0, new(
+                $"Pebble format major version {version}", Versions.Suggest(Versions.Pebble, version)));
         foreach (var name in PebbleFolder.Missing(image))
             Missing(image, name);
         var runs = log.Terms.Runs;
@@ -84,7 +85,9 @@ internal sealed class MissingParts(
 
     private void JudgeSmall(DiskImage image, DiskFile file)
     {
-        if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
+        if (SmallFiles.FindUnlisted(file) is { } format)
+            notes.UnknownFormat(image, file.Path, 0, format);
+        else if (SmallFiles.IsDamaged(file) || PebbleFolder.IsDamaged(file))
             notes.Doubt(new Finding(EvidenceKinds.Unreadable, $"{file.Path} of {image.Node} cannot be read, so its contents were not checked") { Node = image.Node, Capture = image.Label, File = file.Path });
     }
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.Values;
@@ -6,6 +7,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -14,16 +16,23 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// <summary>Judges one row after the other by spec §2: flags, envelope, key, binding, nesting, and whether it holds what a client wrote.</summary>
 internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues written, Origins origins, RetiredKeys retired, LogWrites writes, AuditNotes notes)
 {
+    /// <summary>Its owner closes it, after the rows of all groups.</summary>
+    public RowClaims Claims { get; init; } = new(notes);
+
     public void Judge(RowSource source, StoredRow row)
     {
         notes.Count("rows");
         switch (row.Kind)
         {
+            case RowKind.Version when row.Header.HasNewFlags && IsAsWritten(row):
+                Unknown(source, row, new($"the row flags {row.Header.Flags:x2}"));
+                break;
             case RowKind.Version when !row.Header.IsLegal:
                 Found(source, row, EnvelopeKinds.RowFlags, $"has the invalid flags {row.Header.Flags:x2}");
                 break;
             case RowKind.Version when row.Header.IsTombstone:
                 notes.Count("tombstones");
+                Claims.Take(source, row, []);
                 if (!row.Body.IsEmpty)
                     Found(source, row, EnvelopeKinds.TombstoneBody,
                         $"is a tombstone with a body of {row.Body.Length} bytes");
@@ -35,6 +44,11 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
             case RowKind.Version:
                 notes.Count("clear-rows");
                 JudgeClear(source, row);
+                break;
+            case RowKind.Meta when row.Layout is null or { Line.Place: not null }:
+                Claims.Take(source, row, row.Value.Span);
+                if (row.Layout is { Line: var line } && origins.In(row.Value.Span) is [var value, ..])
+                    notes.WrongClaim(source.Image, source.File.Path, line, $"such a row holds a value of {value.Key}");
                 break;
             case RowKind.Meta when !StoreMeta.IsLegal(row):
                 Found(source, row, EnvelopeKinds.RowIllegal,
@@ -61,12 +75,11 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
             Found(source, row, EnvelopeKinds.RowFlags,
                 "is marked as encrypted, but holds a client's value in cleartext");
         else if (!envelope.HasStorageVersion)
-            notes.UnknownFormat(
-                EvidenceKinds.EnvelopeVersion,
-                source.Image,
-                source.File.Path,
-                row.Offset,
-                $"storage envelope version {envelope.Version}");
+            Unknown(source, row, kind: EvidenceKinds.EnvelopeVersion, format: new(
+                $"storage envelope version {envelope.Version}",
+                Versions.Suggest(Versions.StorageEnvelope, envelope.Version)));
+        else if (envelope.Flag > Envelope.Compressed && IsAsWritten(row))
+            Unknown(source, row, new($"the envelope flags {envelope.Flag:x2}"));
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
             Found(source, row, EnvelopeKinds.EnvelopeFlag,
                 $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
@@ -78,6 +91,21 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
             Found(source, row, EnvelopeKinds.KeyUnknown,
                 $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
     }
+
+    /// <summary>Tells a new flag from a flipped bit: an envelope authenticates its own flags and its row's.</summary>
+    private bool IsAsWritten(StoredRow row) => (row.Header.Flags & RowHeader.KnownBits) switch
+    {
+        RowHeader.SealedLive => Envelope.Fits(row.Body) && new Envelope(row.Body) is var envelope
+            && keys.Ring.FindOpening(
+                envelope, AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]))
+                is not null,
+        RowHeader.ClearLive => !IsEnvelope(row.Body.Span, row),
+        RowHeader.Tombstone => row.Body.IsEmpty,
+        _ => false,
+    };
+
+    private void Unknown(RowSource source, StoredRow row, Unlisted format, string? kind = null) =>
+        notes.UnknownFormat(source.Image, source.File.Path, row.Offset, format, AuditNotes.EveryKey, kind);
 
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
@@ -133,7 +161,7 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     private bool IsEnvelope(ReadOnlySpan<byte> bytes, StoredRow row)
     {
         if (bytes.Length < Envelope.Overhead
-            || bytes[0] is not (Envelope.KnownVersion or Envelope.CompressingVersion)
+            || Versions.Find(Versions.StorageEnvelope, bytes[0]) is null
             || (bytes[1] & ~Envelope.Compressed) != 0)
             return false;
         var envelope = new Envelope(bytes.ToArray());
@@ -150,11 +178,19 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     /// <summary>The value that a client wrote and the row holds.</summary>
     private WrittenValue? CompareWithWritten(RowSource source, StoredRow row, ReadOnlySpan<byte> plain)
     {
-        if (!StringValue.TryKey(row.UserKey.Span, out var key) || !StringValue.TryValue(plain, out var value))
+        Claims.Take(source, row, plain);
+        if (!StringValue.TryKey(row.UserKey.Span, out var key))
             return null;
         var name = Encoding.UTF8.GetString(key);
         if (!written.Knows(name))
             return null;
+        if (!StringValue.TryValue(plain, out var value))
+        {
+            if (StringValue.FindUnlisted(plain) is { } format)
+                Unknown(source, row, format);
+            return null;
+        }
+
         notes.Count("values-compared");
         var known = written.Find(name, value);
         if (known is null && !written.IsShort(name, value))

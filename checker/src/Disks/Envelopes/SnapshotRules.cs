@@ -18,6 +18,8 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
     public void Judge(SnapshotRows source, StoreMeta meta)
     {
         notes.Count("snapshot-headers");
+        if (source.Damage.Any() && SnapshotFile.FindUnlisted(source.File) is { } format)
+            notes.UnknownFormat(source.Image, source.File.Path, 0, format);
         if (source.Damage.Any() || source.Header is not { } header || source.Index is not { } index)
             return;
         var carried = header.Version == 2 ? header.RaftCutover : 0;
@@ -42,8 +44,7 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
             var token = SnapshotToken.Of(file);
             if (token is null && SnapshotToken.LaterVersion(file) is { } version)
             {
-                notes.UnknownFormat(
-                    EvidenceKinds.FormatVersion, image, file.Path, 0, $"snapshot token version {version}");
+                notes.UnknownFormat(image, file.Path, 0, new($"snapshot token version {version}"));
                 continue;
             }
 

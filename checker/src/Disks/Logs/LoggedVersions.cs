@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Entries;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
@@ -61,6 +62,12 @@ internal sealed class LoggedVersions
     /// <summary>Whether versions can only be told by a log that is held from its beginning.</summary>
     public bool NeedsBeginning { get; private set; }
 
+    /// <summary>
+    /// The kinds of entries that are not decoded, each with its first index and with its line, listed or suggested.
+    /// They count as understood, because <c>EntryClaims</c> answers for their rows.
+    /// </summary>
+    public Dictionary<string, (InventoryLine Line, ulong First)> Undecoded { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether any of the entries may have written a version.</summary>
     public bool MayHaveWritten(StoredRow row)
     {
@@ -86,8 +93,14 @@ internal sealed class LoggedVersions
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return true;
-        if (!OpenedEntries.TryPlain(entry, keys, out var plain) || EntryFormat.Unknown(plain) is not null)
+        if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return false;
+        var decoded = DecodedEntry.Inspect(plain);
+        if (decoded.Unlisted is { Line: null or { Topic: not Topic.Entry } })
+            return false;
+        if ((decoded.Unlisted?.Line ?? decoded.Claim) is { Names: [var name, ..] } line
+            && !(Undecoded.TryGetValue(name, out var known) && known.First < entry.Index))
+            Undecoded[name] = (line, entry.Index);
         if (!EntryFormat.HasRequests(plain))
             return true;
         var requests = WriteRequest.Of(plain.ToArray(), out var isWhole);
@@ -100,6 +113,6 @@ internal sealed class LoggedVersions
                 _rows.Add((request.Commit, RowDigest.Of(row.UserKey.Span)));
         }
 
-        return isWhole && _rows.Count < LogWrites.Maximum;
+        return (isWhole || decoded.Unlisted is not null) && _rows.Count < LogWrites.Maximum;
     }
 }

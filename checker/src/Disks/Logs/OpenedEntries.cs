@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Formats.Entries;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
@@ -17,19 +18,21 @@ internal static class OpenedEntries
         UnknownFraming(entry, keys) is not null || (TryPlain(entry, keys, out var plain) && EntryFormat.Unknown(plain) is not null);
 
     /// <summary>Names the unknown version of an entry's framing or of its raft envelope; null if it has none.</summary>
-    public static string? UnknownFraming(WalEntry entry, DiskKeys keys)
+    public static Unlisted? UnknownFraming(WalEntry entry, DiskKeys keys)
     {
         if (entry.Type != 0 || entry.Data.IsEmpty)
             return null;
         if (!RaftPayload.TryParse(entry.Data, out var payload))
-            return entry.Data.Span[0] > RaftPayload.LastFraming ? $"proposal framing version {entry.Data.Span[0]}" : null;
+            return entry.Data.Span[0] > RaftPayload.LastFraming
+                ? new Unlisted($"proposal framing version {entry.Data.Span[0]}") : null;
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover || !Envelope.Fits(payload.Body))
             return null;
 
         // The version of an envelope stands where a clear entry has its opcode. An envelope goes on with a raft key's id.
         var envelope = new Envelope(payload.Body);
-        return envelope.Version > Envelope.KnownVersion && keys.Ring.Find(envelope.KeyId) is { Purpose: KeyPurpose.Raft }
-            ? $"raft envelope version {envelope.Version}"
+        return envelope is { Version: > 0 and var version, HasRaftVersion: false }
+            && keys.Ring.Find(envelope.KeyId) is { Purpose: KeyPurpose.Raft }
+            ? new Unlisted($"raft envelope version {version}", Versions.Suggest(Versions.RaftEnvelope, version))
             : null;
     }
 
@@ -43,7 +46,7 @@ internal static class OpenedEntries
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover)
             return true;
         var envelope = new Envelope(payload.Body);
-        return Envelope.Fits(payload.Body) && envelope.Version == Envelope.KnownVersion && keys.Ring.Find(envelope.KeyId) is { } key
+        return Envelope.Fits(payload.Body) && envelope.HasRaftVersion && keys.Ring.Find(envelope.KeyId) is { } key
             && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out plain);
     }
 }

@@ -52,7 +52,7 @@ internal sealed class NonceCollector(
             return;
         var envelope = new Envelope(payload.Body);
         var key = keys.Ring.Find(envelope.KeyId);
-        if (envelope.Version != Envelope.KnownVersion || key is null)
+        if (!envelope.HasRaftVersion || key is null)
             return;
         notes.Count("sealed-entries");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
@@ -19,6 +20,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
 
     /// <summary>Knows what other replicas wrote. Without it, an entry that left no row is only inconclusive.</summary>
     public SkippedEntries? Skipped { get; init; }
+
+    /// <summary>Knows the entries that are not decoded.</summary>
+    public EntryClaims? Claims { get; init; }
 
     public void Judge(ReplicaState state)
     {
@@ -76,13 +80,14 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     {
         var absent = unseen.Where(row => row.IsCertain && row.Plaintext is { } text && text != Nothing).ToList();
         absent.RemoveAll(row => Skipped is not null && (Skipped.WasRefused(row) || Skipped.TryReport(state, row)));
+        absent.RemoveAll(row => Claims?.Explain(state, row.Name) == true);
         if (absent.Count == 0)
             return;
         var first = absent.MinBy(row => row.Index)!;
         notes.Doubt(EvidenceKinds.PartMissing, state.Node, kind => new Finding(kind,
             $"part of the store of {state.Node} may be missing: at index {state.Index} it has none of the rows that "
                 + $"{absent.DistinctBy(row => row.Index).Count()} log entries write, starting with entry "
-                + $"{first.Index}, which writes {first.Name}")
+                + $"{first.Index}, which writes {first.Name}{Claims?.Cite(first.Name)}")
         {
             Node = state.Node,
             Capture = state.Label,
@@ -104,14 +109,20 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         return oldest;
     }
 
-    private void Found(ReplicaState state, LoggedRow logged, long? offset, string what) => notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(
-        kind, $"{state.Node}, at index {state.Index}, {what}")
+    private void Found(ReplicaState state, LoggedRow logged, long? offset, string what)
     {
-        Node = state.Node,
-        Capture = state.Label,
-        File = state.File,
-        Offset = offset,
-        Key = logged.Name,
-        Version = logged.Commit,
-    });
+        // No entry may change a version that is there.
+        if (offset is null && Claims?.Explain(state, logged.Name) == true)
+            return;
+        notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(
+            kind, $"{state.Node}, at index {state.Index}, {what}{Claims?.Cite(logged.Name)}")
+        {
+            Node = state.Node,
+            Capture = state.Label,
+            File = state.File,
+            Offset = offset,
+            Key = logged.Name,
+            Version = logged.Commit,
+        });
+    }
 }

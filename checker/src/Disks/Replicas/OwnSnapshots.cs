@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -17,6 +18,9 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
 {
     /// <summary>Knows the versions that the log writes again. Without it, none may change.</summary>
     public LoggedLocks? Locks { get; init; }
+
+    /// <summary>Knows the entries that are not decoded.</summary>
+    public EntryClaims? Claims { get; init; }
 
     public void Judge(IEnumerable<ReplicaState> states)
     {
@@ -60,7 +64,9 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 there = held.MoveNext();
             if (!there || !held.Current.Key.Span.SequenceEqual(row.Key.Span))
             {
-                if (row.Header.IsTombstone || row.IsLocal || !store.Meta.Retains(row.CommitTimestamp))
+                if (row.Header.IsTombstone || row.IsLocal || !store.Meta.Retains(row.CommitTimestamp)
+                    || Claims?.Explain(store, PrintableKey.Of(row.UserKey.Span)) == true
+                    || LocalRows.TrySuggest(snapshot, row, notes))
                     continue;
                 if (versions.Value.Contains(row.CommitTimestamp))
                     Found(snapshot, store, row, "but its store no longer has it");

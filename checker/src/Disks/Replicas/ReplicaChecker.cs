@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.Logs;
@@ -60,7 +61,8 @@ public sealed class ReplicaChecker : IChecker
         var versions = LoggedVersions.Of(run, keys, committed);
         var writes = LogWrites.Of(run, keys, committed, versions);
         var skipped = new SkippedEntries(run, states, writes, notes);
-        var log = new LogDiff(writes, keys.Ring, different, notes) { Skipped = skipped };
+        var claims = new EntryClaims(versions, notes);
+        var log = new LogDiff(writes, keys.Ring, different, notes) { Skipped = skipped, Claims = claims };
         foreach (var state in states)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -68,11 +70,12 @@ public sealed class ReplicaChecker : IChecker
         }
 
         skipped.Check([.. states.Where(state => !state.IsSnapshot && state.Label == last)]);
-        new UnloggedRows(versions, different, notes).Judge(states, cancellationToken);
+        new UnloggedRows(versions, different, notes) { Claims = claims }.Judge(states, cancellationToken);
         var own = new OwnSnapshots(
             keys.Ring, [.. run.Disks.Where(FolderMarks.HasAny).Select(image => (image.Node, image.Label))], notes)
         {
             Locks = new LoggedLocks(run, keys, committed),
+            Claims = claims,
         };
         var rewrites = run.Timeline.Select(entry => entry.Data).OfType<KeyOperationCaptured>()
             .Where(operation => operation.Promise == KeyPromise.Rewritten);

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Keys;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Values;
@@ -78,10 +79,14 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
 
     private void Found(StoredRow row, string what, ReplicaState where, StoredRow? counterpart = null)
     {
+        // The nodes need not agree on a row that a project calls local.
+        if ((row.IsLocal && row.Layout!.Line.Place is not null) || LocalRows.TrySuggest(where, row, notes))
+            return;
         Different.Add(RowDigest.OfKey(row));
         var name = PrintableKey.Of((row.Kind == RowKind.Version ? row.UserKey : row.Key).Span);
         var version = row.Kind == RowKind.Version ? $", version {row.CommitTimestamp}," : "";
         var at = one.Index == other.Index ? $"at index {one.Index}" : $"at indexes {one.Index} and {other.Index}";
+        at += row.Layout?.Line is { Place: not null } line ? $"; this contradicts {line.Citation}" : "";
         Action<string, string?, Func<string, Finding>> note = one.Index == other.Index ? notes.Violation : notes.Doubt;
         note(ReplicaKinds.ReplicaDiffers, where.Node, Describe);
 

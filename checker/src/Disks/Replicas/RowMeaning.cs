@@ -15,10 +15,13 @@ internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt1
         if (row.Kind != RowKind.Version)
             return new RowMeaning(Tombstone: false, 0, RowDigest.Of(row.Value.Span));
         var header = row.Header;
+        if (header.HasNewFlags)
+            return null;
         if (!header.IsSealed)
             return new RowMeaning(header.IsTombstone, header.ExpireAt, Digest(row, row.Body.Span));
         var envelope = new Envelope(row.Body);
-        if (!Envelope.Fits(row.Body) || ring.Find(envelope.KeyId) is not { } key)
+        if (!Envelope.Fits(row.Body) || envelope is { HasStorageVersion: false } or { Flag: > Envelope.Compressed }
+            || ring.Find(envelope.KeyId) is not { } key)
             return null;
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         return ring.TryOpen(key, envelope, bound, out var plain) && CompressedBody.TryUnpack(envelope, ref plain)

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -15,6 +16,9 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// <param name="notes">Takes what is found.</param>
 internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, AuditNotes notes)
 {
+    /// <summary>Knows the entries that are not decoded.</summary>
+    public EntryClaims? Claims { get; init; }
+
     public void Judge(IReadOnlyList<ReplicaState> states, CancellationToken cancellationToken)
     {
         foreach (var state in states)
@@ -45,14 +49,18 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
             return;
         var since = before is null ? "its beginning" : $"the snapshot at index {before.Index}";
         foreach (var row in state.Read().Where(row => unexplained.Contains(RowDigest.OfKey(row))))
-            Found(state, row, since);
+        {
+            var isWritten = Claims?.Explain(state, PrintableKey.Of(row.UserKey.Span)) == true;
+            if (!isWritten && !LocalRows.TrySuggest(state, row, notes))
+                Found(state, row, since);
+        }
     }
 
     private void Found(ReplicaState state, StoredRow row, string since) => notes.Violation(ReplicaKinds.RowNotLogged, state.Node, kind => new Finding(
         kind,
             $"{state.Node}, at index {state.Index}, holds version {row.CommitTimestamp} of "
                 + $"{PrintableKey.Of(row.UserKey.Span)}, which no log entry writes, although the log is complete since "
-                + $"{since}")
+                + $"{since}{Claims?.Cite(PrintableKey.Of(row.UserKey.Span))}")
     {
         Node = state.Node,
         Capture = state.Label,

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Sidecars;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -177,8 +178,13 @@ public sealed class SidecarChecker : IChecker
     /// <summary>A sidecar of a later version than the specification knows is no fault of its node.</summary>
     private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
-        return unread.Select(found => SidecarReader.IsOfLaterVersion(found.File)
-            ? About(found.Image, found.File, EvidenceKinds.SidecarVersion, $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with { IsDoubt = true }
+        return unread.Select(found => SidecarReader.FindLaterVersion(found.File) is { } version
+            ? About(found.Image, found.File, EvidenceKinds.SidecarVersion, $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with
+            {
+                IsDoubt = true,
+                Addition = Versions.Suggest(Versions.Sidecar, version),
+                HidesKey = AuditNotes.EveryKey,
+            }
             : About(found.Image, found.File, KeyStateKinds.SidecarIllegal, $"the sidecar of {found.Image.Node} cannot be read: {found.Error}") with { Offset = SidecarPlace.OfDamage(found.File) });
     }
 

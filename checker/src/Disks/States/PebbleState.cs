@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
 /// <summary>
-/// A Pebble store put together from all its tables and logs: the operation with the highest sequence number of a key wins. Tables that
-/// a manifest no longer names do no harm, because what replaced them has higher numbers or the same rows.
+/// A Pebble store put together from the tables and logs that its manifest lists, or from all if it lacks some of them.
+/// The operation with the highest sequence number of a key wins.
 /// </summary>
 internal static class PebbleState
 {
@@ -26,16 +26,14 @@ internal static class PebbleState
     public static IReadOnlyList<StoredRow>? Of(DiskImage image, AuditNotes notes)
     {
         // A compaction may set the sequence numbers in a table to 0, so what a flushed log still holds would seem newer.
-        HashSet<DiskFile> flushed = [];
-        DiskWalk.Guard(
-            image,
-            notes,
-            "fsm.db",
-            () => flushed = PebbleFolder.MissingContent(image).Any() ? [] : PebbleFolder.FlushedLogs(image));
+        HashSet<DiskFile> outside = [];
+        DiskWalk.Guard(image, notes, "fsm.db", () => outside = PebbleFolder.MissingContent(image).Any()
+            ? []
+            : [.. PebbleFolder.FlushedLogs(image), .. image.Files.Where(file => PebbleFolder.IsOutside(image, file))]);
         var (files, isDamaged) = (new List<DiskFile>(), false);
         var isRead = DiskWalk.Rows(image, notes, source =>
         {
-            if (source is not PebbleRows || flushed.Contains(source.File))
+            if (source is not PebbleRows || outside.Contains(source.File))
                 return;
             files.Add(source.File);
             isDamaged |= source.Survey().Damage.Count > 0;

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Disks.Groups;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
@@ -7,11 +8,14 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
 /// Finds the Raft group of each client key from the rows on all disks. A key stays in its group, also when its range is
-/// split, so no knowledge of the routing is needed.
+/// split, so no knowledge of the routing is needed. Only entries that are not decoded can move it.
 /// </summary>
 internal sealed class KeyOwners(RaftGroups groups, KeyRing ring, WrittenValues written)
 {
     private Dictionary<string, HashSet<ulong?>>? _owners;
+
+    /// <summary>For each key, the newest timestamp in each group whose last stores have it.</summary>
+    private ILookup<string, (ulong? Group, ulong Newest)> AtEnd => field ??= FindAtEnd();
 
     public KeyLocation Locate(string key, RaftGroup group)
     {
@@ -20,7 +24,28 @@ internal sealed class KeyOwners(RaftGroups groups, KeyRing ring, WrittenValues w
         _owners ??= FindOwners();
         if (!_owners.TryGetValue(key, out var owners))
             return KeyLocation.Unknown;
-        return owners.Count == 1 && owners.Contains(group.Id) ? KeyLocation.ThisGroup : KeyLocation.OtherGroup;
+
+        // A key that was in several groups and ends in none is missing from each.
+        return owners.Contains(group.Id) && (owners.Count == 1 || !AtEnd.Contains(key))
+            ? KeyLocation.ThisGroup
+            : KeyLocation.OtherGroup;
+    }
+
+    public bool IsNewerElsewhere(string key, RaftGroup group) => Locate(key, group) == KeyLocation.OtherGroup
+        && AtEnd[key].Any(other => other.Newest > AtEnd[key].FirstOrDefault(own => own.Group == group.Id).Newest);
+
+    private ILookup<string, (ulong? Group, ulong Newest)> FindAtEnd()
+    {
+        var parts = new PartFinder(ring, written);
+        var versions =
+            from one in groups.All
+            from image in one.Run.Disks.Where(image => image.Label == one.Run.Disks[^1].Label)
+            from state in ReplicaStates.Of(image, new AuditNotes()).OrderBy(state => (!state.IsSnapshot, state.Index))
+                .TakeLast(1)
+            from row in state.Read()
+            from key in KeysIn(row, parts)
+            group row.CommitTimestamp by (Name: key, one.Id);
+        return versions.ToLookup(same => same.Key.Name, same => (same.Key.Id, same.Max()), StringComparer.Ordinal);
     }
 
     private Dictionary<string, HashSet<ulong?>> FindOwners()

@@ -15,6 +15,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     private readonly PartFinder _parts = new(ring, written);
     private readonly HashSet<string> _nowhere = new(StringComparer.Ordinal);
 
+    /// <summary>Whether a key may have moved to another group, so that this one's copy need not be current.</summary>
+    public Func<string, bool> HasMoved { get; set; } = _ => false;
+
     /// <param name="state">A whole state of a node's store.</param>
     /// <param name="answeredBefore">What was answered before this place in the history is in the state; null if only its own values tell.</param>
     /// <param name="locate">Finds the Raft group of a key; null if the state's group has all keys.</param>
@@ -26,12 +29,15 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         var parts = new PartLedger(_parts, ledger, notes);
         var retained = new RetainedWrites(state);
         var horizon = answeredBefore ?? -1;
+        var unread = new HashSet<string>(StringComparer.Ordinal);
         foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version))
         {
             locks.Take(row);
             if (OpenedRow.Of(row, ring, written) is not { } opened)
             {
                 retained.Take(row, value: null);
+                if (row.IsUnlisted)
+                    unread.Add(RowKey.Parse(row.UserKey.Span).Owner);
                 foreach (var part in parts.Add(row))
                 {
                     horizon = Math.Max(horizon, part.Invoked ?? -1);
@@ -51,8 +57,11 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
                 newest[opened.Key] = (row, opened.Value);
         }
 
-        var locked = locks.Strings.ToHashSet(StringComparer.Ordinal);
-        ledger.Close(newest.Keys.Where(key => !locked.Contains(key)), horizon, retained);
+        // Without any known string, rows with an unlisted prefix may hold them all, under names of any form.
+        if (unread.Count > 0 && newest.Values.All(one => one.Row.Header.IsTombstone))
+            unread.UnionWith(written.ObservedKeys);
+        unread.UnionWith(locks.Strings.Concat(newest.Keys.Where(HasMoved)));
+        ledger.Close(newest.Keys.Where(key => !unread.Contains(key)), horizon, retained);
         if (locks.HasParts)
             notes.NotApplicable(
                 "part-versions",
@@ -65,11 +74,11 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
                 $"{state.Node} may have dropped versions below its retention mark, so only newer ones were required");
         foreach (var (key, (row, value)) in newest)
         {
-            if (value is not null && row.Header.ExpireAt == 0 && !locked.Contains(key))
+            if (value is not null && row.Header.ExpireAt == 0 && !unread.Contains(key))
                 Compare(state, key, row, value, horizon);
         }
 
-        foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key) && !locked.Contains(key)))
+        foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key) && !unread.Contains(key)))
             JudgeMissing(state, key, horizon, retained, IsOwn);
 
         bool IsOwn(string key) => MustHold(key, locate?.Invoke(key) ?? KeyLocation.ThisGroup);

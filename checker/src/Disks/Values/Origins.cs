@@ -27,7 +27,7 @@ internal sealed class Origins(DiskKeys keys, WrittenValues written)
         if (entry.Type != 0 || !RaftPayload.TryParse(entry.Data, out var payload))
             return [];
         var envelope = new Envelope(payload.Body);
-        return Envelope.Fits(payload.Body) && envelope.Version == Envelope.KnownVersion && keys.Ring.Find(envelope.KeyId) is { } key
+        return Envelope.Fits(payload.Body) && envelope.HasRaftVersion && keys.Ring.Find(envelope.KeyId) is { } key
             && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain)
             ? In(plain)
             : In(payload.Body.Span);

@@ -20,7 +20,9 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         // The newer versions of a key come first, so the row before says until when this one was current.
         var until = _before is { } before && before.UserKey.Span.SequenceEqual(row.UserKey.Span) ? before.CommitTimestamp : ulong.MaxValue;
         _before = row;
-        var kind = PartFinder.KindOf(row.Key.Span);
+
+        // Of an unlisted row it is only known that a value in it is not lost.
+        var kind = row.IsUnlisted ? PartRows.Blob : PartFinder.KindOf(row.Key.Span);
         if (kind == PartRows.None || row.Header.IsTombstone)
             return [];
         var found = finder.In(row, kind);

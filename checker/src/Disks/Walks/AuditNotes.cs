@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Walks;
@@ -74,17 +75,39 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
             Doubt(new Finding(EvidenceKinds.KeyNotKnown, $"{what} of {image.Node} are encrypted with key {keyId}, which cannot be unwrapped from the available sidecars") { Node = image.Node, Capture = image.Label, File = file });
     }
 
-    /// <summary>A format version that the suite does not know is inconclusive. It is named once for each node.</summary>
-    public void UnknownFormat(string kind, DiskImage image, string file, long offset, string format)
+    public static bool EveryKey(string _) => true;
+
+    /// <summary>Anything that the inventory lacks is inconclusive. It is named once for each node.</summary>
+    public void UnknownFormat(
+        DiskImage image, string file, long offset, Unlisted format,
+        Predicate<string>? hides = null, string? kind = null)
     {
         Count("unknown-formats");
-        if (!_unknownFormats.Add((image.Node, format)))
+        if (!_unknownFormats.Add((image.Node, $"{format.What} {format.Line?.MaxBytes}")))
             return;
-        var message =
-            $"{file} of {image.Node} uses {format}, which this suite does not support, so its contents were not "
-                + "checked";
-        Doubt(new Finding(kind, message) { Node = image.Node, Capture = image.Label, File = file, Offset = offset });
+        var message = format.Line?.Topic is Topic.File or Topic.Store or Topic.Row
+            ? $"{image.Node} has {format.What}, which the suite does not know"
+            : $"{file} of {image.Node} uses {format.What}, which this suite does not support, so its contents were "
+                + "not checked";
+        Doubt(new Finding(kind ?? EvidenceKinds.FormatVersion, message)
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = file,
+            Offset = offset,
+            Addition = format.Line,
+            HidesKey = hides,
+        });
     }
+
+    /// <summary>Reports that a disk contradicts a project's line.</summary>
+    public void WrongClaim(DiskImage image, string file, InventoryLine line, string what) =>
+        Violation(new Finding(EnvelopeKinds.WrongClaim, $"{line.Citation} does not hold on {image.Node}: {what}")
+        {
+            Node = image.Node,
+            Capture = image.Label,
+            File = file,
+        });
 
     /// <summary>A part of the check that the evidence rules out. It does not change the verdict; the first reason is kept.</summary>
     public void NotApplicable(string check, string why)

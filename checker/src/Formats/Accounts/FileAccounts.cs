@@ -33,7 +33,7 @@ internal static class FileAccounts
             account.Parsed.Add(0, file.Length);
         else if (SnapshotFile.Begins(file))
             OfSnapshot(file, account);
-        else if (Places.IsInScratchStore(file.Path) && TableFile.IsTable(file) && UnfinishedTable.Is(file))
+        else if (PebbleFolder.IsUnfinished(image, file))
             account.LeftBehind.Add(0, file.Length);
         else if (TableFile.IsTable(file))
             PebbleAccount.AddTable(file, account);

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
@@ -38,6 +39,10 @@ internal static class SmallFiles
             _ => false,
         };
     }
+
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    public static Unlisted? FindUnlisted(DiskFile file) =>
+        file is { Name: RaftPeers.FileName, Length: <= MaximumLength } ? RaftPeers.FindUnlisted(Read(file)) : null;
 
     private static ReadOnlySpan<byte> Read(DiskFile file)
     {

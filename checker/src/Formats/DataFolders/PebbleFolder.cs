@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -11,9 +12,6 @@ internal static class PebbleFolder
     private const string FormatMarker = "marker.format-version.";
     private const string Manifest = "MANIFEST-";
     private const string Settings = "OPTIONS-";
-
-    /// <summary>The newest format major version of Pebble 2.1, whose logs and tables are read here.</summary>
-    private const int NewestFormat = 24;
 
     private static readonly string[] Markers = [Marker, FormatMarker];
 
@@ -51,7 +49,7 @@ internal static class PebbleFolder
         foreach (var file in FilesOf(image).Where(file => file.Name.StartsWith(FormatMarker, StringComparison.Ordinal)))
         {
             if (int.TryParse(file.Name.AsSpan(file.Name.LastIndexOf('.') + 1), CultureInfo.InvariantCulture, out var version)
-                && version > NewestFormat)
+                && version > Versions.FindNewest(Versions.Pebble) && Versions.Find(Versions.Pebble, version) is null)
                 return (file, version);
         }
 
@@ -70,6 +68,31 @@ internal static class PebbleFolder
         var first = files.Find(file => file.Name == name) is { } manifest ? ManifestFile.FirstLogOf(manifest) : 0;
         return first == 0 ? [] : [.. files.Where(file => RowSources.IsPebbleLog(file) && LogFile.NumberOf(file) < first)];
     }
+
+    /// <summary>Whether a file is a table that the manifest beside it does not list.</summary>
+    /// <exception cref="IOException">The manifest cannot be read.</exception>
+    public static bool IsOutside(DiskImage image, DiskFile file)
+    {
+        if (file.Name.Split('.') is not [var stem, "sst"]
+            || !ulong.TryParse(stem, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
+            return false;
+        var folder = ListedPaths.FolderOf(file);
+        var listed = Derived.From(image, folder, () =>
+        {
+            var files = image.Files.Where(other => ListedPaths.FolderOf(other) == folder).ToList();
+            var name = ManifestOf(files);
+            return Tuple.Create(files.Find(one => one.Name == name) is { } manifest && !ManifestFile.IsDamaged(manifest)
+                ? ManifestFile.Read(manifest)
+                : null);
+        });
+        return listed.Item1?.Tables.Contains(number) == false;
+    }
+
+    /// <summary>Whether a table has no footer yet, and may lawfully have none.</summary>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    public static bool IsUnfinished(DiskImage image, DiskFile file) =>
+        (Places.IsInScratchStore(file.Path) || IsOutside(image, file))
+        && TableFile.IsTable(file) && UnfinishedTable.Is(file);
 
     /// <summary>Whether a file is a manifest that does not read as one.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>

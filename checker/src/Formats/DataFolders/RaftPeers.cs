@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
@@ -16,6 +17,9 @@ internal static class RaftPeers
     private const uint LearnerVersion = 2;
     private const uint SeedVersion = 3;
     private const int MaximumLength = 1 << 20;
+
+    /// <summary>How many bytes a later version that a project has listed may add at the end.</summary>
+    private const int MostAdded = 256;
 
     /// <summary>The raft ids of the members; empty when the image does not say.</summary>
     public static ImmutableArray<string> Of(DiskImage image)
@@ -43,7 +47,17 @@ internal static class RaftPeers
         var cursor = new ByteCursor(bytes);
         var peers = ImmutableArray.CreateBuilder<string>();
         return TryBegin(ref cursor, out var version) && TryPeers(ref cursor, version, peers) && peers.Count > 0
-            && (version < SeedVersion || (cursor.TryByte(out _) && TryPeers(ref cursor, version, peers))) && cursor.IsEmpty;
+            && (version < SeedVersion || (cursor.TryByte(out _) && TryPeers(ref cursor, version, peers)))
+            && (cursor.IsEmpty || (version > SeedVersion && FindUnlisted(bytes) is null && cursor.Left <= MostAdded));
+    }
+
+    /// <summary>The version of such a list, if the inventory lacks it.</summary>
+    public static Unlisted? FindUnlisted(ReadOnlySpan<byte> bytes)
+    {
+        var cursor = new ByteCursor(bytes);
+        return TryBegin(ref cursor, out var version) && Versions.Find(Versions.Peers, (int)version) is null
+            ? new Unlisted($"member list version {version}", Versions.Suggest(Versions.Peers, (int)version))
+            : null;
     }
 
     private static ImmutableArray<string> Parse(ReadOnlySpan<byte> bytes)

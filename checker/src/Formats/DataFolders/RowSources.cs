@@ -15,6 +15,8 @@ internal static class RowSources
     {
         foreach (var file in image.Files.Where(file => Places.Of(file.Path) is Place.Store or Place.Snapshots))
         {
+            if (PebbleFolder.IsUnfinished(image, file))
+                continue;
             if (SnapshotFile.IndexOf(file) is not null)
                 yield return new SnapshotRows(image, file);
             else if (IsPebbleLog(file) || TableFile.IsTable(file))
@@ -28,7 +30,7 @@ internal static class RowSources
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static IEnumerable<RowSource> OfCopy(DiskImage image, DiskFile file)
     {
-        if (file.Length == 0 || Of(image with { Files = [file] }).Any())
+        if (file.Length == 0 || (!PebbleFolder.IsUnfinished(image, file) && Of(image with { Files = [file] }).Any()))
             return [];
         if (SnapshotFile.Begins(file))
         {

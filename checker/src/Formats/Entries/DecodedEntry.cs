@@ -170,7 +170,7 @@ internal struct DecodedEntry
         if (operation > DeletePrefix)
         {
             Unlisted ??= LookUp($"operation {operation}");
-            return Unlisted is null;
+            return true;
         }
 
         // Outside a transaction, a mutation with the metadata's key is a client's, and is refused.

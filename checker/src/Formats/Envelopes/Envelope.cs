@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
@@ -15,16 +16,15 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
     /// <summary>The first version, and the only one of raft envelopes.</summary>
     public const byte KnownVersion = 1;
 
-    /// <summary>The version of storage envelopes whose body may be compressed (spec §15.1). Its layout is the same.</summary>
-    internal const byte CompressingVersion = 2;
-
     /// <summary>Flag bit of a body that was compressed before it was sealed.</summary>
     public const byte Compressed = 1;
 
     public byte Version => Bytes.Span[0];
 
     /// <summary>Whether its version is known as that of a storage envelope.</summary>
-    internal bool HasStorageVersion => Version is KnownVersion or CompressingVersion;
+    internal bool HasStorageVersion => Versions.Find(Versions.StorageEnvelope, Version) is not null;
+
+    internal bool HasRaftVersion => Versions.Find(Versions.RaftEnvelope, Version) is not null;
 
     public byte Flag => Bytes.Span[1];
 

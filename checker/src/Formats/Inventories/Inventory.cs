@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
@@ -17,9 +18,9 @@ internal sealed class Inventory
     /// <summary>By the second byte of their prefix, longest first.</summary>
     private readonly List<RowLayout>?[] _layouts = new List<RowLayout>?[256];
 
-    private Inventory(IReadOnlyList<InventoryLine> lines)
+    public Inventory(IReadOnlyList<InventoryLine> lines, string text)
     {
-        Lines = lines;
+        (Lines, Text) = (lines, text);
         foreach (var line in lines)
         {
             foreach (var name in line.Names.Where(name => _byName.TryAdd($"{(int)line.Topic} {name}", line)))
@@ -38,9 +39,10 @@ internal sealed class Inventory
 
     public List<RowLayout> Layouts { get; } = [];
 
-    /// <param name="additions">Lines that have been validated.</param>
-    public static Inventory With(IReadOnlyList<InventoryLine> additions) =>
-        additions.Count == 0 ? Shipped : new([.. Shipped.Lines, .. additions]);
+    /// <summary>The project's file as it was read, or the shipped one.</summary>
+    public string Text { get; }
+
+    public IEnumerable<InventoryLine> Additions => Lines.Where(line => line.Place is not null);
 
     /// <summary>Makes it current for some work, and for the tasks that the work starts.</summary>
     public T Apply<T>(Func<T> work)
@@ -65,6 +67,11 @@ internal sealed class Inventory
     public int? FindVersion(string format, int version) =>
         version is >= 0 and <= byte.MaxValue ? _versions[format][version] : null;
 
+    /// <summary>Whether a refusal has the new wording that a project's line gives for a reason.</summary>
+    public bool Rewords(string reason, string refusal) => Additions.Any(line =>
+        line.Topic == Topic.Refusal && line.Like == reason
+        && line.Names.Any(words => refusal.Contains(words, StringComparison.OrdinalIgnoreCase)));
+
     /// <summary>The layout with the longest prefix that covers a key.</summary>
     public RowLayout? FindLayout(ReadOnlySpan<byte> key)
     {
@@ -84,7 +91,7 @@ internal sealed class Inventory
         using var stream = typeof(Inventory).Assembly.GetManifestResourceStream("inventory.json")!;
         var json = new byte[stream.Length];
         stream.ReadExactly(json);
-        return new Inventory(InventoryReader.Parse(json, file: null));
+        return new Inventory(InventoryReader.Parse(json, file: null), Encoding.UTF8.GetString(json));
     }
 
     private static T ParseWord<T>(string? word, T otherwise)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Numerics;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
@@ -39,23 +40,28 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
     /// <summary>The line with its place, for a finding that contradicts it.</summary>
     public string Citation => Place is var (file, number) ? $"{Path.GetFileName(file)}:{number} {this}" : $"{this}";
 
+    /// <summary>The fields that a project may write, as JSON, with the names first.</summary>
+    public IEnumerable<(string Name, string? Json)> Fields => new (string Name, string? Json)[]
+    {
+        (FieldOf(Topic), Names is [var only] ? Quote(only) : List(Names)),
+        ("like", Quote(Like)),
+        ("is", Quote(Is)),
+        ("writes", Writes is { } prefixes ? List(prefixes) : null),
+        ("max-bytes", MaxBytes is null ? null : $"{MaxBytes}"),
+        ("tested-by", Quote(TestedBy)),
+    }.Where(one => one.Json is not null);
+
     public static string FieldOf(Topic topic) => JsonNamingPolicy.KebabCaseLower.ConvertName(topic.ToString());
 
-    /// <summary>The line as a project writes it.</summary>
-    public override string ToString()
+    /// <summary>The line with a limit that lets metadata of some size grow; null if that is too large.</summary>
+    public InventoryLine? WithRoomFor(long bytes) => bytes > MostMetadataBytes ? null : this with
     {
-        (string Name, string? Value)[] fields =
-        [
-            (FieldOf(Topic), Names is [var only] ? Quote(only) : List(Names)),
-            ("like", Quote(Like)),
-            ("is", Quote(Is)),
-            ("writes", Writes is { } prefixes ? List(prefixes) : null),
-            ("max-bytes", MaxBytes is null ? null : $"{MaxBytes}"),
-            ("tested-by", Quote(TestedBy)),
-        ];
-        var given = fields.Where(one => one.Value is not null).Select(one => $"\"{one.Name}\": {one.Value}");
-        return $"{{ {string.Join(", ", given)} }}";
-    }
+        MaxBytes = Math.Clamp(2 * (int)BitOperations.RoundUpToPowerOf2((uint)bytes), 16, MostMetadataBytes),
+    };
+
+    /// <summary>The line as a project writes it.</summary>
+    public override string ToString() =>
+        $"{{ {string.Join(", ", Fields.Select(one => $"\"{one.Name}\": {one.Json}"))} }}";
 
     private static string List(ImmutableArray<string> texts) => $"[{string.Join(", ", texts.Select(Quote))}]";
 

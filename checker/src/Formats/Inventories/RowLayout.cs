@@ -11,6 +11,8 @@ namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 internal sealed record RowLayout(
     string Prefix, RowFamily Family, KeyShape Shape, InventoryLine Line, InventoryLine Model)
 {
+    public const int LongestPrefix = 64;
+
     public const string S3 = "s3", Sqs = "sqs", DynamoDb = "dynamodb";
 
     /// <summary>The reference node's streams, whose entries are not protobuf messages.</summary>

@@ -4,6 +4,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 internal static class Versions
 {
     public const string Sidecar = "sidecar", StorageEnvelope = "storage-envelope", RaftEnvelope = "raft-envelope";
+    public const string Peers = "peers";
     public const string Transaction = "transaction", RedisString = "string", Snapshot = "snapshot", Pebble = "pebble";
 
     /// <inheritdoc cref="Inventory.FindVersion"/>

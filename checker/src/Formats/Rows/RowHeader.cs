@@ -11,6 +11,7 @@ public readonly record struct RowHeader(byte Flags, ulong ExpireAt)
     public const byte ClearLive = 0x00;
     public const byte Tombstone = 0x01;
     public const byte SealedLive = 0x02;
+    internal const byte KnownBits = 0x07;
 
     public bool IsTombstone => Flags == Tombstone;
 
@@ -18,6 +19,9 @@ public readonly record struct RowHeader(byte Flags, ulong ExpireAt)
 
     /// <summary>Whether the flags are one of the three legal values.</summary>
     public bool IsLegal => Flags is ClearLive or Tombstone or SealedLive;
+
+    /// <summary>Whether it has a bit beyond those of the tombstone and the encryption state.</summary>
+    internal bool HasNewFlags => Flags > KnownBits;
 
     public static RowHeader Parse(ReadOnlySpan<byte> value) => new(value[0], BinaryPrimitives.ReadUInt64LittleEndian(value[1..]));
 }

@@ -9,9 +9,6 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <param name="Layout">Null for a client's raw key, and for a prefix that is not listed.</param>
 internal readonly record struct RowKey(string Text, RowLayout? Layout)
 {
-    /// <summary>No listed prefix is longer.</summary>
-    public const int LongestPrefix = 64;
-
     private const int Number = sizeof(long);
 
     public RowFamily Family => Layout?.Family ?? (IsInternal(Text) ? RowFamily.Unlisted : RowFamily.RawValue);
@@ -29,7 +26,7 @@ internal readonly record struct RowKey(string Text, RowLayout? Layout)
 
     public static RowKey Parse(string key)
     {
-        Span<byte> head = stackalloc byte[Math.Min(key.Length, LongestPrefix + 1)];
+        Span<byte> head = stackalloc byte[Math.Min(key.Length, RowLayout.LongestPrefix + 1)];
         Encoding.Latin1.GetBytes(key.AsSpan(0, head.Length), head);
         return new RowKey(key, Inventory.Current.FindLayout(head));
     }
@@ -52,6 +49,7 @@ internal readonly record struct RowKey(string Text, RowLayout? Layout)
         KeyShape.Object => Terminated(SplitAt(Terminated(Rest).Tail, 2 + Number).Tail),
         KeyShape.Queued => Queued(Rest),
         _ when Family == RowFamily.RawValue => (Text, ""),
+        null when Text.IndexOf("|\0\0", StringComparison.Ordinal) is > 0 and var bar => Sized(Text[(bar + 1)..]),
         _ => Text.Split('|', 3)[^1] is var rest && Sized(rest) is ([_, ..], _) sized ? sized : (rest, ""),
     };
 

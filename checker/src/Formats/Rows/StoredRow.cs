@@ -19,8 +19,6 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     /// <summary>When it was written in comparison to others of its store, where the file tells; 0 where it does not.</summary>
     public ulong Sequence { get; init; }
 
-    private static ReadOnlySpan<byte> MetaPrefix => "_meta_"u8;
-
     public RowKind Kind
     {
         get
@@ -28,7 +26,7 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
             // A client may name a key like the node's own rows. Only the client's has a timestamp.
             if (!HasTimestamp && Layout?.Family == RowFamily.Registry)
                 return RowKind.Registry;
-            if (!HasTimestamp && (Key.Span.StartsWith(MetaPrefix) || Layout is { HasVersions: false }))
+            if (!HasTimestamp && (Layout is { } layout ? !layout.HasVersions || layout.Line.Place is not null : IsName))
                 return RowKind.Meta;
             return Key.Length >= TimestampSize && Value.Length >= RowHeader.Size ? RowKind.Version : RowKind.Unknown;
         }
@@ -39,6 +37,14 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
 
     /// <summary>Null for a client's raw key, and for a prefix that is not listed.</summary>
     internal RowLayout? Layout => Inventory.Current.FindLayout(Key.Span);
+
+    /// <summary>Whether it is a version of an internal row whose prefix the inventory lacks.</summary>
+    internal bool IsUnlisted => Key.Span is [(byte)'!' or (byte)'_', ..] && HasTimestamp && Layout is null
+        && RowKey.Parse(UserKey.Span).Family == RowFamily.Unlisted;
+
+    /// <summary>Whether its key looks like a name that a store gives to a row of its own.</summary>
+    private bool IsName => Key.Span is [(byte)'!' or (byte)'_', _, _, ..]
+        || (Key.Span is [>= (byte)'A', _, _, ..] && !Key.Span.ContainsAnyExceptInRange((byte)' ', (byte)'~'));
 
     internal bool HasTimestamp => Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
 

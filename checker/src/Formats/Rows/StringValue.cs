@@ -26,6 +26,12 @@ internal static class StringValue
         return true;
     }
 
+    /// <summary>The version in a body's header, if the inventory lacks it.</summary>
+    public static Unlisted? FindUnlisted(ReadOnlySpan<byte> body) =>
+        body is [0xFF, > 0 and var version, _, ..] && Versions.Find(Versions.RedisString, version) is null
+            ? new Unlisted($"string header version {version}", Versions.Suggest(Versions.RedisString, version))
+            : null;
+
     /// <summary>The user's value, when a plain body has the right form.</summary>
     public static bool TryValue(ReadOnlySpan<byte> body, out ReadOnlySpan<byte> value)
     {

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
@@ -14,8 +15,6 @@ public static class SidecarReader
 
     /// <summary>A sidecar lists a key in about 200 bytes; this leaves room for tens of thousands.</summary>
     public const long MaximumLength = 16 << 20;
-
-    private const int LastVersion = 2;
 
     /// <summary>The names of its fields. Of them <c>binding</c> is optional: what ties a wrapped key to its id and purpose.</summary>
     internal static IReadOnlyList<string> Words { get; } =
@@ -52,27 +51,30 @@ public static class SidecarReader
     }
 
     /// <summary>Whether a file that could not be read says that it is of a later version than the specification knows.</summary>
-    public static bool IsOfLaterVersion(DiskFile file)
+    public static bool IsOfLaterVersion(DiskFile file) => FindLaterVersion(file) is not null;
+
+    internal static int? FindLaterVersion(DiskFile file)
     {
         if (file.Length > MaximumLength)
-            return false;
+            return null;
         try
         {
             using var stream = file.Open();
             using var document = JsonDocument.Parse(stream);
-            return Require(document.RootElement, "version").GetInt32() > LastVersion;
+            var version = Require(document.RootElement, "version").GetInt32();
+            return version > 0 && Versions.Find(Versions.Sidecar, version) is null ? version : null;
         }
         catch (Exception exception) when (exception is JsonException or FormatException or IOException or InvalidOperationException or UnauthorizedAccessException)
         {
-            return false;
+            return null;
         }
     }
 
     private static Sidecar Parse(JsonElement root)
     {
-        var version = Require(root, "version").GetInt32();
-        if (version is < 1 or > LastVersion)
-            throw new FormatException($"version {version} is not 1 or 2");
+        var stated = Require(root, "version").GetInt32();
+        var version = Versions.Find(Versions.Sidecar, stated)
+            ?? throw new FormatException($"version {stated} is not 1 or 2");
         var active = Require(root, "active");
         var sidecar = new Sidecar
         {

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.ComponentModel;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
@@ -43,7 +44,18 @@ public sealed class SnapshotFile(DiskFile file)
         Span<byte> head = stackalloc byte[MagicSize];
         using var stream = file.Open();
         head = head[..stream.ReadAtLeast(head, MagicSize, throwOnEndOfStream: false)];
-        return head.StartsWith("EKVTHLC"u8) || head.StartsWith("EKVPBBL1"u8) || head.StartsWith("EKVMVCC2"u8) || head.StartsWith("EKVSSTI1"u8);
+        return head.StartsWith("EKVTHLC"u8) || head.StartsWith("EKVPBBL"u8) || head.StartsWith("EKVMVCC2"u8) || head.StartsWith("EKVSSTI1"u8);
+    }
+
+    /// <summary>The version of a snapshot of raw rows, if the inventory lacks it.</summary>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    internal static Unlisted? FindUnlisted(DiskFile file)
+    {
+        using var cursor = new SnapshotCursor(file);
+        return Begin(cursor, out _, out var magic) is null && magic.AsSpan().StartsWith("EKVPBBL"u8)
+            && magic[^1] - '0' is > 0 and <= 9 and var version && Versions.Find(Versions.Snapshot, version) is null
+            ? new Unlisted($"snapshot version {version}", Versions.Suggest(Versions.Snapshot, version))
+            : null;
     }
 
     /// <summary>Whether the checksum at the end of a file is that of everything before it.</summary>
@@ -106,7 +118,7 @@ public sealed class SnapshotFile(DiskFile file)
 
     private SnapshotPart? PartOf(ReadOnlySpan<byte> magic)
     {
-        if (magic.SequenceEqual("EKVPBBL1"u8))
+        if (magic.StartsWith("EKVPBBL"u8) && Versions.Find(Versions.Snapshot, magic[^1] - '0') is not null)
             return new RawRowsPart();
         if (magic.SequenceEqual("EKVMVCC2"u8))
             return new VersionedValuesPart();

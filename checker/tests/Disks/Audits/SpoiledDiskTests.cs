@@ -32,7 +32,7 @@ public sealed class SpoiledDiskTests
         ("item under another node's nonce", "shared-ciphertext", disk => disk.Put(Sealer.Sealed(disk.Keys[3], 3, OfProposer(900_000), Item, Late, Secret))),
         ("count that begins again in the store", "counter-fell", disk => disk.Put(Sealer.Sealed(disk.Keys[3], 3, disk.Nonce(1), Item, Late, Secret))),
         ("epoch that goes back in the store", "epoch-fell", disk => disk.Put(new[] { disk.Nonce(1, epoch: 1), disk.Nonce(900_000) }.Select((nonce, i) => Sealer.Sealed(disk.Keys[3], 3, nonce, Item + i, Late, Secret)).ToArray())),
-        ("value under a name of the store's own", "row-illegal", disk => disk.Put(new ForgedRow("_meta_note"u8.ToArray(), Secret))),
+        ("value under a name of the store's own", "format-version", disk => disk.Put(new ForgedRow("_meta_note"u8.ToArray(), Secret))),
         ("value in the context of a read", "framing-illegal", disk => disk.Entries(entry => entry.Index == Last(disk) ? [2, .. new byte[8], .. Secret] : entry.Data.ToArray())),
         ("value in a record about the node", "unreadable", disk => disk.Log(records => records.Insert(2, (WalRecordType.Metadata, ForgedWal.Field(1, Secret))))),
         ("value for a time", "bytes-unexplained", disk => disk.Sidecar("\"created\": \"2", "\"created\": \"" + Convert.ToHexString(Secret))),

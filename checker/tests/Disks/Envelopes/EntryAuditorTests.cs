@@ -7,9 +7,9 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 public sealed class EntryAuditorTests
 {
     [Test]
-    public void Up_to_the_cutover_itself_reserved_opcodes_are_found([Range(5, 7)] int opcode) => Assert.That(
+    public void Up_to_the_cutover_itself_unlisted_opcodes_are_named([Range(5, 7)] int opcode) => Assert.That(
         Check(Sketch.Node("n1", Sketch.Entry(200, [(byte)opcode]))).Findings.Said().SingleOrDefault(),
-        Is.EqualTo(opcode is 6 or 7 ? $"opcode-reserved: entry 200 (term 2) in the Raft log of n1 has the reserved opcode 0{opcode}" : null));
+        opcode == 5 ? Is.Null : Does.Match($@"^format-version\? .* the opcode 0{opcode},"));
 
     [Test]
     public void Entries_are_counted_by_how_they_are_stored()

@@ -76,11 +76,11 @@ public sealed class EnvelopeCheckerPartsTests
     [TestCase("data/n1/snap/a.snap", "snap")]
     public void A_file_that_cannot_be_opened_hides_no_violation_in_another(string path, string named)
     {
-        var image = Sketch.Node("n1", Sketch.Entry(5, [6])).WithFile("raft-engine", []).Image("final");
+        var image = Sketch.Node("n1", new ForgedEntry(2, 5, [1])).WithFile("raft-engine", []).Image("final");
 
         var result = Check(Sketch.RunOf(image with { Files = image.Files.Add(new DiskFile(path, 4096, () => throw new IOException("gone"))) }));
 
-        Assert.That(result.Findings.Said(), Has.One.StartsWith("opcode-reserved"));
+        Assert.That(result.Findings.Said(), Has.One.StartsWith("framing-illegal"));
         Assert.That(result.Findings.Said(), Has.Member($"unreadable? {named} of n1 cannot be read: gone"));
     }
 

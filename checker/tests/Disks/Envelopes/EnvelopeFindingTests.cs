@@ -57,8 +57,6 @@ public sealed class EnvelopeFindingTests
         ("envelope-broken", "cannot be decrypted with key 2: its AAD has the version, flag and key id instead of the purpose", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], [1, 0, 0, 0, 0, 2]))),
         ("envelope-broken", "cannot be decrypted with key 2: it was encrypted without AAD", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[2], 2, Sealer.Nonce(9, 1, 1), [0], []))),
         ("envelope-broken", "cannot be decrypted with key 2: it is encrypted with the Raft key 4", cluster => Entry(cluster).Data = Sealer.Proposal(1, Sealer.Envelope(cluster.Keys[4], 2, Sealer.Nonce(9, 1, 1), [0], [0x52, 1, 0, 0, 0, 2]))),
-        ("opcode-reserved", "has no valid opcode", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, [6]))),
-        ("opcode-reserved", "has no valid opcode", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, [7]))),
         ("opcode-reserved", "has no valid opcode", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, []))),
         ("double-envelope", "is encrypted twice: its envelope contains another envelope", cluster => Entry(cluster).Data = Sealer.Proposal(1, Seal(cluster, 2, Seal(cluster, 2, [0], count: 2)))),
     ];
@@ -66,7 +64,7 @@ public sealed class EnvelopeFindingTests
     private static readonly (string Kind, string Message, Action<ForgedCluster> Spoil)[] Others =
     [
         ("row-illegal", @"the row of \x01\x02 on n2 is neither a versioned row nor known store metadata", cluster => Add(cluster, new ForgedRow([1, 2], [3]))),
-        ("row-illegal", "the row of _meta_else on n2 has the name of store metadata, but is not valid metadata", cluster => Add(cluster, new ForgedRow([.. "_meta_else"u8], [3]))),
+        ("row-illegal", "the row of _meta_min_retained_ts on n2 has the name of store metadata, but is not valid metadata", cluster => Add(cluster, new ForgedRow([.. "_meta_min_retained_ts"u8], [3]))),
         ("tombstone-body", "the row of !redis|str|k0055 on n2 is a tombstone with a body of 43 bytes", cluster => Row(cluster, Clear).Value[0] = 1),
         ("rebadged-row", "the row of !redis|str|k0225 on n2 is marked as cleartext, but holds a valid envelope: its state bits were cleared", cluster => Row(cluster).Value[0] = 0),
         ("sealed-too-early", "the row of !redis|str|early on n2 is encrypted in a snapshot at index 90, before the storage cutover (100)",
@@ -81,9 +79,7 @@ public sealed class EnvelopeFindingTests
         ("key-missing", "the row of !redis|str|k0120 on n2 is encrypted with key 1, which the node's own sidecar does not list",
             cluster => cluster["n2"].SidecarEdits!.AddRange([("\"1\": {", "\"7\": {"), (Convert.ToBase64String(cluster.Wrapped[1]), Convert.ToBase64String(cluster.Wrapped[2]))])),
         ("key-missing", "entry 220 (term 2) in the Raft log of n2 is encrypted with key 2, which the node's own sidecar does not list", cluster => cluster["n2"].SidecarEdits!.Add(("\"2\": {", "\"8\": {"))),
-        ("opcode-reserved", "entry 55 (term 2) in the Raft log of n2 has the reserved opcode 06", cluster => Entry(cluster, Clear).Data = Sealer.Proposal(1, [6])),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 has the header version of an active raft envelope, but a cutover of 0", ClaimCutover),
-        ("opcode-reserved", "entry 55 (term 2) in the Raft log of n2 has the reserved opcode 07", cluster => Entry(cluster, Clear).Data = Sealer.Proposal(1, [7])),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 carries no raft cutover, but the cutover is 200: a node that restores it will misread the log", cluster => cluster["n2"].HeaderCutover = 0),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 carries the raft cutover 7, but the cutover is 200: a node that restores it will misread the log", cluster => cluster["n2"].HeaderCutover = 7),
         ("snapshot-header", "the snapshot 0000000000000190.fsm of n2 has index 400 in its name, but index 401 in its contents",

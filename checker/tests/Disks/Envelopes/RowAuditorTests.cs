@@ -34,7 +34,8 @@ public sealed class RowAuditorTests
 
     [Test]
     public void A_row_without_a_version_is_named_by_its_whole_key() =>
-        Assert.That(Check(Sketch.Node("n1").WithStore(Sketch.Meta("else", 1))).Findings.Single().Key, Is.EqualTo("_meta_else"));
+        Assert.That(Check(Sketch.Node("n1").WithStore(Sketch.Meta("else", 1))).Findings.Single().Addition?.Names,
+            Is.EqualTo(["_meta_else"]));
 
     private static Canary Written() => new(Phase.Phase0, "k", new byte[40], Acked: false);
 

@@ -22,7 +22,7 @@ public sealed class LoggedVersionsTests
     [TestCase("01FF", false)]
     [TestCase("02", true)]
     [TestCase("05", true)]
-    [TestCase("06", false)]
+    [TestCase("050106", false)]
     public void An_entry_counts_if_it_is_understood(string payload, bool counts) =>
         Assert.That(Of(Sketch.Node("n1", Sketch.Entry(2, Convert.FromHexString(payload)))).HasAll(2, 2), Is.EqualTo(counts));
 

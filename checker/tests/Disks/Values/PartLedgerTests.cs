@@ -75,9 +75,9 @@ public sealed class PartLedgerTests
     }
 
     [Test]
-    public void Values_in_rows_of_an_unknown_layout_are_reported_as_not_checked()
+    public void Values_in_rows_that_no_check_decodes_are_reported_as_not_checked()
     {
-        var result = Check(Run(CanaryType.Message, Row("!other|0", 0, Values[0]), Row("!st|mem|0", 1, "")));
+        var result = Check(Run(CanaryType.Message, Row("!fs|chk|0", 0, Values[0]), Row("!st|mem|0", 1, "")));
 
         Assert.That(result.Verdict, Is.EqualTo(Verdict.Valid));
         Assert.That(result.NotTested.Select(part => part.Name), Is.SupersetOf(["part-versions", "member-versions"]));

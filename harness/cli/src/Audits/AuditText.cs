@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Envelopes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Audits;
 
@@ -18,6 +19,7 @@ internal static class AuditText
         Section(output, "Not protected", gaps[true]);
         Section(output, "Violations, worst first", report.Violations.SelectMany(Group));
         Section(output, "Unknown", report.Doubts.SelectMany(Group));
+        Section(output, FormatSection.Title, FormatSection.Lines(report.Verdict));
         Section(output, "Not checked for lack of input", report.NotAsked);
         Section(output, "Not tested", gaps[false]);
         if (report.Captures.IsEmpty)

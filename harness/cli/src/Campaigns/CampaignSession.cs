@@ -146,9 +146,10 @@ internal static class CampaignSession
     {
         var skipped = CampaignPreflight.FindSkipped(order);
         var campaign = order.Campaign.WaiveLacks(skipped);
-        if (campaign.IsComplete)
-            campaign = campaign with { Unsupported = skipped };
-        var gaps = CampaignGap.Of(campaign, []);
+        var features = order.Subjects.Select(subject => subject.Support).OfType<NodeSupport>()
+            .SelectMany(support => NewFeatures.Find(support.Profile.Flags, support.Calls));
+        campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features] };
+        var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
         foreach (var gap in gaps)
             await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");
         if (GapText.Remedy(campaign, gaps) is { } remedy)

@@ -108,6 +108,7 @@ internal sealed class Recordings(
             check => check.Findings, (check, doubt) => $"unknown: {check.Checker}: {doubt.Kind}"))
         .Concat(outcome.KnownCauses.Where(_ => IsVerbose || outcome.Reason == OutcomeReason.KnownNotAccepted)
             .Select(cause => $"known: {cause.Known!.Split(' ')[0]}: {cause.Signature}"))
+        .Concat(SuggestedLines.Of(verdict.Results).Select(line => $"to add to --formats: {line},"))
         .Concat(verdict.Requests.Where(row => IsVerbose && row.Failed > 0).GroupBy(
             row => row.Reason, (reason, rows) =>
                 $"requests failed: {reason}: {rows.Sum(row => row.Failed)}", StringComparer.Ordinal))

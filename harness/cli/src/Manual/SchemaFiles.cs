@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Scenarios;
@@ -17,7 +18,27 @@ internal static class SchemaFiles
         ("schemas/campaign.schema.json", JsonLayout.Format(Titled(Of(typeof(CampaignDefinition)), "campaign"))),
         ("schemas/known-issues.schema.json", JsonLayout.Format(Titled(DescribeKnownIssues(), "known issues"))),
         ("schemas/jepsen.schema.json", JsonLayout.Format(Titled(DescribeProject(), "project file"))),
+        ("schemas/formats.schema.json", JsonLayout.Format(Titled(DescribeFormats(), "formats"))),
     ];
+
+    private static JsonObject DescribeFormats()
+    {
+        var schema = ListOf(AnyOf([.. LineRules.Forms.Select(form =>
+        {
+            var fields = new JsonObject { [InventoryLine.FieldOf(form.Topic)] = Of(typeof(string[])) };
+            if (form.Is is not null)
+                fields["is"] = OneOf([form.Is]);
+            if (form.Field is not null)
+                fields[form.Field] = form.Field == "max-bytes"
+                    ? new() { ["type"] = "integer", ["minimum"] = 0, ["maximum"] = InventoryLine.MostMetadataBytes }
+                    : Of(form.Field == "writes" ? typeof(string[]) : typeof(string));
+            var line = Record([]);
+            (line["properties"], line["required"]) = (fields, List(fields.Select(one => one.Key)));
+            return line;
+        })]));
+        (schema["allowComments"], schema["allowTrailingCommas"]) = (true, true);
+        return schema;
+    }
 
     private static JsonObject DescribeProject()
     {

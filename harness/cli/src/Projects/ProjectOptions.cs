@@ -19,7 +19,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     /// <summary>The other commands that read it. Their output may be a document, and stays as it is.</summary>
     private static readonly string[] Reading =
-        ["explain", "known-issue", "serve", "trends", "prune", "archive", "doctor"];
+        ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
 
     private ProjectFile Source => file;
 
@@ -135,7 +135,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
         {
             _ when namesRun || IsGiven(parsed, "--shipped") || IsGiven(parsed, "--fixed") => [],
             "archive" => [store],
-            "judge" or "explain" or "shrink" or "known-issue" => [$"{store}/latest"],
+            "judge" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
             _ => [],
         };
     }

@@ -12,6 +12,7 @@ internal static class ProjectTemplates
     public static IEnumerable<(string Path, string Text)> Companions =>
     [
         (KnownIssueFile.Name, "[\n]\n"),
+        (FormatsOption.UsualFile, "[\n]\n"),
         (ApprovedChanges, "# Intended changes of answers, one on each line. A comparison prints the lines to add.\n"),
     ];
 
@@ -28,6 +29,9 @@ internal static class ProjectTemplates
           "accept-known": true,
           // Known bugs that you have fixed. Campaigns fail if one comes back. `known-issue --fixed ID` adds one.
           "drop-known": [],
+
+          // New log entries, rows, files, flags and calls of your build. A run prints the lines to add.
+          "formats": "{{FormatsOption.UsualFile}}",
 
           // A pull request fails if it changes an answer, unless the change is approved.
           "same-answers": true,

@@ -9,6 +9,7 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
@@ -34,6 +35,9 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
     /// </summary>
     public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
 
+    /// <summary>The gRPC methods that the node describes, as <c>Service.Method</c>.</summary>
+    public ImmutableArray<string> Calls { get; init; } = [];
+
     /// <summary>A plan that only starts a cluster.</summary>
     public static Plan EmptyPlan(PlanSettings settings) => new() { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
 
@@ -50,6 +54,9 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
             ImmutableArray<KeyServiceKind> services = [KeyServiceKind.Vault, KeyServiceKind.Aws];
             return new NodeSupport(cluster.Abilities, profile)
             {
+                Calls = cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running) is { } running
+                    ? [.. await new ReflectiveClient().ListMethodsAsync(new GrpcClient(running.GroupAdmins[0]), stop)]
+                    : [],
                 KeyServices = services.RemoveAll(
                     kind => !request.Engines.IsEmpty || KeyServiceHost.FindMissingProgram(kind) is not null),
             };

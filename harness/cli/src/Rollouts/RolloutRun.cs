@@ -61,6 +61,7 @@ internal static class RolloutRun
         {
             PlanFile.Write(request.Plan, folder.Plan);
             new RunLists(folder).Write(request.KnownIssues);
+            RunFormats.Write(folder);
             // A run that is a part of something larger is not what a person looks for next.
             if (request.Folder is null)
                 store.MarkLatest(folder);

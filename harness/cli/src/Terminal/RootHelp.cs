@@ -55,6 +55,7 @@ internal static class RootHelp
         ("Maintain the store and the suite",
         [
             ("clean", "Remove the processes and containers of killed runs"),
+            ("formats", "Describe the new formats of your build"),
             ("prune", "Remove old runs"),
             ("compact", "Compress the disks of stored runs"),
             ("archive", "Add runs to the database that trends reads"),

@@ -62,7 +62,8 @@ internal sealed class FloorsTests
         {
             Assert.That(
                 File.ReadAllText(Path.Combine(root, file.Path)),
-                Does.Not.Match(@"""(![a-z0-9]+[|""]|_meta_)"),
+                Does.Not.Match(@"""(![a-z0-9]+[|""]|_meta_)"
+                    + @"|const byte \w*(Opcode|Reserved|Tag)\b|\b(plain|payload)(\[0\]| is \[)"),
                 $"{file.Path} should ask the inventory");
         }
     }

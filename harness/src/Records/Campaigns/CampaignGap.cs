@@ -38,6 +38,7 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
             .. campaign.Skipped.Select(skipped => skipped.Reason).Concat(campaign.Unsupported).Concat(reported)
                 .Concat(FindPrevented(outcomes))
                 .Where(item => item.Reason != UntestedReason.NotApplicable)
+                .Where(item => !outcomes.Any(outcome => NewFeatures.IsTested(item, outcome)))
                 .DistinctBy(item => (item.Name, item.Reason))
                 .OrderBy(item => item.Reason).ThenBy(item => item.Name, StringComparer.Ordinal)
                 .Select(item => new CampaignGap(item, campaign.Waivers.Cover(item.Name) || IsAccepted(item))),

@@ -42,7 +42,8 @@ public static class RunJudge
             Write(run.Folder.HistoryOf(name), history);
         if (parts.Count == 0 && run.History.Count > 0)
             Write(run.Folder.HistoryOf(run.Plan.Settings.Workload), run.History);
-        var verdict = Evaluate(run, workload, record, [.. parts], cancellationToken);
+        var verdict = RunFormats.Choose(run.Folder.Root)
+            .Apply(() => Evaluate(run, workload, record, [.. parts], cancellationToken));
         AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
         WriteReports(run, verdict);
         foreach (var result in verdict.Results)
@@ -63,7 +64,8 @@ public static class RunJudge
 
     /// <summary>Returns the verdict without writing any file.</summary>
     public static RunVerdict Evaluate(StoredRun run, IWorkload workload, CancellationToken cancellationToken) =>
-        Evaluate(run, workload, Record(run, workload), [.. workload.Split(run.History)], cancellationToken);
+        RunFormats.Choose(run.Folder.Root).Apply(() =>
+            Evaluate(run, workload, Record(run, workload), [.. workload.Split(run.History)], cancellationToken));
 
     private static RunVerdict Evaluate(
         StoredRun run,

@@ -12,6 +12,7 @@ internal static class FindingHarms
             "write-lost", "write-twice", "replicas-differ", "object-lost", "log-not-applied", "row-not-logged",
             "foreign-value", "live-value-collected", "deletion-collected", "vote-not-stored", "older-term-committed",
             "committed-without-quorum", "members-differ", "entry-corrupt", "framing-illegal", "framing-sealed",
+            "wrong-claim",
             "opcode-reserved", "envelope-broken", "envelope-short", "envelope-flag", "envelope-compression",
             "envelope-version", "double-envelope", "rebadged-row", "row-flags", "row-illegal", "key-unknown",
             "key-unwrap", "key-missing", "key-too-early", "sealed-too-early", "retired-key-needed",

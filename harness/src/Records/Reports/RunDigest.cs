@@ -41,6 +41,8 @@ public static class RunDigest
         [
             .. Label("Violated:", open.IsEmpty ? [] : FindViolations(run, verdict), 1),
             .. Label("Look at:", open.SelectMany(cause => KnownIssueSection.FindSource(run, cause)).Take(1), 2),
+            .. FormatSection.Digest(verdict),
+            .. Label("Read with:", outcome == Verdict.Valid ? [] : FormatSection.Assumptions(run), 2),
             .. Fold(run, folded),
             .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),

@@ -21,11 +21,13 @@ public static class Summary
         text.AppendLine();
         var reasons = overview.Reasons.SelectMany(reason => (string[])[reason.Text, $"  next: {reason.Next}"]);
         Append(text, "Why it is unknown", reasons);
+        Append(text, FormatSection.Title, FormatSection.Lines(verdict));
         if (ComparisonFile.Read(run.Folder) is { } compared)
             Append(text, "Against the base", [compared.Reason, .. compared.Causes.Select(cause => $"{cause}")]);
         var causes = verdict.Verdict == Verdict.Invalid ? verdict.Causes : overview.Hints;
         Append(text, "Causes", CauseSection.Lines(HarmOrder.Sort(causes, run.KnownIssues)));
         Append(text, "Known issues", KnownIssueSection.Lines(run, verdict));
+        Append(text, "Read with", FormatSection.Assumptions(run));
         Append(text, "Run", RunSection.Lines(run));
         Append(text, "Scenario", ScenarioSection.Lines(run, verdict));
         Append(text, "Workarounds", verdict.Workarounds.Select(count => count.ToString()));

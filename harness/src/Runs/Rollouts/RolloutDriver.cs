@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
@@ -17,7 +18,7 @@ public sealed class RolloutDriver(
     IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls, Timeline timeline, PhaseLog phases, TimeProvider time)
 {
     /// <summary>From upstream's refusal of the raft cutover.</summary>
-    private const string NeedsOneGroup = "requires exactly one shard group";
+    internal const string NeedsOneGroup = "requires exactly one shard group";
 
     private const string LogStaysClear =
         "the node refuses it with several Raft groups, so values stay readable in the Raft logs";
@@ -152,7 +153,8 @@ public sealed class RolloutDriver(
                 return new RolloutEnded(RolloutResult.Unsupported);
             }
 
-            if (error == GrpcStatus.FailedPrecondition && note.Contains(NeedsOneGroup, StringComparison.Ordinal))
+            if (error == GrpcStatus.FailedPrecondition && (note.Contains(NeedsOneGroup, StringComparison.Ordinal)
+                || Inventory.Current.Rewords(NeedsOneGroup, note)))
             {
                 LogIsClear = true;
                 return new RolloutEnded(RolloutResult.Unsupported) { Note = LogStaysClear };

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -118,6 +119,23 @@ internal sealed class CampaignPolicyTests
         var share = new DecidedShare("bank", "reads", decided, Failed: 0, Excused: 100 - decided, Skipped: 0);
 
         return Gate(run with { Judgement = run.Judgement! with { Shares = [share] } }).Verdict;
+    }
+
+    [TestCase("backup", "--pins=1", "", ExpectedResult = Verdict.Valid)]
+    [TestCase("backup", "--other", "", ExpectedResult = Verdict.Unknown)]
+    [TestCase("other", "--pins=1", "", ExpectedResult = Verdict.Unknown)]
+    [TestCase("other", "--other", "flag:pins", ExpectedResult = Verdict.Valid)]
+    public Verdict A_new_flag_fails_only_a_gate_that_neither_saw_nor_waived_it(string name, string flag, string waiver)
+    {
+        var run = Attempt(name);
+        var plan = run.Run.Plan with { Settings = run.Run.Plan.Settings with { NodeArgs = [flag] } };
+        var gate = Gate(run with { Run = run.Run with { Plan = plan } });
+        var features = InventoryFile.Parse("""[{ "flag": "pins", "tested-by": "backup" }]""", "formats.json")
+            .Apply(() => NewFeatures.Find(["raftId", "pins"], ["RaftAdmin.Status"]).ToList());
+        var campaign = gate.Campaign with { Unsupported = [.. features], Waivers = new([waiver]) };
+
+        Assert.That((gate with { Campaign = campaign with { IsComplete = false } }).Verdict, Is.EqualTo(Verdict.Valid));
+        return (gate with { Campaign = campaign }).Verdict;
     }
 
     private static CampaignOutcome WithGroups(CampaignOutcome attempt, int groups)

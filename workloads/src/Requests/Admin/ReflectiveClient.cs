@@ -15,7 +15,7 @@ internal sealed class ReflectiveClient
     private const string Reflection = "grpc.reflection.v1alpha.ServerReflection";
 
     /// <summary>Field numbers of <c>reflection.proto</c>.</summary>
-    private const int FileContainingSymbol = 4, FileDescriptorResponse = 4;
+    private const int FileContainingSymbol = 4, FileDescriptorResponse = 4, ListServices = 7, ServicesResponse = 6;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
@@ -55,6 +55,35 @@ internal sealed class ReflectiveClient
         {
             return FormatError(error is FormatException ? "NotSent" : "Malformed", error.Message);
         }
+    }
+
+    /// <summary>The methods of the suite's contract and of the build, as far as its reflection answers.</summary>
+    public async Task<IEnumerable<string>> ListMethodsAsync(GrpcClient port, CancellationToken stop)
+    {
+        var question = ProtoJson.Write(output =>
+        {
+            output.WriteTag(ListServices, WireFormat.WireType.LengthDelimited);
+            output.WriteString("*");
+        });
+        try
+        {
+            var answer = await port.CallRawAsync(Reflection, "ServerReflectionInfo", question, Timeout, stop);
+            var services = ProtoJson.ReadFields(ByteString.CopyFrom(answer))
+                .Where(one => one.Number == ServicesResponse)
+                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty))
+                .SelectMany(one => ProtoJson.ReadFields(one.Bytes ?? ByteString.Empty))
+                .Select(name => name.Bytes?.ToStringUtf8()).OfType<string>();
+
+            // elastickv serves Admin only with a flag, but has its descriptor anyway.
+            foreach (var service in services.Append("Admin"))
+                await DescribeAsync(port, service, stop);
+        }
+        catch (Exception error) when (error is GrpcException or InvalidProtocolBufferException)
+        {
+            // What was described so far is all that is known.
+        }
+
+        return _schema.Methods.Keys.Where(name => !name.StartsWith("grpc.", StringComparison.Ordinal));
     }
 
     private async Task DescribeAsync(GrpcClient port, string service, CancellationToken stop)

@@ -78,6 +78,8 @@ internal sealed class GroupLog
             return [];
         if (!OpenedEntries.TryPlain(entry, keys, out var plain))
             return null;
+        if (EntryFormat.Find(plain).Line is null)
+            return [];
         if (DecodedEntry.Decode(plain.ToArray()) is { IsWhole: true } decoded)
             return [.. decoded.Requests.Select(request => LoggedRequest.Create(request, entry.Index, entry.Term))];
         FirstUnknown ??= entry.Index;

@@ -26,6 +26,7 @@ internal sealed class RedisRows
     /// <summary>A value for each type that has a row. A correct key has at most one.</summary>
     /// <exception cref="InvalidDataException">A row has an unknown format.</exception>
     public List<StoredValue> ReadValues() =>
+        _rows.Contains((RowFamily.Unlisted, null)) ? throw StoredMessage.Unknown() :
     [
         .. new[]
         {

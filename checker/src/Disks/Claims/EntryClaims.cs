@@ -1,0 +1,56 @@
+using Elastickv.Jepsen.Checker.Disks.Logs;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Checker.Disks.Claims;
+
+/// <summary>
+/// Decides what it means that a store differs from the requests in its log, when that log also has entries which are
+/// not decoded. An unlisted one may have written anything, and a listed one only what its line says.
+/// </summary>
+internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
+{
+    private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+
+    /// <summary>Ends the message about a difference that stands, if a project's lines may be why.</summary>
+    public string Cite(string row)
+    {
+        var lines = log.Undecoded.Values.Select(one => one.Line).Append(RowKey.Parse(row).Layout?.Line)
+            .Where(line => line?.Place is not null).Select(line => line!.Citation);
+        return string.Join(" or ", lines) is [_, ..] cited ? $"; this contradicts {cited}" : "";
+    }
+
+    /// <summary>Whether such an entry may have written or removed a row of a state.</summary>
+    /// <param name="state">The state. A store need not note the index of every entry.</param>
+    /// <param name="row">The row's printable key.</param>
+    public bool Explain(ReplicaState state, string row)
+    {
+        var lines = log.Undecoded.Values.Where(one => !state.IsSnapshot || one.First <= state.Index)
+            .Select(one => one.Line).ToList();
+        if (lines.Find(line => (line.Writes ?? []).Any(one => row.StartsWith(one, StringComparison.Ordinal))) is { } by)
+        {
+            notes.NotApplicable("rows-of-new-entries", $"the rows of {by.Citation} were not compared with the log");
+            return true;
+        }
+
+        if (lines.Find(line => line.Place is null) is not { } unlisted)
+            return false;
+        var prefix = RowSample.FindPrefix(row);
+        if (_reported.Add(prefix))
+        {
+            var message = $"the rows under {prefix} on {state.Node} are not those that the requests in its log write, "
+                + "but the log also has entries that the suite does not know";
+            notes.Doubt(new Finding(EvidenceKinds.FormatVersion, message)
+            {
+                Node = state.Node,
+                Capture = state.Label,
+                File = state.File,
+                Addition = unlisted with { Writes = [prefix] },
+            });
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Claims;
+
+/// <summary>Names the rows that the inventory lacks, and checks a project's lines about rows.</summary>
+internal sealed class RowClaims(AuditNotes notes)
+{
+    private const int MostPrefixes = 100;
+
+    private readonly Dictionary<string, (RowSample Sample, RowSource Source, long Offset)> _unlisted =
+        new(StringComparer.Ordinal);
+
+    private readonly HashSet<string> _used = new(StringComparer.Ordinal);
+    private RowLayout? _last;
+
+    /// <summary>Takes a row with its plain value, which is empty for a tombstone.</summary>
+    public void Take(RowSource source, StoredRow row, ReadOnlySpan<byte> plain)
+    {
+        var isVersion = row.Kind == RowKind.Version;
+        var isLive = !isVersion || !row.Header.IsTombstone;
+        if (row.Layout is { } layout)
+        {
+            if (isLive && !ReferenceEquals(layout, _last))
+                _used.Add((_last = layout).Prefix);
+            if (isLive && layout.Line.Place is not null && FindBreach(layout, row, plain) is { } breach)
+            {
+                var name = PrintableKey.Of((row.HasTimestamp ? row.UserKey : row.Key).Span);
+                notes.WrongClaim(source.Image, source.File.Path, layout.Line, $"the row {name} {breach}");
+            }
+        }
+        else if (!isVersion || row.IsUnlisted)
+        {
+            var key = Encoding.Latin1.GetString((isVersion ? row.UserKey : row.Key).Span);
+            var prefix = RowSample.FindPrefix(key);
+            if (!_unlisted.TryGetValue(prefix, out var seen) && _unlisted.Count < MostPrefixes)
+                _unlisted[prefix] = seen = (new RowSample(prefix, isVersion), source, row.Offset);
+            if (isVersion)
+                seen.Sample?.AddKey(key);
+            if (isLive)
+                seen.Sample?.AddValue(key, plain);
+        }
+    }
+
+    /// <summary>Reports each unlisted prefix once, after all rows were taken.</summary>
+    public void Close()
+    {
+        foreach (var (prefix, (sample, source, offset)) in _unlisted)
+        {
+            var format = new Unlisted($"the row prefix {prefix}", sample.Suggest(_used));
+            notes.UnknownFormat(source.Image, source.File.Path, offset, format, sample.Names.Contains);
+        }
+    }
+
+    private static string? FindBreach(RowLayout layout, StoredRow row, ReadOnlySpan<byte> plain)
+    {
+        if (layout.HasVersions != row.HasTimestamp)
+            return layout.HasVersions ? "has no version" : "has versions, like data";
+        if (plain.Length > layout.Line.MaxBytes)
+            return $"has {plain.Length} bytes";
+        var key = (layout.HasVersions ? row.UserKey : row.Key).Span;
+        var rest = Encoding.Latin1.GetString(key[Math.Min(key.Length, layout.Prefix.Length)..]);
+        return RowSample.Fits(layout, rest, plain) ? null : $"has another form (its value has {plain.Length} bytes)";
+    }
+}

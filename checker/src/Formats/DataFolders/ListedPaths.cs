@@ -1,0 +1,36 @@
+using System.IO.Enumeration;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+
+namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
+
+/// <summary>Looks up files and stores in the inventory. A name is the end of a path, with * for any text.</summary>
+internal static partial class ListedPaths
+{
+    /// <summary>Shipped lines come first, so a project's cannot take their files.</summary>
+    public static InventoryLine? Find(Topic topic, string path) => Inventory.Current.Lines.FirstOrDefault(line =>
+        line.Topic == topic
+        && line.Names.Any(name => FileSystemName.MatchesSimpleExpression($"*/{name}", $"/{path}", ignoreCase: false)));
+
+    public static string FolderOf(DiskFile file) => file.Path[..Math.Max(0, file.Path.LastIndexOf('/'))];
+
+    /// <summary>The folder of a Pebble log or table; null for any other file.</summary>
+    public static string? StoreOf(DiskFile file) =>
+        RowSources.IsPebbleLog(file) || file.Name.EndsWith(".sst", StringComparison.Ordinal) ? FolderOf(file) : null;
+
+    /// <summary>
+    /// The name for a path of a capture, the same on every node and in every run; null outside the node's own folders.
+    /// </summary>
+    public static string? Generalize(string path) =>
+        OwnFolder().Match(path) is { Success: true } folder ? Numbers().Replace(path[folder.Length..], "*") : null;
+
+    [GeneratedRegex(
+        "^(data/(n[0-9][^/]*/)?(group-[0-9]+/)?|(?=encryption/))",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex OwnFolder();
+
+    [GeneratedRegex("[0-9a-f]{8,}|[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Numbers();
+}

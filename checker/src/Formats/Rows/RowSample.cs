@@ -1,0 +1,106 @@
+using System.Buffers.Text;
+using System.Text;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+
+namespace Elastickv.Jepsen.Checker.Formats.Rows;
+
+/// <summary>What the rows under one unlisted prefix look like, and so which line may describe them.</summary>
+internal sealed partial class RowSample(string prefix, bool hasVersions)
+{
+    private const int MostNames = 200_000;
+
+    private readonly List<RowLayout> _candidates = Inventory.Shipped.Layouts.FindAll(
+        layout => layout.HasVersions && layout.Type != RowLayout.PlainStream);
+
+    private int _longest;
+
+    /// <summary>Whatever in their keys could be the key of a history.</summary>
+    public HashSet<string> Names { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The words up to the second bar, and more while listed prefixes begin with the same.</summary>
+    public static string FindPrefix(string key)
+    {
+        if (RowKey.Parse(key).Layout is { } layout)
+            return layout.Prefix;
+        var prefix = "";
+        foreach (var (place, word) in Segments().Matches(key).Index())
+        {
+            var isOpen =
+                Inventory.Current.Layouts.Exists(one => one.Prefix.StartsWith(prefix, StringComparison.Ordinal));
+            if (!isOpen && (place > 1 || word.Value[^1] != '|' || word.Value.Any(char.IsAsciiDigit)))
+                break;
+            prefix += word.Value;
+        }
+
+        return prefix.Length > 0 ? prefix : key[..Math.Min(1, key.Length)];
+    }
+
+    /// <summary>Whether a live row has the key and the value that a layout demands.</summary>
+    public static bool Fits(RowLayout layout, string rest, ReadOnlySpan<byte> value) =>
+        (layout.Model.ValueBytes is [] || layout.Model.ValueBytes.Contains(value.Length)
+            || (layout.Family == RowFamily.Header && value.Length > layout.Model.ValueBytes[^1]))
+        && (layout.Family != RowFamily.RedisString || value is [0xFF, _, _, ..])
+        && (layout.Shape, new RowKey(layout.Prefix + rest, layout).Split()) switch
+        {
+            (KeyShape.Unstated, _) => true,
+            (KeyShape.Whole, _) => rest is not ['\0', '\0', _, _, _, ..],
+            (KeyShape.Sized, var (_, part)) =>
+                rest is ['\0', '\0', _, _, ..] && (layout.Family != RowFamily.Header || part.Length == 0),
+            (KeyShape.Numbered, var (_, part)) => part is ['\x7f' or '\x80', ..],
+            (_, var (owner, _)) => owner.Length > 0,
+        };
+
+    public void AddKey(string key)
+    {
+        if (Names.Count > MostNames)
+            return;
+        var (owner, part) = RowKey.Parse(key).Split();
+        Names.Add(owner);
+        foreach (var word in Words().Matches($"{owner} {part}").Select(match => match.Value))
+        {
+            Names.Add(word);
+            if (Base64Url.IsValid(word))
+                Names.Add(Encoding.Latin1.GetString(Base64Url.DecodeFromChars(word)));
+        }
+    }
+
+    public void AddValue(string key, ReadOnlySpan<byte> value)
+    {
+        _longest = Math.Max(_longest, value.Length);
+        for (var at = _candidates.Count - 1; at >= 0; at--)
+        {
+            if (!Fits(_candidates[at], key[prefix.Length..], value))
+                _candidates.RemoveAt(at);
+        }
+    }
+
+    /// <summary>A prefix counts as renamed if its rows fit a layout of a similar name that no live row has.</summary>
+    /// <param name="used">The listed prefixes that have live rows.</param>
+    public InventoryLine? Suggest(HashSet<string> used)
+    {
+        var line = new InventoryLine(Topic.Row, [prefix]);
+        if (!hasVersions)
+            return (line with { Is = InventoryLine.Metadata }).WithRoomFor(_longest);
+        var words = SplitWords(prefix);
+        var renamed =
+            from layout in _candidates
+            let shared = SplitWords(layout.Prefix).Intersect(words, StringComparer.Ordinal).Count()
+            let isTelling = !layout.Model.ValueBytes.IsEmpty || layout.Family >= RowFamily.RedisString
+            where !used.Contains(layout.Prefix) && shared > (isTelling ? 0 : 1)
+            orderby shared descending, layout.Model.ValueBytes.IsEmpty
+            select layout.Prefix;
+        return renamed.FirstOrDefault() is { } old
+            ? line with { Like = old }
+            : line with { Is = InventoryLine.Replicated };
+    }
+
+    private static string[] SplitWords(string text) =>
+        [.. text.Split(['!', '|', '-', '_'], StringSplitOptions.RemoveEmptyEntries)];
+
+    [GeneratedRegex(@"\G(^!)?[A-Za-z0-9_-]+\|?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Segments();
+
+    [GeneratedRegex("[A-Za-z0-9_-]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Words();
+}

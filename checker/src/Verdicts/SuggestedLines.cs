@@ -1,0 +1,36 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+
+namespace Elastickv.Jepsen.Checker.Verdicts;
+
+/// <summary>Combines what the checkers suggest into the fewest lines for a project's file of formats.</summary>
+internal static class SuggestedLines
+{
+    public static List<InventoryLine> Of(IEnumerable<CheckResult> results) =>
+    [
+        .. from line in results.SelectMany(result => result.Findings, (_, one) => one.Addition).OfType<InventoryLine>()
+           from name in line.Names
+           where LineRules.FindMistake(line, name) is null
+           group line with { Names = [name] } by (line.Topic, name) into rivals
+           from line in rivals.GroupBy(Rank).MinBy(same => same.Key)!
+           group line by (line.Topic, line.Like, line.Is) into same
+           orderby same.Key.Topic
+           select same.First() with
+           {
+               Names = [.. Sort(same.SelectMany(line => line.Names))],
+               Writes = same.First().Writes is null ? null : [.. Sort(same.SelectMany(line => line.Writes!.Value))],
+               MaxBytes = same.Max(line => line.MaxBytes),
+           },
+    ];
+
+    /// <summary>A row is taken for replicated only if no checker knows more about it.</summary>
+    private static int Rank(InventoryLine line) => line.Is switch
+    {
+        null => 0,
+        InventoryLine.Metadata => 1,
+        InventoryLine.Local => 2,
+        _ => 3,
+    };
+
+    private static IEnumerable<string> Sort(IEnumerable<string> names) =>
+        names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
+}

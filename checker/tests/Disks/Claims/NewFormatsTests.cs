@@ -1,0 +1,122 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Audits;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Tests.Forge;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Change = System.Action<
+    Elastickv.Jepsen.Checker.Tests.Forge.ForgedCluster, Elastickv.Jepsen.Checker.Tests.Forge.ForgedNode>;
+
+namespace Elastickv.Jepsen.Checker.Tests.Disks.Claims;
+
+/// <summary>Anything new is unknown until its line is added, and the line is then checked.</summary>
+[Parallelizable(ParallelScope.Children)]
+public sealed class NewFormatsTests
+{
+    private const ulong Last = ForgedCluster.LastSnapshot;
+    private const string Idle = """{ "entry": "0e", "writes": [] }""";
+    private const string Moves = """{ "entry": "0e", "writes": ["!lst|itm|"] }""";
+    private const string Local = """{ "row": "!cache|", "is": "local" }""";
+    private const string Small = """{ "row": "_migack", "is": "metadata", "max-bytes": 16 }""";
+    private const string Store = """{ "store": "blobs.db" }""";
+
+    private static readonly ulong Time = ForgedCluster.TimestampAt(390) + 7;
+
+    private static readonly Dictionary<string, Change> Changes = new(StringComparer.Ordinal)
+    {
+        ["tag"] = Entry(0x0e, 1),
+        ["reserved-tag"] = Entry(7, 1),
+        ["operation"] = Entry(0, 0x22, 2, 0x08, 3),
+        ["phase"] = Entry(0, 0x10, 4),
+        ["key-operation"] = Entry(5, 1, 6),
+        ["clear-tag"] = (_, node) => node.Entry(390).Data = Sealer.Proposal(390, [0x0e, 1]),
+        ["item"] = Row((cluster, node) => Seal(cluster, node, "!lst|itm|a")),
+        ["item-on-n1"] = (cluster, node) => node.Snapshots[Last].AddRange(
+            node.Name == "n1" ? [Seal(cluster, node, "!lst|itm|a")] : []),
+        ["field"] = Row((cluster, node) => Seal(cluster, node, "!hs|fld|a")),
+        ["cache"] = Row((cluster, node) => Seal(cluster, node, $"!cache|{node.Name}")),
+        ["clear-cache"] = Row((_, _) => Sealer.Clear("!cache|a", Time, "text"u8)),
+        ["metadata"] = Row((_, _) => new([.. "_migack"u8], [1, 0])),
+        ["long-name"] = Row((_, _) => new([.. "_migpromote"u8], [1, .. new byte[29]])),
+        ["large-metadata"] = Row((_, _) => new([.. "_migack"u8], new byte[17])),
+        ["value-in-metadata"] = Row((cluster, _) => new([.. "_migack"u8], cluster.Canaries[^1].Value.ToArray())),
+        ["sidecar"] = (_, node) => node.SidecarEdits = [("\"version\"", "\"version\": 3, \"was\"")],
+        ["clear-store"] = (_, node) => AddStore(node, Sealer.Clear("!fs|chk|a", Time, "text"u8)),
+        ["sealed-store"] = (cluster, node) => AddStore(node, Seal(cluster, node, "!fs|chk|a")),
+    };
+
+    [TestCase("tag", Idle)]
+    [TestCase("tag item", Moves)]
+    [TestCase("reserved-tag", """{ "entry": "07", "writes": [] }""")]
+    [TestCase("phase", """{ "entry": "phase 4", "writes": [] }""")]
+    [TestCase("operation", """{ "entry": "operation 3", "writes": [] }""")]
+    [TestCase("cache", Local)]
+    [TestCase("metadata", Small)]
+    [TestCase("metadata long-name", """{ "row": ["_migack", "_migpromote"], "is": "metadata", "max-bytes": 64 }""")]
+    [TestCase("sidecar", """{ "version": "sidecar 3", "like": "sidecar 2" }""")]
+    public void A_harmless_change_is_unknown_until_its_line_is_added(string changes, string line)
+    {
+        var before = Audit(changes, "");
+
+        Assert.That(before.Verdict, Is.EqualTo(Verdict.Unknown));
+        Assert.That(string.Join(", ", SuggestedLines.Of(before.Results)), Is.EqualTo(line));
+        Assert.That(Audit(changes, line).Results.SelectMany(result => result.Findings), Is.Empty);
+    }
+
+    [Test]
+    public void New_cryptography_has_no_line()
+    {
+        var verdict = Audit("key-operation", "");
+
+        Assert.That((verdict.Verdict, SuggestedLines.Of(verdict.Results).Count), Is.EqualTo((Verdict.Unknown, 0)));
+    }
+
+    [Test]
+    public void A_listed_store_with_encrypted_rows_is_valid() =>
+        Assert.That(Audit("sealed-store", Store).Verdict, Is.EqualTo(Verdict.Valid));
+
+    [TestCase("tag item", Idle, "row-not-logged")]
+    [TestCase("tag field", Moves, "row-not-logged")]
+    [TestCase("large-metadata", Small, "wrong-claim")]
+    [TestCase("cache", """{ "row": "!cache|", "is": "replicated" }""", "replica-differs")]
+    [TestCase("cache", """{ "row": "!cache|", "is": "metadata", "max-bytes": 999 }""", "wrong-claim")]
+    [TestCase("cache", """{ "row": "!cache|", "like": "!lst|meta|d|" }""", "wrong-claim")]
+    [TestCase("clear-store", Store, "clear-after-cutover")]
+    public void A_wrong_claim_is_reported_with_its_line(string changes, string line, string kind) => Assert.That(
+        FindViolations(changes, line).Where(one => one.Kind == kind).Select(one => one.Message),
+        Has.Some.Contain($"formats.json:2 {line}"));
+
+    [TestCase("clear-cache", Local, "clear-after-cutover")]
+    [TestCase("clear-cache", """{ "row": "!cache|", "is": "metadata", "max-bytes": 99 }""", "clear-after-cutover")]
+    [TestCase("clear-tag", Idle, "clear-above-cutover")]
+    [TestCase("value-in-metadata", """{ "row": "_migack", "is": "metadata", "max-bytes": 999 }""", "canary-leak")]
+    [TestCase("tag item-on-n1", Moves, "replica-differs")]
+    [TestCase("item", Moves, "row-not-logged")]
+    public void No_line_hides_a_bug(string changes, string line, string kind) =>
+        Assert.That(FindViolations(changes, line).Select(one => one.Kind), Has.Member(kind));
+
+    private static IEnumerable<Finding> FindViolations(string changes, string line) =>
+        Audit(changes, line).Results.SelectMany(result => result.Violations);
+
+    private static RunVerdict Audit(string changes, string line)
+    {
+        var cluster = new ForgedCluster();
+        cluster.FillLog();
+        foreach (var name in changes.Split(' '))
+            Array.ForEach(cluster.Nodes, node => Changes[name](cluster, node));
+        return InventoryFile.Parse($"[\n{line}]", "formats.json")
+            .Apply(() => RunVerdict.Judge(cluster.Run(), DiskAudit.Checkers, CancellationToken.None));
+    }
+
+    private static Change Entry(params byte[] plain) => (cluster, node) => node.Entry(390).Data = Sealer.Proposal(
+        390, Sealer.RaftEnvelope(cluster.Keys[4], 4, Sealer.Nonce(cluster.Nodes[0].ShortId, 1, 900), plain));
+
+    private static Change Row(Func<ForgedCluster, ForgedNode, ForgedRow> create) =>
+        (cluster, node) => node.Snapshots[Last].Add(create(cluster, node));
+
+    private static ForgedRow Seal(ForgedCluster cluster, ForgedNode node, string key) =>
+        Sealer.Sealed(cluster.Keys[3], 3, node.NextNonce(), key, Time, Encoding.UTF8.GetBytes(key));
+
+    private static void AddStore(ForgedNode node, ForgedRow row) =>
+        node.Extra[$"data/{node.Name}/blobs.db/000002.log"] =
+            new ForgedPebbleLog(2).Batch(10, (row.Key, row.Value)).ToArray();
+}

@@ -1,0 +1,81 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+
+namespace Elastickv.Jepsen.Cli.Tests.Recordings;
+
+/// <summary>Real runs with something that the suite does not know.</summary>
+[Category("Recorded")]
+public sealed class NewFormatsTests
+{
+    private string _folder = "";
+
+    private string Run => $"{_folder}/run";
+
+    private string Data => $"{Run}/captures/final/n1/data/n1";
+
+    [SetUp]
+    public void CreateFolder() => _folder = Directory.CreateTempSubdirectory("jepsen-cli-").FullName;
+
+    [TearDown]
+    public void DeleteFolder() => Directory.Delete(_folder, recursive: true);
+
+    [Test]
+    public async Task A_new_file_is_unknown_until_its_line_is_added_and_must_then_stay_small()
+    {
+        const string Line = """{ "file": "pins-*.json", "max-bytes": 16 }""";
+        var file = $"{_folder}/formats.json";
+        await UnpackAsync("busy-follower");
+        await File.WriteAllTextAsync($"{Data}/pins-12.json", "[]");
+
+        var first = await JudgeAsync();
+        var added = await CommandLineRun.OfAsync("formats", Run, "--add-to", file);
+        var second = await JudgeAsync("--formats", file);
+        File.Move(file, $"{Run}/formats.json");
+        await File.WriteAllTextAsync($"{Data}/pins-12.json", new string('a', 17));
+        var grown = await JudgeAsync();
+
+        Assert.That((first.Code, added.Code, second.Code, grown.Code), Is.EqualTo((2, 0, 0, 1)));
+        Assert.That(first.Output, Does.Contain($"\n  {Line},\n"));
+        Assert.That(grown.Output, Does.Contain("formats.json:2"));
+        (await JudgeAsync("--formats", file)).IsBadInput("is not a file");
+    }
+
+    [Test]
+    public async Task A_known_bug_on_rows_that_cannot_be_read_is_not_called_new()
+    {
+        await UnpackAsync("expired-key");
+        var older = new Inventory([.. Inventory.Shipped.Lines.Where(line => line.Names[0] != "!lst|meta|d|")], "");
+
+        var judged = await older.Apply(() => JudgeAsync());
+
+        Assert.That(judged.Code, Is.EqualTo(2), judged.Output);
+        Assert.That(await File.ReadAllTextAsync($"{Run}/verdict.json"), Does.Contain("this may be a known bug"));
+    }
+
+    [Test]
+    public async Task Only_a_table_outside_the_manifest_may_be_unfinished()
+    {
+        await UnpackAsync("restart-after-rotation");
+        var table = Directory.GetFiles($"{Run}/captures/final", "*.sst", SearchOption.AllDirectories).Max()!;
+        var (store, cut) = (Path.GetDirectoryName(table), (await File.ReadAllBytesAsync(table))[..^100]);
+        await File.WriteAllBytesAsync($"{store}/000998.sst", []);
+        await File.WriteAllBytesAsync($"{store}/000999.sst", cut);
+        await JudgeAsync();
+        var outside = await File.ReadAllTextAsync($"{Run}/verdict.json");
+        await File.WriteAllBytesAsync(table, cut);
+        await JudgeAsync();
+
+        Assert.That(outside, Does.Not.Match(@"00099[89]\.sst"));
+        Assert.That(
+            await File.ReadAllTextAsync($"{Run}/verdict.json"), Does.Match($"{Path.GetFileName(table)} of n. cannot"));
+    }
+
+    private async Task UnpackAsync(string name)
+    {
+        await Checkout.RunAsync("tar", "-xf", $"{RecordedRunTests.Folder}/{name}.tar.xz", "-C", _folder);
+        Directory.Move(Directory.GetDirectories(_folder).Single(), Run);
+    }
+
+    private Task<CommandLineRun> JudgeAsync(params string[] options) =>
+        CommandLineRun.OfAsync(["judge", Run, "--known-issues", "elastickv", "--accept-known", .. options]);
+}

@@ -1,0 +1,43 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns;
+
+/// <summary>The flags and admin calls of a build that the suite does not know. Each is a gap of a campaign.</summary>
+internal static class NewFeatures
+{
+    private const string FlagPrefix = "flag:";
+
+    public static IEnumerable<Untested> Find(IEnumerable<string> flags, IEnumerable<string> calls) =>
+        Find(Topic.Flag, flags).Concat(Find(Topic.Call, calls));
+
+    /// <summary>
+    /// Whether a valid run was the scenario that a project's line names, or saw that setting in effect. For a flag,
+    /// the run must also have passed it to its nodes.
+    /// </summary>
+    public static bool IsTested(Untested feature, CampaignOutcome outcome)
+    {
+        if (feature.TestedBy is not { } name || outcome.Verdict != Verdict.Valid || outcome.Outcome.IsPrevented)
+            return false;
+        var settings = outcome.Run.Plan.Settings;
+        var isInEffect = outcome.Run.Name == name
+            || outcome.Judgement!.Results.Any(result =>
+                result.Checker == "settings" && result.Looked.ContainsKey(name));
+        return isInEffect && (!feature.Name.StartsWith(FlagPrefix, StringComparison.Ordinal)
+            || settings.NodeArgs.Concat(settings.NodeSettings.SelectMany(row => row.Args))
+                .Any(argument => FlagPrefix + SettingRow.FlagOf(argument) == feature.Name));
+    }
+
+    private static IEnumerable<Untested> Find(Topic topic, IEnumerable<string> names) =>
+        from name in names
+        where Inventory.Shipped.Find(topic, name) is null
+        let line = Inventory.Current.Find(topic, name)
+        let why = line is null
+            ? $"new; if a setting or scenario tests it, add {new InventoryLine(topic, [name]) { TestedBy = "NAME" }}"
+            : $"no valid run showed it in effect, against {line.Citation}"
+        select new Untested(UntestedReason.NotReached, $"{InventoryLine.FieldOf(topic)}:{name}", why)
+        {
+            TestedBy = line?.TestedBy,
+        };
+}

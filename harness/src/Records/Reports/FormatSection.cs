@@ -1,0 +1,26 @@
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Harness.Records.Reports;
+
+/// <summary>The lines that would describe what is new in a build, unwrapped so that they can be pasted.</summary>
+internal static class FormatSection
+{
+    public const string Title = "If these new formats are intended, add their lines to the file of --formats";
+
+    public static List<string> Lines(RunVerdict verdict) =>
+        SuggestedLines.Of(verdict.Results.IsDefault ? [] : verdict.Results).ConvertAll(line => $"{line},");
+
+    /// <summary>The lines that change how bytes are read. A wrong one can cause any finding.</summary>
+    public static IEnumerable<string> Assumptions(StoredRun run) => RunFormats.Choose(run.Folder.Root).Additions
+        .Where(line => line.Like is not null || line.Is == InventoryLine.Replicated).Select(line => line.Citation);
+
+    public static IEnumerable<string> Digest(RunVerdict verdict)
+    {
+        const int Most = 6;
+        var lines = Lines(verdict);
+        return lines.Count == 0 ? [] : lines.Take(Most).Select(line => $"  {line}")
+            .Prepend(lines.Count > Most ? $"{Title} (summary.txt has all {lines.Count}):" : $"{Title}:");
+    }
+}
