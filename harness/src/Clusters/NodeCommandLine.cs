@@ -162,6 +162,28 @@ public sealed class NodeCommandLine
             : ["--pprofAddress", address];
     }
 
+    /// <summary>
+    /// The flags of a usual start that a test may leave out. Without an address or its folder, a node would take
+    /// default ports and paths, which are not the suite's to use.
+    /// </summary>
+    internal static IEnumerable<string> ListDispensableFlags()
+    {
+        var own = new NodeAddresses("n1", ["a"], "a", "a", "a", "a");
+        var flags = new NodeFlags
+        {
+            Own = own,
+            Members = [own],
+            MetricsAddress = "a",
+            DataDirectory = "a",
+            ShardRanges = ShardLayout.Ranges,
+            SidecarPath = "file",
+            KekFile = "file",
+        };
+        var words = flags.ToArguments(_ => true);
+        return words.Where((word, at) => word.StartsWith('-') && words.ElementAtOrDefault(at + 1) != "a")
+            .Select(word => word.TrimStart('-'));
+    }
+
     private static NodeAddresses AddressesOf(NodePeer peer) =>
         new(peer.Id, peer.Groups, peer.Redis, peer.Dynamo, peer.S3, peer.Sqs) { RaftAlias = peer.MembershipAddress };
 

@@ -13,6 +13,15 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
 
     private readonly List<(string Name, JsonNode Value)> _fields = [];
 
+    /// <summary>The ids of each field or stream, in the order in which they appeared.</summary>
+    private readonly Dictionary<string, List<string>> _ids = new(StringComparer.Ordinal);
+
+    /// <summary>The stream of the current request. Two streams may get the same id by chance.</summary>
+    private string? _stream;
+
+    /// <summary>Whether replies are only being sorted, which must not give out numbers.</summary>
+    private bool _isSorting;
+
     /// <summary>Whether a score has become NaN. Then elastickv's sorted set is in an arbitrary order.</summary>
     private bool _hasNan;
 
@@ -31,8 +40,15 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     [GeneratedRegex("^[12][0-9]{12}-[0-9]+$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex AutomaticId { get; }
 
+    [GeneratedRegex(@"(?<=[""=]\*)[0-9]+(?="")", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex IdNumber { get; }
+
+    /// <summary>A masked reply with <c>*</c> for each id, in place of <c>*1</c>, <c>*2</c> and so on.</summary>
+    public static string EraseIds(string text) => IdNumber.Replace(text, "");
+
     public Reply Accept(Request sent, JsonNode? raw)
     {
+        _stream = sent.Operation is "XADD" or "XRANGE" or "XREVRANGE" ? sent.Arguments.Split(' ', 2)[0] : null;
         if (table.Protocol != RequestTable.Redis)
             Remember("", raw);
         var reply = new Reply(sent, raw, Value: null);
@@ -62,7 +78,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     {
         if (json is JsonArray items)
         {
-            foreach (var item in items.OrderBy(SortKey, StringComparer.Ordinal))
+            foreach (var item in Sort(name, items))
                 Remember(name, item);
         }
         else if (json is not null && name != ReplyJson.Error)
@@ -71,9 +87,31 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
             foreach (var (key, value) in json as JsonObject ?? [])
                 Remember(key, value);
         }
+    }
 
-        string SortKey(JsonNode? item) =>
-            table.Has("sort", name) ? ReplyJson.Format(Normalize("", item, isError: false)) : "";
+    /// <summary>Items that differ only in their ids are in the order of the numbers that those already have.</summary>
+    private List<JsonNode?> Sort(string name, JsonArray items, bool isError = false)
+    {
+        if (items.Count < 2 || !table.Has("sort", name))
+            return [.. items];
+        (var wasSorting, _isSorting) = (_isSorting, true);
+        var keyed = items.Select(item => (Item: item, Key: ReplyJson.Format(Normalize("", item, isError)))).ToList();
+        _isSorting = wasSorting;
+        return
+        [
+            .. keyed.OrderBy(one => EraseIds(one.Key), StringComparer.Ordinal)
+                .ThenBy(one => one.Key, StringComparer.Ordinal).Select(one => one.Item),
+        ];
+    }
+
+    private string Number(string? scope, string id)
+    {
+        if (scope is null)
+            return Ignored;
+        _ids.TryAdd(scope, []);
+        if (!_isSorting && !_ids[scope].Contains(id))
+            _ids[scope].Add(id);
+        return $"{Ignored}{_ids[scope].IndexOf(id) + 1}";
     }
 
     private JsonNode? Normalize(string name, JsonNode? json, bool isError)
@@ -84,6 +122,10 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                 return Ignored;
             case JsonObject pair when pair["Name"] is JsonValue key && table.Has("ignore", $"{key}"):
                 return $"{key}={Ignored}";
+            case not null when table.Has("number", name):
+                return Number(name, $"{json}");
+            case JsonObject pair when pair["Name"] is JsonValue key && table.Has("number", $"{key}"):
+                return $"{key}={Number($"{key}", $"{pair["Value"]}")}";
             case JsonObject map when table.Has("keys", name):
                 return string.Join(' ', map.Select(one => one.Key).Order(StringComparer.Ordinal));
             case JsonValue lines when table.Has("keys", name):
@@ -94,11 +136,9 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
                     KeyValuePair.Create(
                         Rename(one.Key), Normalize(one.Key, one.Value, isError || one.Key == ReplyJson.Error))));
             case JsonArray array:
-                var items = array.Select(item => Normalize("", item, isError));
+                var items = Sort(name, array, isError).Select(item => Normalize("", item, isError));
                 if (table.Has("shared", name))
                     items = items.Where(item => !Placeholders.OtherNamespace.IsMatch(ReplyJson.Format(item)));
-                if (table.Has("sort", name))
-                    items = items.OrderBy(ReplyJson.Format, StringComparer.Ordinal);
                 if (table.Has("sort-pairs", name))
                     items = items.Chunk(2).OrderBy(two => $"{two[0]}", StringComparer.Ordinal).SelectMany(two => two);
                 return new JsonArray([.. items]);
@@ -107,7 +147,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
             case JsonValue value when value.TryGetValue(out string? text):
                 return isError
                     ? Incidental.Replace(Rename(HideIds(text)), Ignored)
-                    : AutomaticId.Replace(Rename(text), Ignored);
+                    : AutomaticId.Replace(Rename(text), id => Number(_stream, id.Value));
             case JsonValue value when table.Has("round", name) && value.TryGetValue(out long number):
                 if (number > 0 && number < name switch { "TTL" => ShortLife, "PTTL" => 1000 * ShortLife, _ => 0 })
                     return $"under {ShortLife} s";
@@ -119,7 +159,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
 
     /// <summary>An error may quote an id that the node gave out earlier.</summary>
     private string HideIds(string text) => _fields
-        .Where(one => table.Has("ignore", one.Name))
+        .Where(one => table.Has("ignore", one.Name) || table.Has("number", one.Name))
         .Select(one => $"{one.Value}")
         .Where(id => id.Length >= MinIdLength)
         .Aggregate(text, (rest, id) => rest.Replace(id, Ignored, StringComparison.Ordinal));

@@ -29,6 +29,9 @@ internal sealed record Request(string Operation, string Arguments)
     /// <summary>Whether the client closes its sending side at once, which cancels the request in a Go server.</summary>
     public bool HalfCloses { get; init; }
 
+    /// <summary>Whether a second connection sends it at the same moment. The reply is the sorted pair.</summary>
+    public bool RacesItself { get; init; }
+
     /// <summary>The Redis connection that sends it, counted from 0.</summary>
     public int Connection { get; init; }
 

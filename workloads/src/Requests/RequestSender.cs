@@ -19,6 +19,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
 
     private readonly Dictionary<int, RespClient> _connections = [];
     private readonly Dictionary<RequestTable, ReplyFilter> _filters = [];
+    private readonly HashSet<int> _refused = [];
     private string _space = "";
     private bool _hasPartitions, _hasSubscribed;
 
@@ -42,7 +43,16 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
             foreach (var group in Request.Group(sequence.Requests))
             {
                 var row = new RequestRow(sequence.Table, "", [group]) { IsExact = true };
-                replies.AddRange((await ExchangeAsync(row, space, stop)).Sides[0]);
+                if (group[0].RacesItself)
+                {
+                    row.Sides.Add([group[0] with { Connection = 1 }]);
+                    replies.Add(Reply.Join([.. (await SendAsync(row, space, stop)).Sides.Select(side => side[0])]));
+                }
+                else
+                {
+                    replies.AddRange((await ExchangeAsync(row, space, stop)).Sides[0]);
+                }
+
                 if (replies[^1].IsLost)
                     break;
             }
@@ -75,6 +85,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         foreach (var connection in _connections.Values)
             await connection.DisposeAsync();
         _connections.Clear();
+        _refused.Clear();
     }
 
     private static IPEndPoint FindPort(INode node, string protocol) => protocol switch
@@ -109,6 +120,8 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         var overlapped = !calls.SkipLast(1).Any(call => call.IsCompleted);
         var replies = await Task.WhenAll(calls);
         stop.ThrowIfCancellationRequested();
+        if (replies[0][0] is { IsError: true, Sent: { Operation: "SUBSCRIBE" or "PSUBSCRIBE" } refused })
+            _refused.Add(refused.Connection);
         _hasPartitions |= replies.Any(side => side.Exists(QueueNoise.CreatesPartitions));
         return new(row, Array.ConvertAll(replies, side => side.ConvertAll(Mask))) { Overlapped = overlapped };
 
@@ -133,6 +146,9 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
 
     private async Task<List<Reply>> SendRedisAsync(List<Request> side, CancellationToken stop)
     {
+        if (side[0] is { Operation: Request.Receive, Connection: var own }
+            && (_refused.Contains(own) || !_connections.ContainsKey(own)))
+            return [Answer(side[0], new JsonObject { [ReplyJson.Error] = "not sent: there is no subscription" })];
         if (!_connections.TryGetValue(side[0].Connection, out var redis))
         {
             redis = new RespClient(findPort(RequestTable.Redis), time) { UnixSocket = UnixSocket };

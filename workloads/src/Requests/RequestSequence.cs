@@ -15,23 +15,28 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
 
     public bool IsDerived { get; init; }
 
+    public SectionTier Tier { get; init; }
+
     /// <summary>Draws sequences that together send every row, also in a transaction and a script if allowed.</summary>
-    public static List<RequestSequence> DrawPass(IEnumerable<RequestTable> tables, SeededRandom random)
+    /// <param name="drawsStates">Whether each case meets one state, and not all.</param>
+    public static List<RequestSequence> DrawPass(
+        IEnumerable<RequestTable> tables, SeededRandom random, Func<RequestSection, bool>? isWanted = null,
+        bool drawsStates = false)
     {
         var sequences = new List<RequestSequence>();
         foreach (var table in tables)
         {
-            foreach (var section in table.Sections.Values)
+            foreach (var section in table.Sections.Values.Where(isWanted ?? (_ => true)))
             {
-                var hands = Deal(table, section, random).Chunk(DrawnRows).DefaultIfEmpty([]);
-                foreach (var hand in hands)
+                var hands = Deal(table, section, random).Chunk(DrawnRows).Select(hand => hand.SelectMany(rows => rows));
+                foreach (var hand in hands.Concat(ListCases(section, drawsStates ? random : null)).DefaultIfEmpty([]))
                 {
                     var draw = new RequestDraw(table, random);
                     ImmutableArray<Request> reads = [.. section.Last.Select(draw.Fill)];
-                    var rows = section.First.Concat(hand.SelectMany(batch => batch));
+                    var rows = section.First.Concat(hand);
                     var drawn = new RequestSequence(table, [.. rows.Select(draw.Fill), .. reads]);
                     sequences.AddRange(section.Routes.DefaultIfEmpty(Route.Direct)
-                        .Select(route => drawn with { FinalReads = reads, Route = route }));
+                        .Select(route => drawn with { FinalReads = reads, Route = route, Tier = section.Tier }));
                 }
             }
         }
@@ -44,6 +49,12 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
 
     public RequestSequence Without(Predicate<Request> isLeftOut) =>
         this with { Requests = Requests.RemoveAll(isLeftOut), FinalReads = FinalReads.RemoveAll(isLeftOut) };
+
+    private static IEnumerable<IEnumerable<Request>> ListCases(RequestSection section, SeededRandom? random) =>
+        from rows in section.Cases
+        let states = section.States.Values.Prepend([]).ToList()
+        from state in random is null ? states : [random.Pick(states)]
+        select state.SelectMany(row => row.Operation == Request.First ? section.First : [row]).Concat(rows);
 
     private static List<Request[]> Deal(RequestTable table, RequestSection section, SeededRandom random)
     {

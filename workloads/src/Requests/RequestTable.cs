@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
+using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -11,6 +12,9 @@ internal sealed class RequestTable
 
     /// <summary>A value that every table writes and reads back, to show that data was compared.</summary>
     public const string Marker = "needle";
+
+    /// <summary>The variable for the flags without which a node is started.</summary>
+    public const string Flag = "flag";
 
     public RequestTable(string protocol)
     {
@@ -24,11 +28,16 @@ internal sealed class RequestTable
             ["base64"] = [.. Awkward.Values.Select(bytes => Convert.ToBase64String(bytes))],
             ["sized"] = [.. Awkward.Sizes.SelectMany(size => new[] { $"${{fill:{size}}}", $"${{noise:{size}}}" })],
         };
+        if (protocol == Admin)
+            Choices[Flag] = [.. NodeCommandLine.ListDispensableFlags()];
     }
 
     public static IReadOnlyList<string> Protocols { get; } = [Redis, Dynamo, Sqs, S3, Admin];
 
     public string Protocol { get; }
+
+    /// <summary>Whether <see cref="TableReader.AddFurther"/> has completed it.</summary>
+    public bool HasFurther { get; set; }
 
     public OrderedDictionary<string, RequestSection> Sections { get; } = new(StringComparer.Ordinal);
 

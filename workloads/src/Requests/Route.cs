@@ -1,3 +1,6 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>The cluster that a sequence goes to. Its last node gets the requests.</summary>
@@ -13,6 +16,18 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
         new("second-leader", 2, 2, " at the leader of the second of two groups");
 
     public static readonly IReadOnlyList<Route> All = [Direct, Follower, SplitLeaders, TwoGroups];
+
+    /// <summary>The second leader, with the namespaces in its own group.</summary>
+    public static readonly Route OwnKeys = SplitLeaders with
+    {
+        Ranges = ShardLayout.Ranges(2).Replace(",t:u=1,u:v=2,", ",t:u=2,u:v=1,", StringComparison.Ordinal),
+    };
+
+    /// <summary>The value of <c>--shardRanges</c>; null for the usual one.</summary>
+    public string? Ranges { get; init; }
+
+    /// <summary>An optional setting that its nodes get.</summary>
+    public SettingRow? Setting { get; init; }
 
     /// <exception cref="FormatException">There is none of that name.</exception>
     public static Route Parse(string name) => All.FirstOrDefault(route => route.Name == name)

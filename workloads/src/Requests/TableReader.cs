@@ -38,10 +38,24 @@ internal sealed partial class TableReader
     public static TableReader ReadShipped()
     {
         var reader = new TableReader();
-        foreach (var name in RequestTable.Protocols.Select(protocol => $"requests/{protocol}.txt"))
+        foreach (var protocol in RequestTable.Protocols)
+            reader.AddResource($"requests/{protocol}.txt");
+        return reader;
+    }
+
+    /// <summary>
+    /// Adds the shipped <c>more/</c> and <c>nightly/</c> sections, once. They take a second to read, so that waits
+    /// until they are sent.
+    /// </summary>
+    public static TableReader AddFurther(IEnumerable<RequestTable> tables)
+    {
+        var reader = new TableReader();
+        reader.Tables.AddRange(tables.Where(table => !table.HasFurther));
+        foreach (var table in reader.Tables)
         {
-            using var text = new StreamReader(typeof(TableReader).Assembly.GetManifestResourceStream(name)!);
-            reader.Add(name, text.ReadToEnd(), isShipped: true);
+            table.HasFurther = true;
+            reader.AddResource($"requests/{table.Protocol}-more.txt");
+            reader.AddResource($"requests/{table.Protocol}-nightly.txt");
         }
 
         return reader;
@@ -79,7 +93,7 @@ internal sealed partial class TableReader
             var isMask = TableStatement.Masks.Contains(word) && rest.AsSpan().IndexOfAny("$*=\"") < 0;
             if (isMask || word is "protocol" or "let" or "pin")
                 AddLine(new(number, rest.ToLowerInvariant(), word, rest), origin: null);
-            else if (word is "section" or "first" or "any" or "last" or "race")
+            else if (word is "section" or "first" or "any" or "last" or "race" or "case" or "then")
                 throw new FormatException($"{word} belongs in a table: leave it out, or give the file to --requests");
             else if (!takeSetting(word, rest))
                 rows.AddRange(ReadRows(line, isReproduction: true));
@@ -105,6 +119,12 @@ internal sealed partial class TableReader
         return rows.Select((one, at) => at < MaxRowsPerLine && depth <= MaxAlternations
             ? one
             : throw new FormatException($"the line makes over {MaxRowsPerLine} rows: draw some parts with let"));
+    }
+
+    private void AddResource(string name)
+    {
+        using var text = new StreamReader(typeof(TableReader).Assembly.GetManifestResourceStream(name) ?? Stream.Null);
+        Add(name, text.ReadToEnd(), isShipped: true);
     }
 
     private void Locate(string source, int line, Action read)
@@ -141,7 +161,7 @@ internal sealed partial class TableReader
                 _entries++;
                 break;
             case "section":
-                table.Sections.TryAdd(rest, new RequestSection());
+                table.Sections.TryAdd(rest, new RequestSection(rest));
                 _section = table.Sections[rest];
                 break;
             case "route":
@@ -153,7 +173,7 @@ internal sealed partial class TableReader
                 Define(table, keyword, rest);
                 _entries++;
                 break;
-            case "first" or "any" or "last":
+            case "first" or "any" or "last" or "case" or "then":
                 AddRows(_section ?? throw new FormatException(NoSection), keyword, rest, origin);
                 break;
             case "state":
@@ -179,8 +199,17 @@ internal sealed partial class TableReader
             .Select((row, at) => origin is null ? row : row with { Origin = origin with { Alternative = at } })
             .ToList();
         if (keyword == "any" && rows.Exists(row => row.Inside is not null))
-            throw new FormatException("an any row is a single command: use first, or list it under multi or script");
-        (keyword switch { "first" => section.First, "any" => section.Any, _ => section.Last }).AddRange(rows);
+            throw new FormatException("an any row is a single command: use case, or list it under multi or script");
+        if (keyword == "case")
+            section.Cases.Add([]);
+        var target = keyword switch
+        {
+            "first" => section.First,
+            "any" => section.Any,
+            "last" => section.Last,
+            _ => section.Cases.LastOrDefault() ?? throw new FormatException("then continues a case: write one above"),
+        };
+        target.AddRange(rows);
         Added.AddRange(rows.Select(row => row.Origin).OfType<RowOrigin>());
     }
 

@@ -8,7 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal sealed record TableStatement(int Line, string Protocol, string Keyword, string Text)
 {
     /// <summary>The rules that say which parts of a reply count.</summary>
-    public static readonly string[] Masks = ["ignore", "omit", "keys", "shared", "sort", "sort-pairs", "round"];
+    public static readonly string[] Masks =
+        ["ignore", "number", "omit", "keys", "shared", "sort", "sort-pairs", "round"];
 
     /// <summary>The keywords of <see cref="RequestTable.Rules"/> that take a list of names.</summary>
     public static readonly string[] Rules = [.. Masks, "multi", "script", "vary", "keep", "time"];
@@ -16,7 +17,7 @@ internal sealed record TableStatement(int Line, string Protocol, string Keyword,
     private static readonly string[] Keywords =
     [
         "protocol", "section", "route", "let", "pin", "subject", "state", "first", "any", "last", "race", "watch",
-        .. Rules,
+        "case", "then", .. Rules,
     ];
 
     /// <summary>Whether its section has a <c>race</c> or <c>watch</c> row, and so is for dense runs.</summary>

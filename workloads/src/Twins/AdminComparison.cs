@@ -18,12 +18,16 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private static readonly Request Pause = new(Request.Sleep, "1500");
 
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(90), MaxShrinking = TimeSpan.FromMinutes(3);
 
     private readonly TwinLedger _ledger = new([table]);
-    private readonly OrderedDictionary<string, TwinDifference> _found = new(StringComparer.Ordinal);
+    private readonly List<(Suspect Suspect, TwinDifference Difference)> _found = [];
     private readonly HashSet<string> _oddLines = new(StringComparer.Ordinal);
+    private TimeSpan _shrinking;
 
     public DifferenceJudge Judge { get; init; } = new();
+
+    public bool SendsAll { get; init; }
 
     public AddedRows Added { get; init; } = new([]);
 
@@ -33,7 +37,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
-        var (began, lifecycles) = (time.GetTimestamp(), Lifecycle.List(table, new SeededRandom(report.Seed)));
+        var (began, lifecycles) = (time.GetTimestamp(), Lifecycle.List(table, new SeededRandom(report.Seed), SendsAll));
         var (done, reached) = (0, 0);
         foreach (var lifecycle in lifecycles)
         {
@@ -47,14 +51,15 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         if (done < lifecycles.Count)
             _ledger.Omit($"admin: {lifecycles.Count - done} of {lifecycles.Count} clusters, for lack of time");
         var planned = lifecycles.Where(one => !one.IsOptional).Sum(one => one.Sequence.Requests.Length);
-        return report with
+        report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
-            Differences = [.. _found.Values],
+            Differences = [.. _found.Select(one => one.Difference)],
             Doubts = 2 * reached < planned ? [$"only {reached} of {planned} admin calls were answered"] : [],
             NotCompared = [.. _ledger.Omissions],
             Notes = [.. ListOddLines(minClusters: 2)],
         };
+        return Judge.AddExits(report, pair);
     }
 
     private static bool ChangesState(Reply reply) =>
@@ -65,7 +70,13 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         !AdminRow.IsRead(suspect.Actual.Sent) && suspect.Expected.IsSuccess != suspect.Actual.IsSuccess;
 
     private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
-        && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom;
+        && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
+        && SuspectList.ShowFields([new(trial, at)], suspect);
+
+    /// <summary>Whether differences of its kind have been reported with all the fields that it changes.</summary>
+    private bool IsFound(Suspect suspect) =>
+        _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind).ToList() is [_, ..] same
+        && (suspect.Expected.IsSuccess != suspect.Actual.IsSuccess || SuspectList.ShowFields(same, suspect));
 
     private IEnumerable<string> ListOddLines(int minClusters) =>
         Logs.Baseline.Except(Logs.Candidate, minClusters).Select(kind => $"Only the base logs: {kind}").Concat(
@@ -77,7 +88,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         var end = all.Find(Diverges)?.At ?? int.MaxValue;
 
         // One side's exit may be seen a call earlier than the other's.
-        return all.FindAll(one => one.At <= end && !_found.ContainsKey(one.Kind) && Judge.FindKnownExit(one) is null
+        return all.FindAll(one => one.At <= end && !IsFound(one) && Judge.FindKnownExit(one) is null
             && (one.EndsBoth || one.Actual.Exit is not { } exit
                 || exit.Signature != trial.Baseline[^1].Exit?.Signature));
     }
@@ -93,8 +104,10 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             Progress($"admin: repeating {lifecycle.Name} on new clusters{(first is null ? "" : $": {first.Symptom}")}");
             trial = await pair.SendAsync(lifecycle.Sequence, stop);
             var byRepeat = ListSuspects(trial).ToLookup(one => Repeats(one, earlier, one.At));
-            await ConfirmAsync([.. byRepeat[true].DistinctBy(one => one.Kind)], stop);
-            isOpen = byRepeat[false].Any(one => !_found.ContainsKey(one.Kind)) && (earlier.Baseline[^1].IsLost
+            var distinct = byRepeat[true]
+                .DistinctBy(one => (one.Kind, string.Concat(one.Changes.Select(change => change.Field))));
+            await ConfirmAsync([.. distinct], stop);
+            isOpen = byRepeat[false].Any(one => !IsFound(one)) && (earlier.Baseline[^1].IsLost
                 || ListSuspects(earlier).Exists(Diverges));
         }
 
@@ -123,7 +136,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         if (suspects is not [{ Trial: var trial }, ..])
             return;
         await ReplayAsync(suspects, at => ChangesState(trial.Baseline[at]), stop);
-        await ReplayAsync(suspects.FindAll(one => !_found.ContainsKey(one.Kind)), _ => true, stop);
+        await ReplayAsync(suspects.FindAll(one => !IsFound(one)), _ => true, stop);
     }
 
     private async Task ReplayAsync(List<Suspect> suspects, Func<int, bool> isNeeded, CancellationToken stop)
@@ -150,13 +163,48 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             suspects = suspects.FindAll(one => Repeats(one, trial, places[one.At]));
         }
 
-        foreach (var suspect in suspects)
+        foreach (var suspect in suspects.Where(one => !IsFound(one)))
         {
-            var shown = last.Sequence.Requests.Where((_, at) => at == suspect.At || (at < suspect.At && isNeeded(at)));
-            _found[suspect.Kind] = await Judge.DescribeAsync(suspect, trial.Candidate[places[suspect.At]], stop) with
+            var at = places[suspect.At];
+            var judged = suspect with { Opinion = await Judge.AskAsync(suspect, stop) };
+            var shrunk = await ShrinkAsync(new(trial with { Sequence = trial.Sequence.Take(at + 1) }, at), stop);
+
+            // How far it shrinks depends on the time, so the approval is that of the whole lifecycle.
+            var (whole, shown) = (Judge.Describe(judged, trial.Candidate[at]), Judge.Describe(shrunk, again: null));
+            _found.Add((suspect, shown with
             {
-                Requests = [.. PasteText.Format(last.Sequence with { Requests = [.. shown] })],
-            };
+                Requests = [.. PasteText.Format(shrunk.Sequence.Without(row => row == Pause))],
+                Wrong = whole.Wrong,
+                Approval = whole.Approval,
+            }));
+        }
+    }
+
+    /// <summary>Each try takes new clusters, so the likeliest come first.</summary>
+    private async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
+    {
+        var (began, original) = (time.GetTimestamp(), suspect);
+        await TryAsync((_, _) => false);
+        await TryAsync((row, _) => !AdminRow.IsCall(row));
+        await TryAsync((row, _) => !AdminRow.IsCall(row) || row.Operation.Contains("Admin.", StringComparison.Ordinal));
+        foreach (var stays in Shrinking.ListTries(() => ListMiddle().Count))
+            await TryAsync((_, at) => stays(at));
+        _shrinking += time.GetElapsedTime(began);
+        return suspect;
+
+        List<Request> ListMiddle() => [.. suspect.Sequence.Requests.Skip(1).SkipLast(1).Where(row => row != Pause)];
+
+        async Task TryAsync(Func<Request, int, bool> stays)
+        {
+            var (rows, kept) = (suspect.Sequence.Requests, ListMiddle().Where(stays).ToList());
+            if (kept.Count == ListMiddle().Count
+                || time.GetElapsedTime(began) > ShrinkLimit || _shrinking > MaxShrinking)
+                return;
+            Progress($"admin: shrinking {original.Symptom}; trying {kept.Count + 2} rows");
+            var fewer = suspect.Sequence with { Requests = [rows[0], .. kept, Pause, rows[^1]] };
+            var found = new Suspect(await pair.SendAsync(fewer, stop), kept.Count + 2);
+            if (found.Trial.Findings.Contains(found.At) && found.Kind == original.Kind)
+                suspect = SuspectList.ShowFields([found], original) ? found : suspect;
         }
     }
 }

@@ -1,8 +1,10 @@
 using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
@@ -13,57 +15,126 @@ internal sealed class DifferenceJudge
     /// <summary>The issues that the node under test is known to have.</summary>
     public IReadOnlyList<KnownIssue> Known { get; init; } = [];
 
+    /// <summary>The issues that the base may have, with those that are marked as fixed.</summary>
+    public IReadOnlyList<KnownIssue> Listed { get; init; } = [];
+
+    /// <summary>The request file of a listed issue; null if it has none.</summary>
+    public Func<KnownIssue, RequestFile?> FindRequests { get; init; } = _ => null;
+
+    /// <summary>Whether a difference fails the comparison, with the approvals taken into account.</summary>
+    public Predicate<TwinDifference> Fails { get; init; } = _ => true;
+
+    public ReproductionWriter Writer { get; init; } = new();
+
     /// <summary>Returns a real Redis's replies to a sequence, or none if it cannot be asked.</summary>
     public Func<RequestSequence, CancellationToken, Task<List<Reply>>> AskRedis { get; init; } =
         (_, _) => Task.FromResult<List<Reply>>([]);
 
     /// <summary>The id of the issue for which both nodes ended. An exit of the candidate alone has none.</summary>
     public string? FindKnownExit(Suspect suspect) =>
-        suspect.EndsBoth ? Known.FirstOrDefault(issue => Lists(issue, suspect.Actual))?.Id : null;
+        suspect.EndsBoth ? FindIssue(suspect.Actual.Exit, Known) : null;
+
+    /// <summary>The id of the issue that has an exit among its signatures.</summary>
+    public static string? FindIssue(NodeError? exit, IEnumerable<KnownIssue> issues) =>
+        exit is null ? null : issues.FirstOrDefault(issue => Lists(issue, exit))?.Id;
 
     /// <param name="again">The candidate's reply in another trial. One that varies is approved as any reply.</param>
-    public async Task<TwinDifference> DescribeAsync(Suspect suspect, Reply? again, CancellationToken stop)
+    public TwinDifference Describe(Suspect suspect, Reply? again)
     {
         var (old, now, name) = (suspect.Expected.Text, suspect.Actual.Text, suspect.Actual.Sent.Name);
+        if (!suspect.Changes.Any(change => change.IsOfId))
+            (old, now) = (ReplyFilter.EraseIds(old), ReplyFilter.EraseIds(now));
         var (expected, actual) = TwinDifference.Excerpt(old, now);
-        var approved = again?.Matches(suspect.Actual) == false ? "(varies)" : now;
+        var approved = again?.Matches(suspect.Actual) == false ? DescribeVarying(suspect, again) : now;
+        var line = ApprovedChanges.FormatLine(suspect.ApprovedCause, old, approved, suspect.Cause);
         return new(suspect.Cause, [.. PasteText.Format(suspect.Sequence)], name, expected, actual)
         {
-            Wrong = await FindObjectionAsync(suspect, stop),
+            Wrong = suspect.Opinion.Wrong,
+            ConfirmedBy = suspect.Opinion.ConfirmedBy,
+            Fixes = suspect.Opinion.Fixes,
+            Like = suspect.Like,
             Inside = suspect.Actual.Sent.Inside,
-            SharedExit = suspect.EndsBoth ? FormatSignature(suspect.Actual) : null,
-            Approval = suspect.Actual.IsLost ? null : ApprovedChanges.FormatLine(suspect.Cause, old, approved),
+            SharedExit = suspect.EndsBoth ? FormatSignature(suspect.Actual.Exit!) : null,
+            Approval = suspect.Actual.IsLost ? null : line,
+            Reproduction = suspect.Opinion.ConfirmedBy is null
+                ? Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Baseline, suspect.Trial.Candidate)
+                : Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Candidate, suspect.Trial.Baseline),
         };
     }
 
-    private static string FormatSignature(Reply reply) => Signatures.Join(Cause.NodeDown, reply.Exit?.Signature);
+    /// <summary>An exit that only the candidate had fails, even if no replay repeats it, unless it is listed.</summary>
+    public TwinReport AddExits(TwinReport report, TwinPair pair)
+    {
+        foreach (var (exit, sequence) in pair.CandidateExits)
+        {
+            var text = $"the node exited: {exit.Signature}";
+            if (report.Differences.Any(one => one.Candidate.Contains(text, StringComparison.Ordinal)))
+                continue;
+            if (Known.FirstOrDefault(issue => Lists(issue, exit) || Resembles(issue, exit)) is { Id: var id })
+            {
+                report = report with { Notes = report.Notes.Add($"{id} ended the {report.Candidate} node") };
+                continue;
+            }
+
+            var back = FindIssue(exit, Listed) is { } old ? $" ({old} is back)" : "";
+            var cause = $"only the {report.Candidate} node exited{sequence?.Route.Description}: {exit.Signature}{back}";
+            var lines = sequence is null ? [] : PasteText.Format(sequence);
+            var difference = new TwinDifference(cause, [.. lines], "exit", "none like it", exit.ShortText)
+            {
+                Wrong = "no request may end a node, even if no replay repeats that",
+            };
+            report = report with { Differences = report.Differences.Add(difference) };
+        }
+
+        return report;
+    }
+
+    /// <summary>Asks the model, and then Redis.</summary>
+    public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
+    {
+        if (suspect.Actual is { IsLost: true, Exit: var exit })
+            return new() { Wrong = exit is null ? "the node does not answer" : "no request may end a node" };
+        if (suspect.Actual.IsServerError && !suspect.Expected.IsServerError)
+            return new() { Wrong = "a healthy node reports an error of its own" };
+        var model = ModelOpinion.Ask(suspect, Known, Listed);
+        if (model.Wrong is not null || suspect.Sequence.Table.Protocol != RequestTable.Redis
+            || suspect.Sequence.Requests.Any(row => RawKvCall.Find(row) is not null))
+            return model;
+        var redis = await AskRedis(suspect.Sequence, stop);
+        if (Prefers(suspect.Trial.Baseline, suspect.Actual))
+            return new() { Wrong = $"redis-server answers {TwinDifference.Shorten(redis[suspect.At].Text)}" };
+        return Prefers(suspect.Trial.Candidate, suspect.Expected)
+            ? new() { ConfirmedBy = "redis-server", Fixes = model.Fixes }
+            : model;
+
+        bool Prefers(List<Reply> side, Reply other) => redis.Count > suspect.At && !Agrees(redis[suspect.At], other)
+            && Enumerable.Range(0, suspect.At + 1).All(at => Agrees(redis[at], side[at]));
+    }
+
+    /// <summary>A field that varies must not make the approval cover the others.</summary>
+    private static string DescribeVarying(Suspect suspect, Reply again)
+    {
+        var others = FieldChange.List(suspect.Expected.Value, again.Value).Select(one => one.Field);
+        var fields = suspect.Changes.Select(one => one.Field).Intersect(others, StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal).ToList();
+        return fields.Count > 1 ? $"(varies) in {string.Join(", ", fields)}" : "(varies)";
+    }
+
+    private static string FormatSignature(NodeError exit) => Signatures.Join(Cause.NodeDown, exit.Signature);
 
     /// <summary>A pattern that needs a proof from the disk is too wide without it.</summary>
-    private static bool Lists(KnownIssue issue, Reply reply) => issue.Signature.Contains(FormatSignature(reply))
-        || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Signature.Contains(FormatSignature(reply))
-            || (down is { Proof: StopProof.None, Error: { } error }
-                && KnownIssue.Pattern(error).IsMatch(reply.Exit!.Text)));
+    private static bool Lists(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
+        || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Signature.Contains(FormatSignature(exit))
+            || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
+
+    /// <summary>A listed bug that strikes by chance must not fail a change, even without its proof.</summary>
+    private static bool Resembles(KnownIssue issue, NodeError exit) => !exit.IsCrash
+        && issue.Explanations.OfType<NodeDownExplanation>()
+            .Any(down => down.Error is { } error && KnownIssue.Pattern(error).IsMatch(exit.Text));
 
     /// <summary>Servers word their errors differently, and Redis has no view on a command that it lacks.</summary>
     private static bool Agrees(Reply redis, Reply node) => redis.IsError && node.IsError
         ? Trial.ReadCode(redis) == Trial.ReadCode(node)
             && !redis.Text.Contains("unknown", StringComparison.OrdinalIgnoreCase)
         : redis.Matches(node);
-
-    private async Task<string?> FindObjectionAsync(Suspect suspect, CancellationToken stop)
-    {
-        if (suspect.Actual.IsLost)
-            return suspect.Actual.Exit is null ? "the node does not answer" : "no request may end a node";
-        if (suspect.Actual.IsServerError && !suspect.Expected.IsServerError)
-            return "a healthy node reports an error of its own";
-        if (ModelOpinion.FindViolation(suspect) is { } violation)
-            return violation;
-        if (suspect.Sequence.Table.Protocol != RequestTable.Redis
-            || suspect.Sequence.Requests.Any(row => RawKvCall.Find(row) is not null))
-            return null;
-        var redis = await AskRedis(suspect.Sequence, stop);
-        var sidesWithBase = redis.Count > suspect.At && !Agrees(redis[suspect.At], suspect.Actual)
-            && Enumerable.Range(0, suspect.At + 1).All(at => Agrees(redis[at], suspect.Trial.Baseline[at]));
-        return sidesWithBase ? $"redis-server answers {TwinDifference.Shorten(redis[suspect.At].Text)}" : null;
-    }
 }

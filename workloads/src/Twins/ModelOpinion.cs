@@ -1,16 +1,18 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Consistency.Limits;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Asks the model of a protocol whether it sides with the baseline.</summary>
+/// <summary>Asks the model of a protocol which side is right.</summary>
 internal static class ModelOpinion
 {
     /// <summary>The S3 model knows longer bodies only if it has generated them.</summary>
@@ -20,18 +22,36 @@ internal static class ModelOpinion
     private static readonly string[] ModelledErrors =
         ["ConditionalCheckFailedException", "TransactionCanceledException", "NoSuchKey", "PreconditionFailed"];
 
-    /// <summary>What the candidate violates, if the model accepts all replies of the baseline; else null.</summary>
-    public static string? FindViolation(Suspect suspect)
+    /// <param name="open">The bugs that the candidate may still have.</param>
+    /// <param name="listed">The bugs that it may have fixed.</param>
+    public static Opinion Ask(Suspect suspect, IEnumerable<KnownIssue> open, IEnumerable<KnownIssue> listed)
     {
-        var (protocol, trial) = (suspect.Sequence.Table.Protocol, suspect.Trial);
-        if (trial.Baseline.Concat(trial.Candidate).Any(reply => reply.IsLost)
-            || Check(protocol, trial.Baseline)?.Verdict != Verdict.Valid
-            || Check(protocol, trial.Candidate) is not { Verdict: Verdict.Invalid } result)
-            return null;
-        var message = result.Findings.First(finding => !finding.IsDoubt).Message;
-        return $"the {protocol} model rejects it: "
-            + Placeholders.OtherNamespace.Replace(message, Placeholders.ShownNamespace);
+        var (protocol, count) = (suspect.Sequence.Table.Protocol, suspect.Sequence.Requests.Length);
+        List<Reply> before = [.. suspect.Trial.Baseline.Take(count)], after = [.. suspect.Trial.Candidate.Take(count)];
+        if (before.Concat(after).Any(reply => reply.IsLost) || Check(protocol, after) is not { } now)
+            return new();
+        var (old, mistakes) = (Check(protocol, before), now.Findings.RemoveAll(finding => finding.IsDoubt));
+        if (old?.Verdict == Verdict.Valid && mistakes is [var first, ..])
+        {
+            var message = Placeholders.OtherNamespace.Replace(first.Message, Placeholders.ShownNamespace);
+            return new() { Wrong = $"the {protocol} model rejects it: {message}" };
+        }
+
+        var earlier = (old?.Findings ?? []).RemoveAll(finding => finding.IsDoubt);
+        var gone = earlier.ExceptBy(mistakes.Select(one => one.Variant), one => one.Variant, StringComparer.Ordinal);
+
+        // The AWS models take no notice of a refusal, but can vouch for the answer that replaces it.
+        var isBetter = gone.Any() || (old is null && suspect.Expected.IsError && mistakes.IsEmpty);
+        if (isBetter && now.Findings.All(one => one.IsDeviation && (IsOld(one) || FindIssue([one], open) is not null)))
+            return new() { ConfirmedBy = $"the {protocol} model", Fixes = FindIssue(gone, listed) };
+        return new() { IsRejected = !mistakes.All(IsOld) };
+
+        bool IsOld(Finding mistake) => earlier.Any(one => one.Message == mistake.Message);
     }
+
+    private static string? FindIssue(IEnumerable<Finding> findings, IEnumerable<KnownIssue> issues) => issues
+        .FirstOrDefault(issue => findings.Any(one => issue.Signature.Contains(Signatures.Join(one.Kind, one.Variant))))
+        ?.Id;
 
     private static CheckResult? Check(string protocol, List<Reply> exchanges)
     {

@@ -8,6 +8,16 @@ internal sealed record Suspect(Trial Trial, int At)
     /// <summary>The operation after which the contents differ, if other reads show that.</summary>
     public string? Writer { get; init; }
 
+    public Opinion Opinion { get; init; } = new();
+
+    /// <summary>The cause of an earlier difference under which it is shown.</summary>
+    public string? Like { get; init; }
+
+    /// <summary>The changes that shrinking must keep; null if any of its kind will do.</summary>
+    public HashSet<FieldChange>? Sought { get; init; }
+
+    public HashSet<FieldChange> Changes => [.. FieldChange.List(Expected.Value, Actual.Value)];
+
     public RequestSequence Sequence => Trial.Sequence;
 
     public Reply Expected => Trial.Baseline[At];
@@ -24,7 +34,12 @@ internal sealed record Suspect(Trial Trial, int At)
     public bool EndsBoth => Trial.EndsBoth(At);
 
     /// <summary>Names the mechanism as far as requests show it.</summary>
-    public string Cause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
+    public string Cause => Writer == Actual.Sent.Operation
+        ? $"{Sequence.Table.Protocol}: {Symptom}{Sequence.Route.Description}"
+        : ApprovedCause;
+
+    /// <summary>The cause in the digest of an approval, which is a stored format.</summary>
+    public string ApprovedCause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
         _ when Sequence.Table.Protocol == RequestTable.Admin => Symptom,
         (not null, _) => $"{Writer} leaves other contents",
@@ -32,7 +47,7 @@ internal sealed record Suspect(Trial Trial, int At)
         _ => Symptom,
     } + Sequence.Route.Description;
 
-    private string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
+    public string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
 
     /// <summary>Whether another difference is probably this one again.</summary>
     public bool Explains(Suspect other)
@@ -41,6 +56,39 @@ internal sealed record Suspect(Trial Trial, int At)
         return Sequence.Table == other.Sequence.Table && Actual.IsLost == other.Actual.IsLost && (Writer is null
             ? Kind == other.Kind && (Previous is null || sent.Contains(Previous))
             : sent.Contains(Writer));
+    }
+
+    /// <summary>Whether another difference has this one's operations in their order, and no further change.</summary>
+    public bool RecursIn(Suspect other)
+    {
+        if (Sequence.Table != other.Sequence.Table || Kind != other.Kind
+            || (Sequence.Route != Route.Direct && Sequence.Route != other.Sequence.Route))
+            return false;
+        var found = 0;
+        foreach (var request in other.Sequence.Requests[..(other.At + 1)].TakeWhile(_ => found <= At))
+        {
+            var next = Sequence.Requests[found].Name;
+            found += next == request.Name || next == request.Operation ? 1 : 0;
+        }
+
+        return found > At && Changes.IsSupersetOf(other.Changes);
+    }
+
+    /// <summary>Whether another difference needs requests of the same form as those that cause this one.</summary>
+    public bool SharesTrigger(Suspect other)
+    {
+        var rows = Sequence.Requests[..(At + 1)].Where(row => !row.IsSleep);
+        var trigger = Writer is null ? rows.TakeLast(2) : rows.Where(row => row.Operation == Writer);
+        return Sequence.Table == other.Sequence.Table
+            && !trigger.Select(ReadForm).Except(other.Sequence.Requests.Select(ReadForm), StringComparer.Ordinal).Any();
+    }
+
+    /// <summary>The form of a Redis command is which of its words are equal.</summary>
+    private string ReadForm(Request row)
+    {
+        var words = Sequence.Table.Protocol == RequestTable.Redis ? RedisWords.List(row) : null;
+        return $"{row.Operation} "
+            + (words is null ? row.Arguments : string.Join(' ', words.Select(word => words.IndexOf(word))));
     }
 
     private static string Subtract(Reply one, Reply other) =>

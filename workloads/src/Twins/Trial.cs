@@ -15,7 +15,10 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     public IEnumerable<int> Findings => Enumerable.Range(0, Baseline.Count).Where(at => Differs(at) || EndsBoth(at));
 
     /// <summary>Whether both sides answered every request, and alike.</summary>
-    public bool IsEqual => Comparable == Sequence.Requests.Length && !Findings.Any();
+    public bool IsEqual =>
+        Comparable == Sequence.Requests.Length && !Findings.Any() && !Baseline.Exists(reply => reply.IsTurnedAway);
+
+    public bool HasLoss => Baseline is [.., { IsLost: true }] || Candidate is [.., { IsLost: true }];
 
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);
 
@@ -23,8 +26,9 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
         Baseline.ElementAtOrDefault(at)?.Exit is not null && Candidate.ElementAtOrDefault(at)?.Exit is not null;
 
     /// <summary>The first request that differs in the same way as another one did.</summary>
-    public Suspect? Find(Suspect like) =>
-        Findings.Select(at => new Suspect(this, at)).FirstOrDefault(one => one.Kind == like.Kind);
+    public Suspect? Find(Suspect like) => Findings
+        .Select(at => new Suspect(this, at) { Sought = like.Sought })
+        .FirstOrDefault(one => one.Kind == like.Kind && one.Changes.IsSupersetOf(like.Sought ?? []));
 
     /// <summary>Says how two replies differ, without their data. Reworded errors are all one symptom.</summary>
     public string NameSymptom(int at)
@@ -43,11 +47,7 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     }
 
     /// <summary>The code of an error, or nothing if it has none.</summary>
-    public static string ReadCode(Reply reply) => reply.Raw?[ReplyJson.Error] switch
-    {
-        JsonObject error => $"{error["__type"] ?? error["Code"]}".Split('#')[^1],
-        var text => string.Concat($"{text}".TakeWhile(char.IsAsciiLetterUpper)),
-    };
+    public static string ReadCode(Reply reply) => reply.Code;
 
     private static IEnumerable<string> Locate(JsonNode? one, JsonNode? other) =>
         one is JsonObject left && other is JsonObject right

@@ -1,35 +1,49 @@
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Requests.Derived;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>Sends the tables to two clusters, and reports the differences that two new clusters repeat.</summary>
 internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> tables, TimeProvider time)
 {
-    /// <summary>Together, a chance of one in a million for a reply that is random on both sides.</summary>
-    private const int FirstReplays = 4, FinalReplays = 16;
+    private const int BatchRequests = 4000, MaxDeferred = 64, NightlyBorders = 4;
 
-    /// <summary>Each replay of a crash or a hang takes seconds.</summary>
-    private const int FirstLossReplays = 1, FinalLossReplays = 2;
-
-    private const int MaxCausesPerSymptom = 3, BatchSize = 32;
-
-    /// <summary>Larger clusters that keep failing would take all the time.</summary>
-    private const int MaxRouteLosses = 2;
+    /// <summary>Each draw of the rows as written has other values and another order.</summary>
+    private const int PassesPerRound = 6;
 
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(10);
 
-    private readonly List<Suspect> _suspects = [];
-    private readonly HashSet<Request> _unanswered = [];
-    private readonly Dictionary<Route, int> _losses = [];
     private readonly TwinLedger _ledger = new(tables);
+    private readonly List<string> _doubts = [];
+
+    /// <summary>Collects the requests that the baseline carries out, while that is of use.</summary>
+    private HashSet<Request>? _accepted;
+
+    private SequenceComparer _comparer = null!;
+    private TimeSpan _nextProgress = ProgressInterval, _deadline;
+    private long _began;
+    private int _derived;
+
+    /// <summary>Whether everything has been sent once, so that nothing is missed when the time is up.</summary>
+    private bool _repeats;
 
     /// <summary>Operations that are never sent, with the known issue that says so.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
 
     /// <summary>Whether derived sequences follow the rows as they are written.</summary>
     public bool Derives { get; init; }
+
+    /// <summary>Whether the nightly sections and further borders are sent too.</summary>
+    public bool SendsAll { get; init; }
+
+    /// <summary>Whether it ends before its time once everything has been sent.</summary>
+    public bool EndsWhenSent { get; init; }
+
+    /// <summary>The optional settings under each of which the sections are sent again.</summary>
+    public IReadOnlyList<SettingRow> Settings { get; init; } = [];
 
     /// <summary>The protocols that get most of the time.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];
@@ -43,188 +57,159 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Sends every row once, and then goes on until the time is up.</summary>
     public async Task<TwinReport> RunAsync(TwinReport report, TimeSpan duration, CancellationToken stop)
     {
-        var doubts = new List<string>();
-        var schedule = new TwinSchedule(tables, report.Seed) { Derives = Derives, Touched = Touched };
-        if (!await ExploreAsync(schedule, duration, stop))
-            doubts.Add("the time ran out before every row was sent");
-        if (_suspects.Count > 0)
+        var suspects = new SuspectList(pair, Judge, _ledger, Progress);
+        var races = new RaceComparison(pair, Progress);
+        var schedule = new TwinSchedule(tables, report.Seed) { Touched = Touched };
+        _comparer = new(pair, Judge, _ledger, suspects)
         {
-            Progress($"Replaying on two new clusters; differences: {_suspects.Count}");
-            await pair.RenewAsync();
-        }
-
-        var confirmed = new List<(string Kind, TwinDifference Difference)>();
-        foreach (var suspect in _suspects)
-        {
-            var replays = suspect.Actual.IsLost ? FinalLossReplays : FinalReplays;
-            var result = await pair.ReplayAsync(suspect, replays, stop);
-            if (result == ReplayResult.Repeated)
-                confirmed.Add((suspect.Writer ?? suspect.Kind, await DescribeAsync(suspect, stop)));
-            else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
-                doubts.Add($"{suspect.Cause}, repeatedly, but not on new clusters");
-            else
-                _ledger.Dismiss(suspect, result);
-        }
-
+            Avoided = Avoided,
+            Baseline = report.Baseline,
+            Progress = Progress,
+            Count = Count,
+        };
+        (_began, _deadline) = (time.GetTimestamp(), duration + MaxOvertime);
+        await SendSectionsAsync(schedule, duration, stop);
+        _comparer.ForgetLosses();
+        if (Derives)
+            await DeriveAsync(schedule, races, SendsAll ? _deadline : duration, stop);
+        await RepeatAsync(schedule, duration, stop);
+        report = await suspects.ConfirmAsync(report, stop);
+        await pair.RenewAsync();
         if (_ledger.IsCandidateErratic)
-            doubts.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
-        return report with
+            _doubts.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
+        var stored = pair.Recalled > 0 ? $"; the base's answers to {pair.Recalled} sequences were stored" : "";
+        report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
-            Differences =
-            [
-                .. confirmed.OrderByDescending(one => one.Difference.Wrong is not null)
-                    .DistinctBy(one => (one.Kind, one.Difference.Cause)).Select(one => one.Difference),
-            ],
-            Doubts = [.. doubts, .. _ledger.ListDoubts()],
-            NotCompared = [.. _ledger.Omissions, .. schedule.ListOmissions()],
+            Differences = report.Differences.AddRange(races.Differences),
+            Doubts = [.. report.Doubts, .. _doubts.Distinct(StringComparer.Ordinal), .. _ledger.ListDoubts()],
+            NotCompared = [.. _ledger.Omissions],
+            Notes = _derived + pair.Recalled > 0 ? [$"{_derived} derived sequences were compared{stored}"] : [],
         };
+        return Judge.AddExits(report, pair);
     }
 
-    private async Task<TwinDifference> DescribeAsync(Suspect suspect, CancellationToken stop)
+    private async Task SendSectionsAsync(TwinSchedule schedule, TimeSpan duration, CancellationToken stop)
     {
-        var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
-        return await Judge.DescribeAsync(suspect, again?.Candidate.ElementAtOrDefault(suspect.At), stop);
-    }
-
-    private async Task<bool> ExploreAsync(TwinSchedule schedule, TimeSpan duration, CancellationToken stop)
-    {
-        var (began, nextProgress) = (time.GetTimestamp(), ProgressInterval);
-        var isComplete = await CompareUntilAsync(schedule.ListRequired(), duration + MaxOvertime);
-        await CompareUntilAsync(schedule.ListFurther(), duration);
-        return isComplete;
-
-        async Task<bool> CompareUntilAsync(IEnumerable<RequestSequence> sequences, TimeSpan end)
+        var core = schedule.ListCore();
+        await SendAloneAsync(core, stop);
+        await DiscardSlowedAsync(core);
+        var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
+        await SendTogetherAsync("sequences of further sections", more, Derives ? _deadline : duration, stop);
+        foreach (var route in Derives ? schedule.ListRoutes(SendsAll ? NightlyBorders : 1, Settings) : [])
         {
-            using var batches = sequences.Chunk(BatchSize).GetEnumerator();
-            while (time.GetElapsedTime(began) is var elapsed && elapsed < end)
-            {
-                if (!batches.MoveNext())
-                    return true;
-                if (elapsed >= nextProgress)
-                {
-                    nextProgress = elapsed + ProgressInterval;
-                    Progress($"{elapsed.TotalSeconds:0} s: {_ledger.Equal} equal replies");
-                }
-
-                foreach (var sequence in await ScreenAsync(batches.Current, stop))
-                {
-                    if (_losses.GetValueOrDefault(sequence.Route) < MaxRouteLosses)
-                        await CompareAsync(sequence, stop);
-                }
-            }
-
-            return false;
+            var highest = route.Setting is null ? SectionTier.More : SectionTier.Core;
+            var all = schedule.DrawSections(SectionTier.Core, highest, route);
+            await SendTogetherAsync($"sequences{route.Description}", all, SendsAll ? _deadline : duration, stop);
+            if (route.Nodes == 1)
+                await pair.DiscardAsync(route);
         }
     }
 
-    /// <summary>
-    /// Sends the derived sequences for a single node together, and counts those with equal replies. All others are
-    /// returned, to be sent alone, so overlapping requests never cause a finding or a doubt.
-    /// </summary>
-    private async Task<List<RequestSequence>> ScreenAsync(RequestSequence[] batch, CancellationToken stop)
+    private async Task DeriveAsync(TwinSchedule schedule, RaceComparison? races, TimeSpan end, CancellationToken stop)
     {
-        var (left, shared) = (batch.ToList(), Array.FindAll(batch, one => one.IsDerived && one.Route == Route.Direct));
-        foreach (var (sequence, trial) in shared.Zip(await pair.SendTogetherAsync(shared.Select(Reduce), stop)))
+        var originals = schedule.DrawOriginals();
+        var accepted = _accepted = [];
+        await SendTogetherAsync(name: null, originals, end, stop);
+        _accepted = null;
+        if (!HasTime(end))
         {
-            if (!trial.IsEqual)
+            Omit($"races, and {(accepted.Count == 0 ? "all" : "most")} derived sequences");
+            return;
+        }
+
+        if (races is not null && RaceComparison.List(originals.Select(_comparer.Reduce)) is [_, ..] all)
+        {
+            Progress($"Sending {all.Count} requests beside themselves");
+            await races.CompareAsync(all, stop);
+        }
+
+        await SendTogetherAsync("derived sequences", schedule.Derive(accepted.Contains), end, stop);
+    }
+
+    private async Task RepeatAsync(TwinSchedule schedule, TimeSpan end, CancellationToken stop)
+    {
+        _repeats = true;
+        while (tables.Any(table => table.Sections.Count > 0) && HasTime(end))
+        {
+            var drawn = Enumerable.Range(0, PassesPerRound)
+                .SelectMany(_ => schedule.DrawSections(SectionTier.Core, SectionTier.Core));
+            await SendTogetherAsync(name: null, [.. drawn.OrderBy(TwinSchedule.IsLarge)], end, stop);
+            if (EndsWhenSent)
+                return;
+            if (Derives && HasTime(end))
+                await DeriveAsync(schedule, races: null, end, stop);
+        }
+    }
+
+    /// <summary>What differs waits a while for its turn alone, because that may take new clusters.</summary>
+    /// <param name="name">What the report calls those for which the time does not suffice.</param>
+    private async Task SendTogetherAsync(string? name, List<RequestSequence> all, TimeSpan end, CancellationToken stop)
+    {
+        var (sent, deferred) = (0, new List<RequestSequence>());
+        while (sent < all.Count && GoesOn())
+        {
+            var batch = new List<RequestSequence>();
+            for (var size = 0; size < BatchRequests && sent < all.Count; size += batch[^1].Requests.Length)
+                batch.Add(ReadBack.AddTo(all[sent++]));
+            deferred.AddRange(await _comparer.ScreenAsync(batch, GoesOn, stop));
+            if (deferred.Count < MaxDeferred)
                 continue;
-            _ledger.Count(trial);
-            Added.Count(trial);
-            left.Remove(sequence);
+            await SendAloneAsync(deferred, stop);
+            deferred.Clear();
         }
 
-        return left;
+        await SendAloneAsync(deferred, stop);
+        await DiscardSlowedAsync(all[..sent]);
+        if (name is not null && sent < all.Count)
+            Omit(sent == 0 ? $"all {name}" : $"{all.Count - sent} of {all.Count} {name}");
+
+        // A candidate that keeps exiting would use up the overtime with restarts.
+        bool GoesOn() => HasTime(pair.CandidateExits.Any() && !SendsAll ? _deadline - MaxOvertime : end);
     }
 
-    private RequestSequence Reduce(RequestSequence sequence) =>
-        sequence.Without(request => IsLeftOut(sequence.Table, request));
-
-    private async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
+    private async Task SendAloneAsync(List<RequestSequence> all, CancellationToken stop)
     {
-        var trial = await pair.SendAsync(Reduce(sequence), stop);
-        var known = Judge.FindKnownExit(new Suspect(trial, trial.Comparable));
-
-        // The cause may be a busy machine, or a crash that the previous sequence set off.
-        if (known is null && sequence.Route == Route.Direct && trial.Baseline is [.., { IsLost: true } silent])
+        foreach (var sequence in all)
         {
-            Progress($"{silent.Sent.Name} got {silent.Text}. Trying again on new clusters");
-            trial = await pair.SendAsync(trial.Sequence, stop);
+            if (HasTime(_deadline + (SendsAll ? MaxOvertime : TimeSpan.Zero)))
+                await _comparer.CompareAsync(sequence, stop);
+            else
+                _doubts.Add("the time ran out before every row was sent");
+        }
+    }
+
+    private async Task DiscardSlowedAsync(List<RequestSequence> sent)
+    {
+        foreach (var route in sent.Where(TwinSchedule.IsLarge).Select(one => one.Route).Distinct())
+            await pair.DiscardAsync(route);
+    }
+
+    /// <summary>Also shows the progress.</summary>
+    private bool HasTime(TimeSpan end)
+    {
+        var elapsed = time.GetElapsedTime(_began);
+        if (elapsed >= _nextProgress)
+        {
+            _nextProgress = elapsed + ProgressInterval;
+            Progress($"{elapsed.TotalSeconds:0} s: {_ledger.Equal} equal replies");
         }
 
+        return elapsed < end;
+    }
+
+    private void Omit(string what)
+    {
+        if (!_repeats && tables.Count > 0)
+            _ledger.Omit($"{what}, for lack of time");
+    }
+
+    private void Count(Trial trial)
+    {
         _ledger.Count(trial);
         Added.Count(trial);
-        foreach (var at in trial.Findings)
-        {
-            var end = 0;
-            foreach (var group in Request.Group(trial.Sequence.Requests).TakeWhile(_ => end <= at))
-                end += group.Count;
-            var suspect = new Suspect(trial with { Sequence = trial.Sequence.Take(end) }, at);
-            if (!IsKnown(suspect) && await ExamineAsync(suspect, stop) == ReplayResult.NotRepeated)
-                break;
-
-            // After a request that only one side carried out, further differences say nothing new.
-            if (suspect.Expected.IsError != suspect.Actual.IsError || suspect.Actual.IsLost)
-                break;
-        }
-
-        RecordLoss(trial, known);
-
-        // A write that is known to differ would hide the other causes in its sequence.
-        var rest = sequence.Without(request => _suspects.Exists(one => one.Writer == request.Operation));
-        if (rest.Requests.Length < sequence.Requests.Length && Enumerable.Range(0, trial.Comparable).Any(trial.Differs))
-            await CompareAsync(rest, stop);
-    }
-
-    /// <summary>Keeps a request that the baseline did not answer from being sent again.</summary>
-    private void RecordLoss(Trial trial, string? known)
-    {
-        var (route, lost) = (trial.Sequence.Route, trial.Baseline.FindIndex(reply => reply.IsLost));
-        if (route != Route.Direct && known is null && (lost >= 0 || trial.Candidate is [.., { IsLost: true }])
-            && (_losses[route] = _losses.GetValueOrDefault(route) + 1) == MaxRouteLosses)
-            _ledger.Omit($"further requests{route.Description}, because several got no answer");
-        if (lost < 0)
-            return;
-        if (route == Route.Direct)
-            _unanswered.Add(Generalize(trial.Sequence.Requests[lost]));
-        var reason = known is null ? $"the baseline gave {trial.Baseline[lost].Text}" : $"{known} ends both nodes";
-        _ledger.Omit($"{trial.Sequence.Table.Protocol}: the rest of a sequence after {trial.Baseline[lost].Sent.Name}"
-            + $"{route.Description}, because {reason}");
-    }
-
-    private static Request Generalize(Request request) =>
-        request.Variation is null ? request : request with { Arguments = "" };
-
-    private bool IsLeftOut(RequestTable table, Request request)
-    {
-        var named = table.Protocol == RequestTable.Redis
-            ? request with { Operation = request.Operation.ToUpperInvariant() }
-            : request;
-        var reason = Avoided[named.Operation].Concat(Avoided[named.Name]).FirstOrDefault();
-        if (reason is not null)
-            _ledger.Omit($"{request.Name}: avoided for {reason}");
-        return reason is not null || _unanswered.Contains(Generalize(request))
-            || _suspects.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
-    }
-
-    private bool IsKnown(Suspect suspect) => _suspects.Exists(one => one.Explains(suspect))
-        || Judge.FindKnownExit(suspect) is not null
-        || _suspects.Count(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
-            >= MaxCausesPerSymptom;
-
-    private async Task<ReplayResult> ExamineAsync(Suspect suspect, CancellationToken stop)
-    {
-        var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FirstLossReplays : FirstReplays, stop);
-        if (result != ReplayResult.Repeated)
-        {
-            _ledger.Dismiss(suspect, result);
-            return result;
-        }
-
-        Progress($"Shrinking: {suspect.Symptom}");
-        var shrunk = await pair.ShrinkAsync(suspect, stop);
-        var writer = shrunk.Actual.IsLost ? null : await pair.FindWriterAsync(shrunk, _suspects, stop);
-        _suspects.Add(shrunk with { Writer = writer });
-        return result;
+        _derived += trial.Sequence.IsDerived ? 1 : 0;
+        _accepted?.UnionWith(
+            trial.Sequence.Requests.Zip(trial.Baseline).Where(one => one.Second.IsSuccess).Select(one => one.First));
     }
 }

@@ -34,17 +34,29 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 
     public void Count(Trial trial)
     {
-        foreach (var (at, reply) in trial.Baseline.Take(trial.Comparable).Index().Where(one => !one.Item.Sent.IsSleep))
+        foreach (var (reply, other) in trial.Baseline.Zip(trial.Candidate).Where(one => !one.First.Sent.IsSleep))
         {
-            var key = (trial.Sequence.Table, reply.Sent.Operation);
+            var (table, isEqual) = (trial.Sequence.Table, !reply.IsLost && reply.Matches(other));
+            if (isEqual && reply.IsUnsent)
+            {
+                Omit($"{table.Protocol}: " + (table.Protocol == RequestTable.Admin
+                    ? "calls that could not be sent, such as to a node that was down"
+                    : $"{reply.Sent.Name}, where it could not be sent"));
+            }
+
+            if (isEqual && reply.IsTurnedAway)
+                Omit($"{table.Protocol}: {reply.Sent.Name}, where both sides were busy or reported a conflict");
+            if (reply.IsUnsent || (reply.IsLost && !other.IsSuccess))
+                continue;
+            var key = (table, reply.Sent.Operation);
             var (equal, accepted, readBack) = _counts.GetValueOrDefault(key);
-            var other = trial.Candidate[at];
-            if (reply.Sent.Origin is null)
+            if (reply.Sent.Origin is null && trial.Sequence.Tier == SectionTier.Core)
                 _shipped.Add(key);
-            if (reply.IsServerError && other.IsServerError)
+            if (reply.IsServerError && other.IsServerError
+                && trial.Sequence.Route == Route.Direct && trial.Sequence.Tier == SectionTier.Core)
                 _serverErrors.Add(key);
             _counts[key] = (
-                equal + (trial.Differs(at) ? 0 : 1),
+                equal + (isEqual && !reply.IsTurnedAway && !reply.Sent.MayFail ? 1 : 0),
                 accepted + (reply.IsError && other.IsError ? 0 : 1),
                 readBack + (IsReadBack(reply) && IsReadBack(other) ? 1 : 0));
         }

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
@@ -10,30 +11,89 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     private static readonly TimeSpan ShrinkLimit = TimeSpan.FromSeconds(20);
 
+    private readonly HashSet<string> _baselineExits = new(StringComparer.Ordinal);
+    private readonly List<(NodeError Exit, RequestSequence? Sequence)> _candidateExits = [];
+
+    /// <summary>The routes on which only the candidate has got some sequences, so that the contents differ.</summary>
+    private readonly HashSet<Route> _uneven = [];
+
     private int _spaces;
+
+    public StoredAnswers? Stored { get; init; }
+
+    /// <summary>How many sequences were compared with stored answers.</summary>
+    public int Recalled { get; private set; }
+
+    public string LastNamespace => Placeholders.FormatNamespace(_spaces);
+
+    /// <summary>The exits that the baseline never had, each with its sequence if that was sent alone.</summary>
+    public IEnumerable<(NodeError Exit, RequestSequence? Sequence)> CandidateExits =>
+        _candidateExits.ExceptBy(_baselineExits, one => one.Exit.Signature, StringComparer.Ordinal);
 
     public async Task<Trial> SendAsync(RequestSequence sequence, CancellationToken stop)
     {
+        if (_uneven.Contains(sequence.Route))
+            await DiscardAsync(sequence.Route);
         var space = Placeholders.FormatNamespace(++_spaces);
         var replies = await Task.WhenAll(
             baseline.SendAsync(sequence, space, stop), candidate.SendAsync(sequence, space, stop));
-        await DiscardAfterLossAsync(sequence.Route, replies);
-        return new Trial(sequence, replies[0], replies[1]);
+        var trial = new Trial(sequence, replies[0], replies[1]);
+        if (RecordExits(trial) || trial.HasLoss)
+            await DiscardAsync(sequence.Route);
+        return trial;
     }
 
-    /// <summary>Faster than one by one, but a difference or a loss may be the doing of another sequence.</summary>
-    public async Task<List<Trial>> SendTogetherAsync(IEnumerable<RequestSequence> direct, CancellationToken stop)
+    /// <summary>
+    /// Faster than one by one, but a difference or a loss may be the doing of another sequence. The baseline gets only
+    /// those whose answers are not stored. Where the candidate departs from stored ones, the baseline has no replies.
+    /// </summary>
+    /// <param name="sequences">They have one route.</param>
+    /// <param name="usesStore">False if their replies vary by design.</param>
+    public async Task<List<Trial>> SendTogetherAsync(
+        IReadOnlyList<RequestSequence> sequences, bool usesStore, CancellationToken stop)
     {
-        var batch = direct.Select(sequence => (sequence, Placeholders.FormatNamespace(++_spaces))).ToList();
-        if (batch is [])
-            return [];
-        var replies =
-            await Task.WhenAll(baseline.SendTogetherAsync(batch, stop), candidate.SendTogetherAsync(batch, stop));
-        await DiscardAfterLossAsync(Route.Direct, replies.SelectMany(side => side));
-        return [.. batch.Select((one, at) => new Trial(one.sequence, replies[0][at], replies[1][at]))];
+        var (store, route) = (usesStore ? Stored : null, sequences[0].Route);
+        var batch = sequences.Select(sequence => (sequence, Placeholders.FormatNamespace(++_spaces))).ToList();
+        var ids = batch.ConvertAll(one => store is null ? 0 : StoredAnswers.Identify(one.sequence));
+        var asked = batch.Where((_, at) => store?.Has(ids[at]) != true).ToList();
+        var replies = await Task.WhenAll(
+            asked is [] ? Task.FromResult<List<Reply>[]>([]) : baseline.SendTogetherAsync(asked, stop),
+            candidate.SendTogetherAsync(batch, stop));
+        var (trials, next) = (new List<Trial>(), 0);
+        foreach (var (at, now) in replies[1].Index())
+        {
+            var old = store?.Has(ids[at]) != true ? replies[0][next++] : store.Matches(ids[at], now) ? now : [];
+            Recalled += old == now ? 1 : 0;
+            trials.Add(new(sequences[at], old, now));
+        }
+
+        if (asked.Count < batch.Count)
+            _uneven.Add(route);
+        if (RecordExits(trial: null) || trials.Exists(trial => trial.HasLoss))
+        {
+            await DiscardAsync(route);
+            return trials;
+        }
+
+        foreach (var (id, trial) in ids.Zip(trials).Where(one => store?.Has(one.First) == false && one.Second.IsEqual))
+            store!.Add(id, trial.Baseline);
+        return trials;
     }
 
-    public Task RenewAsync() => Task.WhenAll(baseline.DiscardAsync(), candidate.DiscardAsync());
+    public async Task RenewAsync()
+    {
+        await Task.WhenAll(baseline.DiscardAsync(), candidate.DiscardAsync());
+        _uneven.Clear();
+        RecordExits(trial: null);
+    }
+
+    /// <summary>Both clusters are replaced, so that they keep equal contents.</summary>
+    public async Task DiscardAsync(Route route)
+    {
+        await Task.WhenAll(baseline.DiscardAsync(route), candidate.DiscardAsync(route));
+        _uneven.Remove(route);
+        RecordExits(trial: null);
+    }
 
     /// <summary>
     /// A sign test: the candidate must depart from the expected reply so many times before the baseline does once.
@@ -100,9 +160,19 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         return null;
     }
 
-    /// <summary>A node that gave no answer may be stuck. Both are replaced, so that they keep equal contents.</summary>
-    private Task DiscardAfterLossAsync(Route route, IEnumerable<List<Reply>> replies) =>
-        replies.Any(side => side is [.., { IsLost: true }])
-            ? Task.WhenAll(baseline.DiscardAsync(route), candidate.DiscardAsync(route))
-            : Task.CompletedTask;
+    /// <summary>Returns whether there was any. If one sequence ends both sides, their words may differ.</summary>
+    private bool RecordExits(Trial? trial)
+    {
+        var (old, now) = (List(baseline, trial?.Baseline), List(candidate, trial?.Candidate));
+
+        // Timing decides whether an early exit is seen as a refused start.
+        var shared = now.Where(exit => trial is not null && (old.Count > 0 || trial.Baseline.Exists(reply =>
+            ReplyJson.Format(reply.Raw).Contains(ReplyJson.Escape(exit.Signature), StringComparison.Ordinal))));
+        _baselineExits.UnionWith(old.Concat(shared).Select(exit => exit.Signature));
+        _candidateExits.AddRange(now.Select(exit => (exit, trial?.Sequence.Take(trial.Candidate.Count))));
+        return old.Count + now.Count > 0;
+
+        static List<NodeError> List(ITwin side, List<Reply>? replies) =>
+            [.. side.TakeExits(), .. (replies ?? []).Select(reply => reply.Exit).OfType<NodeError>()];
+    }
 }

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Derived;
@@ -5,22 +7,23 @@ using Elastickv.Jepsen.Workloads.Requests.Derived;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// The order of the sequences. A protocol's own order depends only on the seed, so a difference is found, and approved,
-/// by the same example whatever else is compared.
+/// What a comparison sends. A protocol's own order depends only on the seed and the base, so a difference is found, and
+/// approved, by the same example whatever else is compared.
 /// </summary>
-internal sealed class TwinSchedule(IReadOnlyList<RequestTable> tables, ulong seed)
+internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, ulong seed)
 {
-    /// <summary>Each draw of the rows as written has other values and another order.</summary>
-    private const int PassesPerRound = 6;
-
     /// <summary>How many requests a protocol that the change touches gets for one of each other.</summary>
     private const int TouchedWeight = 10;
 
-    private readonly Dictionary<RequestTable, (int Sent, int Planned)> _derived = [];
+    private readonly Dictionary<RequestTable, SeededRandom> _randoms =
+        tables.ToDictionary(table => table, _ => new SeededRandom(seed).Fork());
 
-    public bool Derives { get; init; }
+    private List<Derivation> _derivations = [];
 
     public IReadOnlyCollection<string> Touched { get; init; } = [];
+
+    [GeneratedRegex(@"\$\{(fill|noise):[0-9]{6}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex LargeValue { get; }
 
     /// <summary>The protocols that the paths of changed files name.</summary>
     public static List<string> FindTouched(IEnumerable<string> paths) =>
@@ -29,54 +32,73 @@ internal sealed class TwinSchedule(IReadOnlyList<RequestTable> tables, ulong see
             path.Contains(protocol == RequestTable.Dynamo ? "dynamo" : protocol, StringComparison.OrdinalIgnoreCase))),
     ];
 
-    /// <summary>Every row as it is written.</summary>
-    public IEnumerable<RequestSequence> ListRequired() =>
-        tables.SelectMany(table => RequestSequence.DrawPass([table], new SeededRandom(seed)));
+    /// <summary>Whether it would destroy the data of sequences beside it.</summary>
+    public static bool Flushes(RequestSequence sequence) =>
+        sequence.Requests.Any(row => row.Operation.StartsWith("FLUSH", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>An endless mix of derived sequences and further draws, in which the protocols take turns.</summary>
-    public IEnumerable<RequestSequence> ListFurther()
+    /// <summary>Whether it stores values that slow every later request to its node.</summary>
+    public static bool IsLarge(RequestSequence sequence) =>
+        sequence.Requests.Any(row => LargeValue.IsMatch(row.Arguments));
+
+    /// <summary>The core sections as they are written.</summary>
+    public List<RequestSequence> ListCore() =>
+    [
+        .. tables.SelectMany(table =>
+            RequestSequence.DrawPass([table], new SeededRandom(seed), section => section.Tier == SectionTier.Core)),
+    ];
+
+    /// <summary>A new draw of the sections of some tiers. Those that disturb others come last.</summary>
+    /// <param name="route">Null for each section's own. Sections that name their routes take no other.</param>
+    public List<RequestSequence> DrawSections(SectionTier lowest, SectionTier highest, Route? route = null)
     {
-        var turns = new PriorityQueue<(RequestTable, SeededRandom, Queue<RequestSequence>), double>();
-        foreach (var table in tables.Where(table => table.Sections.Count > 0))
-            turns.Enqueue((table, new SeededRandom(seed).Fork(), new Queue<RequestSequence>()), 0);
-        while (turns.TryDequeue(out var turn, out var spent))
-        {
-            var (table, random, round) = turn;
-            if (round.Count == 0)
-                DrawRound(table, random).ForEach(round.Enqueue);
-            var sequence = round.Dequeue();
-            yield return sequence;
-            var (sent, planned) = _derived[table];
-            _derived[table] = (sent + (sequence.IsDerived ? 1 : 0), planned);
+        var drawn = tables.Where(table => route?.Name != Route.TwoGroups.Name || table.Protocol == RequestTable.Redis)
+            .SelectMany(table => RequestSequence.DrawPass([table], _randoms[table], IsWanted, route is not null))
+            .Select(one => route is null ? one : one.Without(MayWaitLong) with { Route = route });
+        return [.. drawn.OrderBy(one => (IsLarge(one), Flushes(one), !Touched.Contains(one.Table.Protocol)))];
 
-            // Redis has more operations than the other protocols together.
-            var weight = (table.Protocol == RequestTable.Redis ? 3 : 1)
-                * (Touched.Contains(table.Protocol) && sent < planned ? TouchedWeight : 1);
-            turns.Enqueue(turn, spent + ((1.0 + sequence.Requests.Length) / weight));
-        }
+        bool IsWanted(RequestSection section) =>
+            section.Tier >= lowest && section.Tier <= highest && (route is null || section.Routes is []);
+
+        // If one of its bugs with several groups hides the entries, elastickv waits for 30 seconds.
+        bool MayWaitLong(Request row) => route.Groups > 1 && row.Operation == "XREAD"
+            && !row.Arguments.Contains("BLOCK", StringComparison.Ordinal);
     }
 
-    public IEnumerable<string> ListOmissions()
+    /// <summary>The routes that every section takes, beside the direct one.</summary>
+    public List<Route> ListRoutes(int borders, IEnumerable<SettingRow> settings)
     {
-        foreach (var table in tables.Where(_ => Derives))
-        {
-            if (!_derived.TryGetValue(table, out var count) || count.Sent < count.Planned)
-            {
-                var left = count.Sent == 0 ? "all" : $"{count.Planned - count.Sent} of {count.Planned}";
-                yield return $"{table.Protocol}: {left} derived sequences, for lack of time";
-            }
-        }
+        var random = new SeededRandom(seed);
+        return
+        [
+            Route.Follower,
+            Route.OwnKeys,
+            .. Enumerable.Range(0, borders).Select(_ => InternalNames.DrawBorders(random)),
+            .. settings.Select(row =>
+                Route.Direct with { Setting = row, Description = $" with the setting {row.Name}" }),
+        ];
     }
 
-    /// <summary>The further draws are spread over the first half of the derived sequences.</summary>
-    private List<RequestSequence> DrawRound(RequestTable table, SeededRandom random)
+    /// <summary>Begins a round of derived sequences: the rows whose arguments it will change.</summary>
+    public List<RequestSequence> DrawOriginals()
     {
-        var derived = Derives ? Derivation.List(table, random) : [];
-        var drawn = Enumerable.Range(0, PassesPerRound).SelectMany(_ => RequestSequence.DrawPass([table], random));
-        _derived.TryAdd(table, (0, derived.Count));
-        return [.. Spread([.. drawn], 0.5).Concat(Spread(derived, 1)).OrderBy(one => one.At).Select(one => one.Item)];
+        _derivations = [.. tables.SelectMany(table => Derivation.Begin(table, _randoms[table]))];
+        return Mix(_derivations.SelectMany(section => section.ListOriginals()));
+    }
 
-        static IEnumerable<(double At, RequestSequence Item)> Spread(List<RequestSequence> all, double length) =>
-            all.Select((sequence, at) => (length * at / all.Count, sequence));
+    /// <summary>The rest of that round.</summary>
+    /// <param name="isAccepted">Whether the base carried out a request of the originals.</param>
+    public List<RequestSequence> Derive(Predicate<Request> isAccepted) => Mix(_derivations.GroupBy(one => one.Table)
+        .SelectMany(same => Derivation.List(same, isAccepted, _randoms[same.Key])));
+
+    /// <summary>The protocols take turns. Redis has more operations than the others together.</summary>
+    private List<RequestSequence> Mix(IEnumerable<RequestSequence> sequences)
+    {
+        var spent = tables.ToDictionary(table => table, _ => 0.0);
+        var timed = sequences.Select(one => (Sequence: one, At: spent[one.Table] += Weigh(one))).ToList();
+        return [.. timed.OrderBy(one => one.At).Select(one => one.Sequence)];
+
+        double Weigh(RequestSequence one) => (1.0 + one.Requests.Length)
+            / (one.Table.Protocol == RequestTable.Redis ? 3 : 1)
+            / (Touched.Contains(one.Table.Protocol) ? TouchedWeight : 1);
     }
 }

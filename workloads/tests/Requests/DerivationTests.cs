@@ -1,4 +1,3 @@
-using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Derived;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -29,7 +28,7 @@ internal sealed class DerivationTests
             any POP ${k} 5
             """);
 
-        var byArguments = Derivation.List(reader.Tables[0], new SeededRandom(1)).ToLookup(
+        var byArguments = Derive(reader.Tables[0]).ToLookup(
             one => one.Requests[^1].Arguments,
             one => (State: string.Join(' ', one.Requests.Select(row => row.Operation).Where(name => name != "POP")),
                 Context: (one.Route, one.Requests[^1].Inside, one.Requests.Count(row => row.Operation == "POP"))));
@@ -59,7 +58,7 @@ internal sealed class DerivationTests
 
     [Test]
     public void Every_derived_Redis_request_can_be_sent() => Assert.That(
-        Derivation.List(Shipped[0], new SeededRandom(1)).SelectMany(one => one.Requests).Distinct()
+        Derive(Shipped[0]).Select(ReadBack.AddTo).SelectMany(one => one.Requests).Distinct()
             .Select(RedisWords.List).ToList(),
         Has.Count.GreaterThan(1000));
 
@@ -67,11 +66,19 @@ internal sealed class DerivationTests
     public void A_touched_protocol_gets_most_requests_in_the_order_that_it_has_alone()
     {
         var touched = TwinSchedule.FindTouched(["adapter/s3_multipart.go", "kv/fsm.go"]);
-        var mixed = new TwinSchedule(Shipped[2..], 1) { Derives = true, Touched = touched }.ListFurther().Take(100)
+        var mixed = Derive(new TwinSchedule(Shipped[2..], 1) { Touched = touched }).Take(100)
             .Where(one => one.Table.Protocol == RequestTable.S3).ToList();
-        var alone = new TwinSchedule(Shipped[3..], 1) { Derives = true }.ListFurther().Take(mixed.Count);
+        var alone = Derive(new TwinSchedule(Shipped[3..], 1)).Take(mixed.Count);
 
         Assert.That(mixed, Has.Count.InRange(80, 99));
         Assert.That(mixed.SelectMany(one => one.Requests), Is.EqualTo(alone.SelectMany(one => one.Requests)));
+    }
+
+    private static List<RequestSequence> Derive(RequestTable table) => Derive(new TwinSchedule([table], 1));
+
+    private static List<RequestSequence> Derive(TwinSchedule schedule)
+    {
+        schedule.DrawOriginals();
+        return schedule.Derive(_ => true);
     }
 }

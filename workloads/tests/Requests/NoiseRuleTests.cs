@@ -26,6 +26,11 @@ internal sealed class NoiseRuleTests
     [TestCase("admin", "", "{'leader_address':'localhost'}", "{'leader_address':'127.0.0.1:9'}", "{}")]
     [TestCase("redis", "INFO", "'# A\\r\\nup:1'", "'# A\\r\\nup:2'", "'up:1'")]
     [TestCase("s3", "", "{'UploadId':'a'}", "{'UploadId':'b'}", "{}")]
+    [TestCase("s3", "", "[{'UploadId':'a'},{'UploadId':'b'}]", "[{'UploadId':'d'},{'UploadId':'c'}]",
+        "[{'UploadId':'a'},{'UploadId':'a'}]")]
+    [TestCase("sqs", "", "[{'MessageId':'a'},{'Messages':[{'MessageId':'a'},{'MessageId':'b'}]}]",
+        "[{'MessageId':'d'},{'Messages':[{'MessageId':'c'},{'MessageId':'d'}]}]",
+        "[{'MessageId':'a'},{'Messages':[{'MessageId':'0'},{'MessageId':'0'}]}]")]
     public void A_rule_hides_noise_but_not_a_change(
         string protocol, string operation, string reply, string noisy, string changed)
     {

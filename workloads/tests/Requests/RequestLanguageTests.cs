@@ -59,7 +59,13 @@ internal sealed class RequestLanguageTests
         Assert.That(ReadFile(row).Warnings.Single(), Does.StartWith("mine:1: "));
 
     [Test]
-    public void The_shipped_tables_have_no_warning() => Assert.That(TableReader.ReadShipped().Warnings, Is.Empty);
+    public void The_shipped_tables_have_no_warning()
+    {
+        var core = TableReader.ReadShipped();
+
+        Assert.That(core.Warnings.Concat(TableReader.AddFurther(core.Tables).Warnings), Is.Empty);
+        Assert.That(core.Tables[0].Sections.Values.DistinctBy(section => section.Tier), Has.Exactly(3).Items);
+    }
 
     [TestCase("repeat 0 GET k")]
     [TestCase("on 2 GET k || GET k")]

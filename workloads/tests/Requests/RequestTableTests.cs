@@ -86,7 +86,8 @@ internal sealed class RequestTableTests
 
         Assert.That(
             filter.Accept(new Request("ReceiveMessage", "{}"), raw).Text,
-            Is.EqualTo("""{"Messages":[{"Body":"a","ReceiptHandle":"*"},{"Body":"tw0000000","ReceiptHandle":"*"}]}"""));
+            Is.EqualTo(
+                """{"Messages":[{"Body":"a","ReceiptHandle":"*1"},{"Body":"tw0000000","ReceiptHandle":"*2"}]}"""));
         Assert.That(filter.FindField("ReceiptHandle", 1), Is.EqualTo("1"));
     }
 }

@@ -39,7 +39,7 @@ internal sealed class AdminComparisonTests
         var report = await CompareAsync(new KeyStore(), new KeyStore { FollowerRotates = true });
 
         Assert.That(report.Differences.Single().Cause, Is.EqualTo("admin: Keys.Rotate is accepted"));
-        Assert.That(report.Differences[0].Requests, Has.Length.EqualTo(3));
+        Assert.That(report.Differences[0].Requests, Has.Length.EqualTo(2));
         Assert.That(report.Differences[0].Requests[^1], Does.EndWith("\"${N2_GROUP1:?}\" Keys/Rotate"));
     }
 
@@ -48,7 +48,7 @@ internal sealed class AdminComparisonTests
     {
         var report = await CompareAsync(new KeyStore(), new KeyStore { CountsRefusals = true });
 
-        Assert.That(report.Differences.Single().Requests, Has.Exactly(2).EndsWith("Keys/Rotate"));
+        Assert.That(report.Differences.Single().Requests, Has.Length.EqualTo(3).And.One.EndsWith("Keys/Rotate"));
     }
 
     [Test]

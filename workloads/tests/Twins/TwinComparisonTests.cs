@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
@@ -39,7 +38,8 @@ internal sealed class TwinComparisonTests
         var report = await CompareAsync(new SetStore(), new SetStore { KeepsMembers = true });
 
         Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
-        Assert.That(report.Differences.Single().Cause, Is.EqualTo("redis: SREM leaves other contents"));
+        Assert.That(
+            report.Differences.Single(one => one.Like is null).Cause, Is.EqualTo("redis: SREM leaves other contents"));
         Assert.That(
             report.Differences[0].Requests,
             Is.EqualTo(["SADD tw0000000 a", "SREM tw0000000 a", "SISMEMBER tw0000000 a"]));
@@ -60,7 +60,7 @@ internal sealed class TwinComparisonTests
         var report = await CompareAsync(new SetStore(), new SetStore { KeepsMembers = true, Info = _ => "new" });
 
         Assert.That(
-            report.Differences.Select(one => one.Cause),
+            report.Differences.Where(one => one.Like is null).Select(one => one.Cause),
             Is.EqualTo(["redis: SREM leaves other contents", "redis: INFO answers differently"]));
     }
 
@@ -202,7 +202,7 @@ internal sealed class TwinComparisonTests
         Request[] rows = [new("SET", $"k 5 PX {lifetime}"), new("SLEEP", "50"), new("INCR", "k")];
         var trial = new Trial(new(new RequestTable(RequestTable.Redis), [.. rows]), Answer(1), Answer(6));
 
-        return ModelOpinion.FindViolation(new Suspect(trial, 2)) is not null;
+        return ModelOpinion.Ask(new Suspect(trial, 2), [], []).Wrong is not null;
 
         List<Reply> Answer(long count) =>
             [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];
@@ -291,50 +291,6 @@ internal sealed class TwinComparisonTests
             Spoiled += batch.Count;
             ITwin busy = new SetStore { Error = _ => "BUSY" };
             return busy.SendTogetherAsync(batch, stop);
-        }
-    }
-
-    private sealed class SetStore : ITwin
-    {
-        private int _cluster;
-
-        public bool KeepsMembers { get; init; }
-
-        public string? CrashesOn { get; init; }
-
-        public NodeError? Exit { get; init; }
-
-        public Func<string, string?> Error { get; init; } = _ => null;
-
-        public int Status { get; init; }
-
-        public Func<int, string> Info { get; init; } = _ => "";
-
-        public Task DiscardAsync() => Task.FromResult(++_cluster);
-
-        public Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
-        {
-            var (members, replies) = (new SortedSet<string>(StringComparer.Ordinal), new List<Reply>());
-            foreach (var request in sequence.Requests.Select(row => Placeholders.Fill(row, space, (_, _) => null)))
-            {
-                if (request.Operation == CrashesOn)
-                    return Task.FromResult<List<Reply>>([.. replies, Reply.Lose(request, "lost") with { Exit = Exit }]);
-                var member = RedisWords.List(request)[^1];
-                JsonNode reply = request.Operation switch
-                {
-                    var name when Error(name) is { } error => new JsonObject { ["error"] = error, ["status"] = Status },
-                    "SADD" => members.Add(member) ? 1L : 0L,
-                    "SREM" when !KeepsMembers => members.Remove(member) ? 1L : 0L,
-                    "SREM" or "SISMEMBER" => members.Contains(member) ? 1L : 0L,
-                    "SCARD" => (long)members.Count,
-                    "SMEMBERS" => new JsonArray([.. members.Select(one => JsonValue.Create(one))]),
-                    "INFO" => Info(_cluster),
-                    _ => "PONG",
-                };
-                replies.Add(new Reply(request, reply, reply));
-            }
-
-            return Task.FromResult(replies);
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -52,6 +53,7 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
             SendsAll = name == CampaignCatalogue.Nightly,
             EndsWhenSent = name == CampaignCatalogue.PullRequest,
             Catalogue = order.KnownIssues,
+            FindRequests = new ReproFiles(order.KnownIssues).FindRequests,
         };
         var chosen = name switch
         {

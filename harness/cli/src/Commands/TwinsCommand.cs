@@ -2,6 +2,7 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Twins;
@@ -21,7 +22,7 @@ internal sealed class TwinsCommand
     private const string Details = """
         Each difference is shrunk to a few requests, and confirmed on two new clusters. Encryption may change no answer.
         A candidate may, unless it stops answering, has a server error, or a model or redis-server sides with the base.
-        A request that ends both nodes fails too, unless it is a known issue.
+        An exit of a node fails too, unless it is a known issue. A listed wrong answer that becomes right is a fix.
         Exit codes: 0 no difference fails, 1 one does, 2 unknown.
         """;
 
@@ -53,12 +54,18 @@ internal sealed class TwinsCommand
 
     private readonly Option<string?> _output = new("--output")
     {
-        Description = "Folder for twins.txt and twins.json. [default: jepsen-twins]",
+        Description = "Folder for twins.txt, twins.json and files for repro. [default: jepsen-twins]",
     };
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
         Description = "Prints each row of --requests, or else of the shipped tables, as it would be sent, and exits.",
+    };
+
+    private readonly Option<bool> _nightly = new("--nightly")
+    {
+        Description = "Sends what the nightly does: also the slow sections, those that depend on the stored layout, "
+            + "and the rows under each optional setting. That may take five minutes more than --duration.",
     };
 
     private readonly TwinOptions _twins = new();
@@ -68,7 +75,7 @@ internal sealed class TwinsCommand
 
     private IEnumerable<Option> All =>
     [
-        _binary, _image, _against, _protocols, _duration, _seed, _output, _dryRun, _requests, .. _twins.All,
+        _binary, _image, _against, _protocols, _duration, _seed, _output, _nightly, _dryRun, _requests, .. _twins.All,
         .. _known.All.Where(option => option.Name is "--known-issues" or "--drop-known"),
         .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
     ];
@@ -96,6 +103,7 @@ internal sealed class TwinsCommand
         var (request, output) = (Read(parsed), parsed.InvocationConfiguration.Output);
         if (parsed.GetValue(_dryRun))
         {
+            TableReader.AddFurther(request.Added.Count == 0 ? request.Tables : []);
             foreach (var line in ListRows(request))
                 await output.WriteLineAsync(PrintableText.Of(TwinDifference.Shorten(line)));
             return ExitCode.Valid;
@@ -123,7 +131,7 @@ internal sealed class TwinsCommand
         if (protocols.Except(RequestTable.Protocols).FirstOrDefault() is { } unknown)
             throw new BadInputException($"--protocol {unknown} is unknown: use redis, dynamodb, sqs, s3 or admin.");
         var node = Subjects.Name(driver, parsed.GetValue(_binary), image, commit: null);
-        var known = _known.Read(parsed).Issues;
+        var known = _known.Read(parsed);
         var files = _requests.Read(parsed);
         files.WarnOfUnsent([], parsed.InvocationConfiguration.Output);
         var request = _twins.Read(
@@ -131,12 +139,15 @@ internal sealed class TwinsCommand
             files,
             node,
             against is null ? null : Subjects.Name(driver, against, against, commit: null),
-            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known, node, null)));
+            _setup.Read(parsed).Avoiding(KnownCauses.Avoidances(known.Issues, node, null)));
         return request with
         {
             Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol))],
             Duration = parsed.GetValue(_duration) is { } text ? Budget.Parse(text, _duration.Name) : request.Duration,
-            Known = known,
+            Known = known.Issues,
+            Catalogue = known,
+            FindRequests = new ReproFiles(known).FindRequests,
+            SendsAll = parsed.GetValue(_nightly),
             Seed = parsed.GetValue(_seed) ?? request.Seed,
         };
     }

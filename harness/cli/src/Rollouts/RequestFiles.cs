@@ -72,7 +72,7 @@ internal sealed class RequestFiles
         WarnOfUnsent([plan], output);
     }
 
-    /// <summary>Names the races that none of these plans sends, and the signs that mean nothing in their places.</summary>
+    /// <summary>Names the races that none of these plans sends, and the signs that mean nothing.</summary>
     public void WarnOfUnsent(IReadOnlyList<Plan> plans, TextWriter output)
     {
         foreach (var line in DescribeUnsent(plans).Concat(Texts.Count == 0 ? [] : Twins.Warnings))

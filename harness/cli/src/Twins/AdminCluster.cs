@@ -135,9 +135,10 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     /// <summary>A node may open its ports and refuse to start only then, so it gets time to find its leader.</summary>
     private async Task<JsonNode?> RestartAsync(Request step, INode node, CancellationToken stop)
     {
-        var flags = AdminRow.ListWords(step).Skip(1).Select(flag => flag.TrimStart('-'));
+        var words = AdminRow.ListWords(step);
+        var flags = words.SkipWhile(word => word == AdminRow.Wiped).Skip(1).Select(flag => flag.TrimStart('-'));
         var change = usual with { Joins = step.Operation == AdminRow.Join, Without = [.. flags] };
-        if (change.Joins)
+        if (change.Joins || words is [AdminRow.Wiped, ..])
             await node.WipeAsync(stop);
         await node.ChangeStartAsync(change, stop);
         var start = await node.StartAsync(StartTimeout, stop);

@@ -11,6 +11,9 @@ internal sealed class ClusterSteering(ICluster cluster)
     private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ClusterControl _control = new(cluster, TimeProvider.System);
+    private readonly Lock _catching = new();
+    private Task _current = Task.CompletedTask;
+    private Task? _next;
 
     private IEnumerable<INode> Running => cluster.Nodes.Where(node => node.State == NodeState.Running);
 
@@ -54,6 +57,21 @@ internal sealed class ClusterSteering(ICluster cluster)
                     .Select(node => control.GetPositionAsync(node, CallTimeout, stop)));
                 return positions.All(one => (one.Leads || one.Follows) && one.Applied >= goal);
             }
+        }
+    }
+
+    /// <summary>The same for many clients. Those that ask during one check share the next.</summary>
+    public Task CatchUpAsync(CancellationToken stop)
+    {
+        lock (_catching)
+            return _next ??= _current = CheckAfterAsync(_current);
+
+        async Task CheckAfterAsync(Task earlier)
+        {
+            await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            lock (_catching)
+                _next = null;
+            await ReplicateAsync(stop);
         }
     }
 

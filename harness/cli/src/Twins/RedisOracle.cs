@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Twins;
 
-/// <summary>Asks a real <c>redis-server</c>. Each sequence gets a new one, listening only on a Unix socket.</summary>
+/// <summary>Asks a real Redis or Valkey. Each sequence gets a new server, listening only on a Unix socket.</summary>
 internal sealed class RedisOracle(string? searchPath)
 {
     private const string Program = "redis-server", Socket = "s";
@@ -18,8 +18,11 @@ internal sealed class RedisOracle(string? searchPath)
     private static readonly ImmutableArray<string> Arguments =
     [
         "--port", "0", "--unixsocket", Socket, "--save", "", "--maxmemory", "512mb",
-        "--user", "default", "on", "nopass", "~*", "&*", "+@all", "-@admin", "-migrate",
+        "--user", "default", "on", "nopass", "~*", "+@all", "-@admin", "-migrate",
     ];
+
+    /// <summary>Redis 7 needs the rule that allows all channels, and Redis 6.0 refuses it.</summary>
+    private bool _knowsChannels = true;
 
     /// <summary>Why a question went unanswered; null if none did.</summary>
     public string? Problem { get; private set; }
@@ -27,16 +30,19 @@ internal sealed class RedisOracle(string? searchPath)
     /// <summary>Returns no replies if there is no server.</summary>
     public async Task<List<Reply>> AskAsync(RequestSequence sequence, CancellationToken stop)
     {
-        var program = (searchPath ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .Select(place => Path.GetFullPath(Path.Combine(place, Program))).FirstOrDefault(File.Exists);
+        var places = (searchPath ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+        var program = ((string[])[Program, "valkey-server"])
+            .SelectMany(_ => places, (name, place) => Path.GetFullPath(Path.Combine(place, name)))
+            .FirstOrDefault(File.Exists);
         if (program is null)
-            return Fail("it is not on the PATH");
+            return Fail("neither it nor valkey-server is on the PATH");
         using var folder = TemporaryFolder.Create("redis");
         var socket = Path.Combine(folder.Path, Socket);
         if (socket.Length > MaxSocketPath)
             return Fail("TMPDIR is too long for a Unix socket");
         using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
-        var command = new ProcessCommand(program, Arguments, folder.Path, ImmutableDictionary<string, string>.Empty);
+        var arguments = _knowsChannels ? Arguments.Add("&*") : Arguments;
+        var command = new ProcessCommand(program, arguments, folder.Path, ImmutableDictionary<string, string>.Empty);
         var server = await ChildProcess.StartAsync(command, registry, _ => { });
         try
         {
@@ -54,7 +60,10 @@ internal sealed class RedisOracle(string? searchPath)
                 return replies is [{ IsLost: false }, ..] ? replies : Fail("it was silent");
             }
 
-            return Fail($"it did not start: {server.LastLine}");
+            if (!_knowsChannels || !server.Exited.IsCompleted)
+                return Fail($"it did not start: {server.LastLine}");
+            _knowsChannels = false;
+            return await AskAsync(sequence, stop);
         }
         finally
         {

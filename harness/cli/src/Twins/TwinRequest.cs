@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Twins;
@@ -38,8 +39,11 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Where the results of this build of the base are kept; null to keep none.</summary>
     public string? BaseFolder { get; init; }
 
-    /// <summary>The lists with their fixed entries and request files, to name the bug that a change fixes.</summary>
+    /// <summary>The lists with their fixed entries, to name the bug that a change fixes.</summary>
     public KnownIssueChoice Catalogue { get; init; } = KnownIssueChoice.Nothing;
+
+    /// <summary>The request file of such an entry; null if it has none.</summary>
+    public Func<KnownIssue, RequestFile?> FindRequests { get; init; } = _ => null;
 
     /// <summary>The protocols whose source the change touches.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];

@@ -1,6 +1,9 @@
+using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Twins;
 
@@ -18,17 +21,22 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         var report = request.BeginReport();
         await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for at least "
             + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
+        TableReader.AddFurther(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
         var judge = new DifferenceJudge
         {
             Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
+            Listed = request.Base is null ? [] : request.Catalogue.Listed,
+            FindRequests = issue => FindRequests(request, issue),
+            Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
+            Writer = new ReproductionWriter(request.Settings),
             AskRedis = redis.AskAsync,
         };
         report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
         if (redis.Problem is { } problem && request.Base is not null)
             report = report with { Notes = report.Notes.Add(problem) };
-        report = request.Approved?.ApplyTo(report) ?? report;
+        report = (request.Approved?.ApplyTo(report) ?? report).WriteReproductions(folder);
         foreach (var line in report.ListDetails())
             await output.WriteLineAsync(line);
         report.Write(folder);
@@ -38,22 +46,40 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         return report;
     }
 
+    /// <summary>A mistake in an entry's file only keeps a fix from being named. The command repro reports it.</summary>
+    private static RequestFile? FindRequests(TwinRequest request, KnownIssue issue)
+    {
+        try
+        {
+            return request.FindRequests(issue);
+        }
+        catch (Exception failure) when (failure is BadInputException or MalformedInputException or IOException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
     private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
     {
-        await using var baseline =
-            new RoutedTwin(request.Base ?? request.Node, request.BaselineSettings, Path.Combine(disks, "a"));
-        await using var candidate = new RoutedTwin(request.Node, request.Settings, Path.Combine(disks, "b"));
+        await using var baseline = new RoutedTwin(
+            request.Base ?? request.Node, TwinSetup.AdmitClients(request.BaselineSettings), Path.Combine(disks, "a"));
+        await using var candidate =
+            new RoutedTwin(request.Node, TwinSetup.AdmitClients(request.Settings), Path.Combine(disks, "b"));
         var clusters = await Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
             .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
-        var time = TimeProvider.System;
-        var comparison = new TwinComparison(new TwinPair(baseline, candidate, time), [.. byLack[false]], time)
+        var (time, file) = (TimeProvider.System, TwinSetup.FindAnswers(request));
+        var pair = new TwinPair(baseline, candidate, time) { Stored = file is null ? null : StoredAnswers.Read(file) };
+        var comparison = new TwinComparison(pair, [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
                 .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
                 .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
             Derives = request.Derives,
+            SendsAll = request.SendsAll,
+            EndsWhenSent = request.EndsWhenSent,
+            Settings = request.SendsAll ? TwinSetup.ListSettings(request.Settings, clusters[0]) : [],
             Touched = request.Touched,
             Judge = judge,
             Added = _added,
@@ -61,6 +87,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         };
         var parts =
             await Task.WhenAll(comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, stop));
+        if (pair.Stored?.TryWrite(file!) == false)
+            Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
         return parts[0].Merge(parts[1]).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
@@ -82,6 +110,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         {
             Judge = judge,
             Added = _added,
+            SendsAll = request.SendsAll,
             Logs = (baseline.Logs, candidate.Logs),
             Progress = Print,
         };

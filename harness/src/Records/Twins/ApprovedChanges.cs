@@ -31,15 +31,18 @@ internal sealed class ApprovedChanges
         }
     }
 
-    public static string FormatLine(string cause, string old, string now)
+    /// <param name="shown">The cause as the reviewer reads it.</param>
+    public static string FormatLine(string cause, string old, string now, string shown)
     {
         var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{cause}\n{old}\n{now}")));
         var start = Math.Max(0, old.AsSpan().CommonPrefixLength(now) - Context);
-        return PrintableText.Of($"{digest[..DigestLength]} {cause}: {Cut(old)} -> {Cut(now)}");
+        return PrintableText.Of($"{digest[..DigestLength]} {shown}: {Cut(old)} -> {Cut(now)}");
 
         string Cut(string text) => (start > 0 ? "…" : "")
             + (text.Length - start > MaxShown ? $"{text.AsSpan(start, MaxShown)}…" : text[start..]);
     }
+
+    public bool Covers(TwinDifference difference) => _lines.ContainsKey(ReadDigest(difference));
 
     /// <summary>Marks the approved differences, and names the lines that approve none.</summary>
     public TwinReport ApplyTo(TwinReport report)
@@ -48,8 +51,7 @@ internal sealed class ApprovedChanges
             .Select(line => $"{_path}:{line.Value}: no such change was seen; remove the line if the base has it");
         return report with
         {
-            Differences =
-                [.. report.Differences.Select(one => one with { IsApproved = _lines.ContainsKey(ReadDigest(one)) })],
+            Differences = [.. report.Differences.Select(one => one with { IsApproved = Covers(one) })],
             Notes = [.. report.Notes, .. unused],
             ApprovalFile = _path,
         };

@@ -17,6 +17,22 @@ internal sealed record TwinDifference(
     /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
     public string? Wrong { get; init; }
 
+    /// <summary>The model or server that sides with the candidate.</summary>
+    public string? ConfirmedBy { get; init; }
+
+    /// <summary>The listed bug whose wrong answer became the right one. Such a change needs no approval.</summary>
+    public string? Fixes { get; init; }
+
+    /// <summary>The cause of another difference, of which it may be a further effect.</summary>
+    public string? Like { get; init; }
+
+    /// <summary>The text of a file for <c>repro</c>.</summary>
+    [JsonIgnore]
+    public string? Reproduction { get; init; }
+
+    /// <summary>Where that file was written.</summary>
+    public string? ReproductionFile { get; init; }
+
     /// <summary>The signature of the exit, if the request ends the nodes of both sides.</summary>
     public string? SharedExit { get; init; }
 

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
@@ -83,6 +85,20 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         AtomicFile.Write(Path.Combine(folder, TextFileName), stream => stream.Write(Encoding.UTF8.GetBytes(text)));
     }
 
+    /// <summary>Writes a file for <c>repro</c> for each difference, and returns the report that names them.</summary>
+    public TwinReport WriteReproductions(string folder) => this with
+    {
+        Differences = [.. Differences.Select(one =>
+        {
+            if (one.Reproduction is null)
+                return one;
+            var bytes = Encoding.UTF8.GetBytes($"# {PrintableText.Of(one.Cause)}\n{one.Reproduction}");
+            var path = Path.Combine(folder, $"twins-repro-{Convert.ToHexStringLower(SHA256.HashData(bytes))[..8]}.txt");
+            AtomicFile.Write(path, stream => stream.Write(bytes));
+            return one with { ReproductionFile = path };
+        })],
+    };
+
     /// <summary>Adds the results of other protocols.</summary>
     public TwinReport Merge(TwinReport other) => this with
     {
@@ -98,10 +114,13 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     {
         var subject = Baseline == Clear ? "encryption" : "the candidate";
         var more = Differences.Length > 1 ? $", and {Differences.Length - 1} more" : "";
-        var first = Differences.OrderByDescending(Fails).ThenByDescending(IsOpen).FirstOrDefault();
+        var first = Differences.OrderByDescending(Fails).ThenByDescending(IsOpen)
+            .ThenBy(one => one.Fixes is not null).FirstOrDefault();
+        var fixes = Differences.Select(one => one.Fixes).OfType<string>().Distinct(StringComparer.Ordinal);
         var found = first switch
         {
             null => $"{subject} changes none of {Equal} answers",
+            { Fixes: not null } => $"{subject} fixes {string.Join(", ", fixes)}, and changes no other answer",
             { SharedExit: not null } => $"both sides have a bug: {first.Cause}{more}",
             { IsApproved: true } => $"{subject} changes answers as approved: {first.Cause}{more}",
             _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",
@@ -124,12 +143,13 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         .Select(line => PrintableText.Of(line));
 
     public bool Fails(TwinDifference difference) => difference.SharedExit is null
-        ? !difference.IsApproved && (!AllowsChanges || difference.Wrong is not null)
+        ? IsOpen(difference) && (!AllowsChanges || difference.Wrong is not null)
         : !AllowsSharedExits;
 
     public string Label(TwinDifference difference) => difference switch
     {
         _ when Fails(difference) => "failed",
+        { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
         { SharedExit: not null } => "also in the base",
         _ => "changed",
@@ -145,7 +165,8 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         _ => null,
     };
 
-    private static bool IsOpen(TwinDifference difference) => difference is { IsApproved: false, SharedExit: null };
+    private static bool IsOpen(TwinDifference difference) =>
+        difference is { IsApproved: false, SharedExit: null, Fixes: null };
 
     private List<string> ListDoubts() => Protocols.IsEmpty && Doubts.IsEmpty
         ? ["nothing was compared"]
@@ -154,7 +175,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>One change to scripts or transactions makes every command in them differ.</summary>
     private IEnumerable<string> FormatExamples()
     {
-        var groups = Differences.GroupBy(one => (Label: Label(one), one.Inside, IsWrong: one.Wrong is not null));
+        var byEcho = Differences.ToLookup(one =>
+            Differences.Any(first => first.Like is null && first.Cause == one.Like && Label(first) == Label(one)));
+        var groups = byEcho[false].GroupBy(one => (Label: Label(one), one.Inside, IsWrong: one.Wrong is not null));
         foreach (var same in groups)
         {
             var shown = same.Key.Inside is null ? same.Count() : MaxExamples;
@@ -166,18 +189,32 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             yield return $"{same.Key.Label.ToUpperInvariant()} {same.Count() - shown} more that show only inside "
                 + $"{same.Key.Inside}, perhaps for one reason: see {TextFileName}";
         }
+
+        foreach (var same in byEcho[true].GroupBy(one => (Label: Label(one), one.Like)))
+        {
+            yield return "";
+            yield return $"{same.Key.Label.ToUpperInvariant()} {same.Count()} more like \"{same.Key.Like}\", "
+                + $"with their requests in {TextFileName}:";
+            foreach (var difference in same)
+                yield return $"    {FindRemedy(difference)?.Text ?? difference.Cause}";
+        }
     }
 
     private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
     {
         yield return "";
-        yield return $"{Label(difference).ToUpperInvariant()} {difference.Cause}";
+        var label = difference.Fixes is { } id ? $"FIXES {id}:" : Label(difference).ToUpperInvariant();
+        yield return $"{label} {difference.Cause}";
         foreach (var request in difference.Requests)
             yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
         yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
         yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
         if (difference.Wrong is not null)
             yield return $"  This is wrong, because {difference.Wrong}";
+        if (difference.ConfirmedBy is { } referee)
+            yield return $"  The {Candidate} node agrees with {referee}.";
+        if (difference.ReproductionFile is { } file)
+            yield return $"  As a test: elastickv-jepsen repro {ShellWords.Quote(file)}";
         if (FindRemedy(difference) is var (advice, text))
         {
             yield return $"  {advice}:";

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 internal static partial class AdminRow
 {
     public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
-    public const string Join = "JOIN", Send = "SEND";
+    public const string Join = "JOIN", Send = "SEND", Wiped = "wiped";
 
     [GeneratedRegex(@"\.(Raw)?(Get|List|Status|Configuration|Watch|Stream|Scan|Latest|Resync|Verify)",
         RegexOptions.ExplicitCapture, 60_000)]
@@ -46,7 +46,8 @@ internal static partial class AdminRow
             (Start, [[>= '1' and <= '5'], [>= '1' and <= '5']]) or (Lead or Kill or Join, []) => null,
             (Start, _) => "the numbers of nodes and of groups, each from 1 to 5",
             (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",
-            (Restart, var words) => words is [] or ["without", ..] ? null : "nothing, or without and names of flags",
+            (Restart, [] or [Wiped] or ["without", ..] or [Wiped, "without", ..]) => null,
+            (Restart, _) => "nothing, wiped, or without and names of flags",
             (Rollout, var steps) => steps.All(RolloutAction.InOrder.Contains)
                 ? null
                 : $"some of {string.Join(", ", RolloutAction.InOrder)}",

@@ -11,17 +11,17 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
     /// Each <c>any</c> row of a section with <c>START</c> gets a cluster of its own. Other sections are sets of calls
     /// for <c>SEND</c>; one that is never named goes to a single node.
     /// </summary>
-    public static List<Lifecycle> List(RequestTable table, SeededRandom random)
+    public static List<Lifecycle> List(RequestTable table, SeededRandom random, bool sendsAll = false)
     {
         var named = table.Sections.Values.SelectMany(section => section.Rows)
             .Where(row => row.Operation == AdminRow.Send).SelectMany(AdminRow.ListWords).ToList();
         var all = new List<Lifecycle>();
-        foreach (var (name, section) in table.Sections)
+        foreach (var (name, section) in table.Sections.Where(one => sendsAll || one.Value.Tier < SectionTier.Nightly))
         {
             var starts = section.First is [{ Operation: AdminRow.Start }, ..];
-            if (starts && section.Any is [])
-                Add(name, section.Rows, isOptional: false);
-            else if (starts)
+            if (starts && (section.Any is [] || section.Cases is not []))
+                Add(name, section.First.Concat(ListCases(table, section)), section.Tier != SectionTier.Core);
+            if (starts)
                 section.Any.ForEach(row => Add(name, [.. section.First, row, .. section.Last], row.Origin is null));
             else if (!named.Contains(name))
                 Add(name, section.Rows.Prepend(new Request(AdminRow.Start, "1 1")), isOptional: false);
@@ -34,6 +34,18 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
             var requests = rows.SelectMany(row => Expand(table, row)).Select(new RequestDraw(table, random).Fill);
             all.Add(new(name, new RequestSequence(table, [.. requests]), isOptional));
         }
+    }
+
+    /// <summary>Cases share their cluster. One that names <c>${flag}</c> is repeated for each flag.</summary>
+    private static IEnumerable<Request> ListCases(RequestTable table, RequestSection section)
+    {
+        const string Flag = $"${{{RequestTable.Flag}}}";
+        return
+            from rows in section.Cases.DefaultIfEmpty([])
+            let hasFlag = rows.Exists(row => row.Arguments.Contains(Flag, StringComparison.Ordinal))
+            from flag in hasFlag ? table.Choices[RequestTable.Flag] : [Flag]
+            from row in rows.Concat(section.Last)
+            select row with { Arguments = row.Arguments.Replace(Flag, flag, StringComparison.Ordinal) };
     }
 
     private static IEnumerable<Request> Expand(RequestTable table, Request row) => row.Operation != AdminRow.Send

@@ -24,6 +24,9 @@ internal sealed partial class ArgumentVariants(RequestTable table)
     [GeneratedRegex(@"^((?<number>-?[0-9]+(\.[0-9]+)?)|(?<id>[0-9]+-[0-9]+))$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Numeric { get; }
 
+    /// <summary>The arguments of a Redis row, as they are written.</summary>
+    public static string[] ListWords(Request row) => [.. Word.Matches(row.Arguments).Select(match => match.Value)];
+
     /// <param name="row">Its variables are drawn.</param>
     public IEnumerable<Variant> List(Request row)
     {
@@ -63,7 +66,7 @@ internal sealed partial class ArgumentVariants(RequestTable table)
 
     private IEnumerable<Variant> VaryWords(Request row)
     {
-        var words = Word.Matches(row.Arguments).Select(match => match.Value).ToArray();
+        var words = ListWords(row);
         foreach (var (at, word) in words.Index())
         {
             var option = words[..at].LastOrDefault(one => one.Length > 1 && one.All(char.IsAsciiLetter))

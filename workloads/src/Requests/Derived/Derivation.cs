@@ -22,23 +22,73 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
             .Concat(rows.SelectMany(row => row.Operation == Request.First ? section.First : [row])).ToList()),
     ];
 
+    /// <summary>The rows whose arguments are changed, with their variables drawn.</summary>
+    private readonly List<(RequestDraw Draw, Request Row)> _originals = DrawOriginals(table, section, random);
+
+    public RequestTable Table => table;
+
+    public static List<Derivation> Begin(RequestTable table, SeededRandom random) =>
+    [
+        .. table.Sections.Where(one => table.Has("vary", one.Key))
+            .Select(one => new Derivation(table, one.Value, random)),
+    ];
+
     /// <summary>
     /// Each operation first meets each state and each route once. The rest follows, and the slower routes come last.
     /// </summary>
-    public static List<RequestSequence> List(RequestTable table, SeededRandom random)
+    /// <param name="isAccepted">Whether the base carried out a row of the originals. No other is changed.</param>
+    public static List<RequestSequence> List(
+        IEnumerable<Derivation> sections, Predicate<Request> isAccepted, SeededRandom random)
     {
-        var all = table.Sections.Where(one => table.Has("vary", one.Key))
-            .SelectMany(one => new Derivation(table, one.Value, random).List()).ToList();
+        var all = sections.SelectMany(one => one.List(isAccepted)).ToList();
         random.Shuffle(all);
         var ordered = all.OrderBy(one => (!one.IsEarly, !one.IsEarly && one.Sequence.Route != Route.Direct));
         return [.. ordered.Select(one => one.Sequence)];
     }
 
-    private IEnumerable<(RequestSequence Sequence, bool IsEarly)> List() =>
-        (section.Any is [] ? VaryScript() : CrossStates().Concat(VaryRows().Select(one => (one, false))))
-        .Select(one => section.Routes is [] || section.Routes.Contains(one.Item1.Route)
-            ? one
-            : (one.Item1 with { Route = section.Routes[0] }, one.Item2));
+    /// <summary>Sends each row unchanged, in the state in which its arguments will be changed.</summary>
+    public IEnumerable<RequestSequence> ListOriginals() => (section.Any is []
+            ? _originals.Take(1).Select(first => CreateScript(first.Draw, _originals.ConvertAll(one => one.Row)))
+            : _originals.Select(one => Create(one.Draw, section.First, one.Row, SendContext.All[0])))
+        .Select(Place);
+
+    private static List<(RequestDraw, Request)> DrawOriginals(
+        RequestTable table, RequestSection section, SeededRandom random)
+    {
+        var shared = section.Any is [] ? new RequestDraw(table, random) : null;
+        return
+        [
+            .. from row in section.Any is [] ? section.First : section.Any
+               let draw = shared ?? new RequestDraw(table, random)
+               select (draw, draw.FillForState(row)),
+        ];
+    }
+
+    private IEnumerable<(RequestSequence Sequence, bool IsEarly)> List(Predicate<Request> isAccepted)
+    {
+        var all = section.Any is []
+            ? VaryScript(isAccepted)
+            : CrossStates().Concat(VaryRows(isAccepted).Concat(VaryNames(isAccepted)).Select(one => (one, false)));
+        return all.Select(one => (Place(one.Item1), one.Item2));
+    }
+
+    private RequestSequence Place(RequestSequence sequence) => sequence with
+    {
+        Tier = section.Tier,
+        Route = section.Routes is [] || section.Routes.Contains(sequence.Route) ? sequence.Route : section.Routes[0],
+    };
+
+    /// <summary>Gives the keys names like those of internal rows, also where their names decide their group.</summary>
+    private IEnumerable<RequestSequence> VaryNames(Predicate<Request> isAccepted)
+    {
+        var rows = _originals.FindAll(one => table.Protocol == RequestTable.Redis && isAccepted(one.Row));
+        return
+            from beginning in InternalNames.Beginnings
+            from route in (Route[])[Route.Direct, Route.OwnKeys]
+            where rows.Count > 0 && section.Tier == SectionTier.Core
+            let original = random.Pick(rows)
+            select InternalNames.Rename(Create(original.Draw, section.First, original.Row, new(route)), beginning);
+    }
 
     private IEnumerable<(RequestSequence, bool)> CrossStates()
     {
@@ -65,9 +115,9 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
         }
     }
 
-    private IEnumerable<RequestSequence> VaryRows()
+    private IEnumerable<RequestSequence> VaryRows(Predicate<Request> isAccepted)
     {
-        var variants = ListVariants(section.Any);
+        var variants = ListVariants(isAccepted);
         foreach (var (_, draw, row, _) in variants)
             yield return Create(draw, section.First, row, SendContext.All[0]);
         foreach (var same in variants.GroupBy(one => one.Change, StringComparer.Ordinal))
@@ -83,28 +133,27 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     }
 
     /// <summary>In a section without <c>any</c> rows, each row's state is what the rows before it leave.</summary>
-    private IEnumerable<(RequestSequence, bool)> VaryScript()
+    private IEnumerable<(RequestSequence, bool)> VaryScript(Predicate<Request> isAccepted)
     {
-        foreach (var route in (Route[])[Route.Follower, Route.SplitLeaders])
+        foreach (var route in (Route[])[Route.Follower, Route.OwnKeys])
             yield return (CreateScript(new RequestDraw(table, random), section.First) with { Route = route }, true);
-        foreach (var (at, draw, row, _) in ListVariants(section.First))
+        foreach (var (at, draw, row, _) in ListVariants(isAccepted))
         {
             var following = section.First.Skip(at + 1).Take(FollowingRows);
             yield return (CreateScript(draw, [.. section.First[..at], row, .. following]), false);
         }
     }
 
-    private List<(int At, RequestDraw Draw, Request Row, string Change)> ListVariants(List<Request> rows)
+    private List<(int At, RequestDraw Draw, Request Row, string Change)> ListVariants(Predicate<Request> isAccepted)
     {
-        var shuffled = rows.Index().ToList();
+        var shuffled = _originals.Index().Where(one => isAccepted(one.Item.Row)).ToList();
         random.Shuffle(shuffled);
         var all =
             from row in shuffled
-            let draw = new RequestDraw(table, random)
-            from variant in _variants.List(draw.FillForState(row.Item))
+            from variant in _variants.List(row.Item.Row)
             let name = $"{variant.Place}={variant.Change}"
-            let changed = row.Item with { Arguments = variant.Arguments, Variation = name, Origin = null }
-            select (row.Index, draw, changed, variant.Change);
+            let changed = row.Item.Row with { Arguments = variant.Arguments, Variation = name, Origin = null }
+            select (row.Index, row.Item.Draw, changed, variant.Change);
         return [.. all.DistinctBy(one => (one.changed.Operation, one.changed.Variation))];
     }
 

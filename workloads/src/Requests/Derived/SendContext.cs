@@ -13,7 +13,7 @@ internal sealed record SendContext(Route Route, string? Inside = null, bool IsBa
         new(Route.Direct, Request.Multi, IsBatch: true),
         new(Route.Direct, Request.Script, IsBatch: true),
         new(Route.Follower),
-        new(Route.SplitLeaders),
+        new(Route.OwnKeys),
     ];
 
     public bool Allows(RequestTable table, Request row) =>

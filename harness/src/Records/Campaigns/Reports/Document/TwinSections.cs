@@ -23,11 +23,18 @@ internal static class TwinSections
     {
         yield return new(twins.Label(difference), difference.Cause, twins.Fails(difference) ? Tone.Bad : Tone.Warning)
         {
-            Meaning = difference.Wrong is null ? null : $"This is wrong, because {difference.Wrong}",
+            Meaning = difference switch
+            {
+                { Wrong: { } reason } => $"This is wrong, because {reason}",
+                { ConfirmedBy: { } referee } => $"The {twins.Candidate} node agrees with {referee}.",
+                _ => null,
+            },
             Notes = [$"{twins.Baseline}: {difference.Baseline}", $"{twins.Candidate}: {difference.Candidate}"],
         };
         foreach (var (at, request) in difference.Requests.Index())
             yield return new("request", $"{at + 1}") { Command = TwinDifference.Shorten(request) };
+        if (difference.ReproductionFile is { } file)
+            yield return new("test", $"repro runs the file {Path.GetFileName(file)}, beside {TwinReport.TextFileName}");
         if (twins.FindRemedy(difference) is var (advice, text))
             yield return new("to accept", advice) { Command = text };
     }

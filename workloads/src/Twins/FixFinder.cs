@@ -1,0 +1,78 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>
+/// Names the listed bug behind an answer that became right, where the model has no name for it. That is the bug whose
+/// request file has a row of the same operation that is wrong on the base, and right on the candidate.
+/// </summary>
+internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge)
+{
+    private readonly Dictionary<string, List<int>> _fixedRows = new(StringComparer.Ordinal);
+    private List<(string Id, RequestFile File)>? _files;
+
+    public async Task<string?> FindAsync(Suspect suspect, CancellationToken stop)
+    {
+        _files ??=
+        [
+            .. from issue in judge.Listed
+               let file = judge.FindRequests(issue)
+               where file is { IsAdmin: false } && file.Rows.TrueForAll(row => row.Sides.Count == 1 && !row.HalfCloses)
+               select (issue.Id, file),
+        ];
+        var found = new List<(string Id, int Score)>();
+        foreach (var (id, file) in _files)
+        {
+            var rows = file.DrawRound(1).FindAll(row => row.Protocol == suspect.Sequence.Table.Protocol);
+            if (!rows.Where((row, at) => row.Right.Count > 0 && Score(rows, at, suspect) > 0).Any()
+                || (file.Groups > 1 && suspect.Sequence.Route.Groups == 1))
+                continue;
+            var key = $"{id} {rows[0].Protocol}";
+            if (!_fixedRows.TryGetValue(key, out var places))
+                _fixedRows[key] = places = await ListFixedAsync(file, rows, stop);
+            found.AddRange(places.Select(at => (id, Score(rows, at, suspect))));
+        }
+
+        return found.Where(one => one.Score > 0).OrderByDescending(one => one.Score).FirstOrDefault().Id;
+    }
+
+    /// <summary>A row resembles a difference by its own operation, or by the write that it checks.</summary>
+    private static int Score(List<RequestRow> rows, int at, Suspect suspect)
+    {
+        var write = rows[..at].FindLast(row => row.Right.Count == 0 && !row.Sides[0][0].IsSleep);
+        return (Names(rows[at], suspect.Actual.Sent.Operation) || Names(rows[at], suspect.Writer) ? 2 : 0)
+            + (Names(write, suspect.Writer ?? suspect.Previous) ? 1 : 0);
+
+        static bool Names(RequestRow? row, string? operation) =>
+            row?.Text.Split(' ', '\'').Contains(operation, StringComparer.Ordinal) == true;
+    }
+
+    private async Task<List<int>> ListFixedAsync(RequestFile file, List<RequestRow> rows, CancellationToken stop)
+    {
+        const string Flag = "--shardRanges=";
+        var route = file.Route with
+        {
+            Groups = file.Groups ?? file.Route.Groups,
+            Ranges = file.NodeArguments.Find(word => word.StartsWith(Flag, StringComparison.Ordinal))?[Flag.Length..],
+        };
+        var sequence = new RequestSequence(rows[0].Table, [.. rows.SelectMany(row => row.Sides[0])]) { Route = route };
+        var (trial, places, start) = (await pair.SendAsync(sequence, stop), new List<int>(), 0);
+        foreach (var (at, row) in rows.Index())
+        {
+            if (Judge(row, trial.Baseline) == Verdict.Invalid && Judge(row, trial.Candidate) == Verdict.Valid)
+                places.Add(at);
+            start += row.Sides[0].Count;
+        }
+
+        return places;
+
+        Verdict Judge(RequestRow row, List<Reply> side) => side.Skip(start).Take(row.Sides[0].Count).ToList() switch
+        {
+            [.., { Exit: not null }] => Verdict.Invalid,
+            [] or [.., { IsLost: true }] => Verdict.Unknown,
+            var replies => row.Judge(new RowReply(row, [replies]).Json, pair.LastNamespace),
+        };
+    }
+}

@@ -1,0 +1,74 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>
+/// What one build of the base has answered: pairs of digests, of a sequence and of its masked replies. A digest can
+/// only spare the base a sequence. It is never the proof of a difference, so a damaged file only costs time.
+/// </summary>
+internal sealed class StoredAnswers
+{
+    private const int EntryBytes = 16, MaxEntries = 250_000;
+
+    private readonly Dictionary<long, long> _earlier = [], _added = [];
+
+    public static StoredAnswers Read(string path)
+    {
+        var stored = new StoredAnswers();
+        try
+        {
+            using var file = new BinaryReader(File.OpenRead(path));
+            for (var left = Math.Min(MaxEntries, file.BaseStream.Length / EntryBytes); left > 0; left--)
+                stored._earlier[file.ReadInt64()] = file.ReadInt64();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The base is asked again.
+        }
+
+        return stored;
+    }
+
+    /// <summary>A number that stands for the sequence in the other calls.</summary>
+    public static long Identify(RequestSequence sequence) => Hash(sequence.Requests
+        .Select(row => $"{row.Name} {row.Batch} {row.Connection} {row.Varies} {row.MayFail} {row.Arguments}")
+        .Prepend($"{sequence.Table.Protocol}{sequence.Route.Description} {sequence.Route.Ranges}"));
+
+    public bool Has(long sequence) => _earlier.ContainsKey(sequence);
+
+    public bool Matches(long sequence, List<Reply> replies) => _earlier[sequence] == Hash(replies);
+
+    public void Add(long sequence, List<Reply> replies) => _added[sequence] = Hash(replies);
+
+    /// <summary>Returns whether the answers are in the file.</summary>
+    public bool TryWrite(string path)
+    {
+        try
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            AtomicFile.Write(path, stream =>
+            {
+                using var file = new BinaryWriter(stream);
+                foreach (var (sequence, replies) in _added.UnionBy(_earlier, one => one.Key).Take(MaxEntries))
+                {
+                    file.Write(sequence);
+                    file.Write(replies);
+                }
+            });
+            return true;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    private static long Hash(List<Reply> replies) => Hash(replies.Select(reply => reply.Text));
+
+    private static long Hash(IEnumerable<string> lines) =>
+        BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));
+}

@@ -1,0 +1,160 @@
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>
+/// The differences of a comparison, each shrunk and judged. One example stands for a similar difference only if that
+/// changes no further field, and no referee rejects it for another reason.
+/// </summary>
+internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, Action<string> progress)
+{
+    /// <summary>Together, a chance of one in a million for a reply that is random on both sides.</summary>
+    private const int FirstReplays = 4, FinalReplays = 16;
+
+    /// <summary>Each replay of a crash or a hang takes seconds.</summary>
+    private const int FirstLossReplays = 1, FinalLossReplays = 2;
+
+    private const int MaxCausesPerSymptom = 3;
+
+    /// <summary>After so many failures, similar differences are left for the next comparison.</summary>
+    private const int MaxFailures = 30;
+
+    private readonly FixFinder _fixes = new(pair, judge);
+
+    /// <summary>The first example of each cause; all that are reported; and all that were shrunk.</summary>
+    private readonly List<Suspect> _leaders = [], _reported = [], _shrunk = [];
+
+    private int _failures;
+
+    public bool IsWriter(Request request) => _leaders.Exists(one => one.Writer == request.Operation);
+
+    public bool EndsCandidate(Request request) =>
+        _leaders.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
+
+    public async Task<ReplayResult> ExamineAsync(Suspect suspect, CancellationToken stop)
+    {
+        if (judge.FindKnownExit(suspect) is not null)
+            return ReplayResult.Repeated;
+        if (FindLeader(suspect) is null)
+        {
+            if (await ReplayAsync(suspect, stop) is not ReplayResult.Repeated and var result)
+                return result;
+            progress($"Shrinking: {suspect.Symptom}");
+            _leaders.Add(await ShrinkAsync(suspect, stop));
+            Report(_leaders[^1]);
+        }
+
+        if (suspect.Actual.IsLost || _failures >= MaxFailures || IsRecurrence(suspect))
+            return ReplayResult.Repeated;
+        var shrunk = await ShrinkAsync(suspect with { Sought = suspect.Changes }, stop);
+        if (IsCovered(shrunk, _reported.FindAll(one => one.Explains(suspect) || one.Kind == suspect.Kind)))
+            return ReplayResult.Repeated;
+        var replay = await ReplayAsync(shrunk, stop);
+        if (replay == ReplayResult.Repeated)
+            Report(shrunk with { Like = FindLeader(shrunk)?.Cause });
+        else
+            _shrunk.Remove(shrunk);
+        return replay;
+    }
+
+    /// <summary>Adds the differences that two new clusters repeat.</summary>
+    public async Task<TwinReport> ConfirmAsync(TwinReport report, CancellationToken stop)
+    {
+        if (_reported.Count > 0)
+            progress($"Replaying on two new clusters; differences: {_reported.Count}");
+        await pair.RenewAsync();
+        var confirmed = new List<Suspect>();
+        foreach (var suspect in _reported.OrderByDescending(one => one.Opinion.Wrong is not null))
+        {
+            var same = confirmed.FindAll(one =>
+                (one.Writer ?? one.Kind, one.ApprovedCause) == (suspect.Writer ?? suspect.Kind, suspect.ApprovedCause));
+            if (IsCovered(suspect, same))
+                continue;
+            var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FinalLossReplays : FinalReplays, stop);
+            if (result == ReplayResult.Repeated)
+            {
+                var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
+                var difference = judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At));
+                report = report with { Differences = report.Differences.Add(difference) };
+                confirmed.Add(suspect);
+            }
+            else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
+            {
+                var doubt = $"{suspect.Cause}, repeatedly, but not on new clusters";
+                report = report with { Doubts = report.Doubts.Add(doubt) };
+            }
+            else
+            {
+                ledger.Dismiss(suspect, result);
+            }
+        }
+
+        return report;
+    }
+
+    /// <summary>Whether some examples show every field that a difference changes.</summary>
+    public static bool ShowFields(IEnumerable<Suspect> examples, Suspect suspect) =>
+        !suspect.Changes.Select(change => change.Field)
+            .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
+
+    /// <summary>Whether a shrunk difference needs no report, and no approval, beside those of similar ones.</summary>
+    private bool IsCovered(Suspect suspect, List<Suspect> similar)
+    {
+        if (suspect.Opinion.Fixes is { } id)
+            return similar.Exists(one => one.Opinion.Fixes == id);
+        if (suspect.Opinion.IsRejected)
+        {
+            return similar.Exists(one => one.Opinion.IsRejected && one.Kind == suspect.Kind && one.Explains(suspect)
+                && (one.Opinion.Wrong is not null || suspect.Opinion.Wrong is null)
+                && one.Changes.IsSupersetOf(suspect.Changes));
+        }
+
+        // No referee knows some commands, through which a confirmed correction shows too.
+        var confirmed = _shrunk.FindAll(one => one.Opinion.ConfirmedBy is not null && one.SharesTrigger(suspect));
+        var changes = similar.FindAll(one => one.Opinion.Fixes is null);
+        return confirmed.Exists(one => one.Opinion.Fixes is not null)
+            || (changes.Count > 0 && (confirmed.Count > 0 || ShowFields(changes, suspect)));
+    }
+
+    /// <summary>Shrinking each of thousands of equal differences would take all the time.</summary>
+    private bool IsRecurrence(Suspect suspect)
+    {
+        if (suspect.Symptom == Trial.Reworded)
+            return ShowFields(_reported.Where(one => one.Kind == suspect.Kind), suspect);
+        var earlier = _shrunk.FindAll(one => one.RecursIn(suspect));
+        return earlier.Count > 0 && (earlier.Exists(one => one.Opinion.IsRejected)
+            || suspect.Trial.Findings.First() < suspect.At
+            || !ModelOpinion.Ask(suspect, judge.Known, judge.Listed).IsRejected);
+    }
+
+    private Suspect? FindLeader(Suspect suspect) => _leaders.Find(one => one.Explains(suspect))
+        ?? _leaders.Where(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
+            .ElementAtOrDefault(MaxCausesPerSymptom - 1);
+
+    private void Report(Suspect suspect)
+    {
+        _reported.Add(suspect);
+        _failures += judge.Fails(judge.Describe(suspect, again: null)) ? 1 : 0;
+    }
+
+    private async Task<ReplayResult> ReplayAsync(Suspect suspect, CancellationToken stop)
+    {
+        var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FirstLossReplays : FirstReplays, stop);
+        if (result != ReplayResult.Repeated)
+            ledger.Dismiss(suspect, result);
+        return result;
+    }
+
+    private async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
+    {
+        var shrunk = await pair.ShrinkAsync(suspect, stop);
+        if (!shrunk.Actual.IsLost)
+            shrunk = shrunk with { Writer = await pair.FindWriterAsync(shrunk, _leaders, stop) };
+        var opinion = await judge.AskAsync(shrunk, stop);
+        if (opinion is { ConfirmedBy: not null, Fixes: null })
+            opinion = opinion with { Fixes = await _fixes.FindAsync(shrunk, stop) };
+        _shrunk.Add(shrunk with { Opinion = opinion });
+        return _shrunk[^1];
+    }
+}
