@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.S3;
@@ -10,7 +11,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>Writes recorded requests for <c>redis-cli</c> or the AWS CLI.</summary>
+/// <summary>Writes recorded requests for <c>redis-cli</c> or the AWS CLI, or as rows for <c>repro</c>.</summary>
 internal static class ReplayText
 {
     public static IEnumerable<string> Format(string protocol, MixedWorkload workload, List<RecordedRequest> requests)
@@ -37,6 +38,35 @@ internal static class ReplayText
         return lines;
     }
 
+    /// <summary>The rows have <c>${ns}</c> in place of the run's names, and refer to their own receipts.</summary>
+    public static List<string> ListRows(string protocol, MixedWorkload workload, List<RecordedRequest> requests)
+    {
+        var setup = (workload as ServiceWorkload)?.FindSetup(ServiceSteps.Parse(requests[0].Step));
+        var (rows, receipts) = (new List<string>(), new List<string>());
+        if (setup is not null)
+            rows.Add(RowWriter.Format(protocol, [[Convert(protocol, setup)]]));
+        foreach (var wave in RecordedRequest.Group(requests))
+        {
+            var isSequence = wave is [[{ Operation.Function: RedisHistory.Sequence }, ..]];
+            foreach (var sides in isSequence ? wave[0].ConvertAll<List<List<RecordedRequest>>>(one => [[one]]) : [wave])
+            {
+                rows.Add(RowWriter.Format(protocol, sides.Select(side => side.ConvertAll(ConvertAny))));
+                receipts.AddRange(sides.SelectMany(side => RequestReplay.ListReceipts(side[0].Step)));
+            }
+        }
+
+        var stem = RequestReplay.Stem.Match(requests[0].Operation.Key!).Value;
+        var shared = $"\"{setup?.ParseJson()["TableName"] ?? S3Api.Bucket}";
+        return rows.ConvertAll(row => RequestReplay.Stem.Replace(row, one => one.Value == stem ? "${ns}" : one.Value)
+            .Replace(shared, "\"${ns}-all", StringComparison.Ordinal));
+
+        Request ConvertAny(RecordedRequest one) => protocol == RequestTable.Redis
+            ? ConvertRedis(one)
+            : Convert(protocol, ServiceSteps.Parse(one.Step), old => receipts.LastIndexOf(old.Value) is >= 0 and var at
+                ? $"${{reply:ReceiptHandle:{Math.Min(9, receipts.Count - at)}}}"
+                : old.Value);
+    }
+
     private static Request ConvertRedis(RecordedRequest request)
     {
         var words = request.Step.Items!.Value[1..^1]
@@ -53,16 +83,22 @@ internal static class ReplayText
     }
 
     /// <summary>Fills in what a history abbreviates.</summary>
-    private static Request Convert(string protocol, Request request)
+    /// <param name="nameReceipt">Null if the reader pastes receipts and queues.</param>
+    private static Request Convert(string protocol, Request request, MatchEvaluator? nameReceipt = null)
     {
         var body = request.ParseJson();
         if (protocol == RequestTable.S3)
             CompleteS3(body);
         else if (body.Remove(Paging.PageSize, out var size))
             body["Limit"] = size;
-        if (body.ContainsKey("QueueUrl"))
-            body["QueueUrl"] = "PASTE-QueueUrl-HERE";
-        var json = RequestReplay.Receipt.Replace(ServiceHistory.Format(body).Text!, "PASTE-ReceiptHandle-HERE");
+        if (body["QueueUrl"] is { } queue)
+        {
+            var name = $"{queue}".EndsWith(".fifo", StringComparison.Ordinal) ? $"{queue}" : $"{queue}.fifo";
+            body["QueueUrl"] = nameReceipt is null ? "PASTE-QueueUrl-HERE" : $"http://localhost/123456789012/{name}";
+        }
+
+        var json = RequestReplay.Receipt.Replace(
+            ServiceHistory.Format(body).Text!, nameReceipt ?? (_ => "PASTE-ReceiptHandle-HERE"));
         return new Request(request.Operation, json);
     }
 

@@ -19,7 +19,7 @@ internal sealed partial class RequestReplay(Func<IClient> connect, TimeProvider 
 
     /// <summary>A workload's letter and a number, with which the names of a group of keys begin.</summary>
     [GeneratedRegex("(?<![A-Za-z0-9])[a-z][0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex Stem { get; }
+    public static partial Regex Stem { get; }
 
     /// <summary>The receipts that an SQS request got.</summary>
     public static IEnumerable<string> ListReceipts(OperationValue step) =>

@@ -58,7 +58,9 @@ internal static class RequestSearch
         foreach (var line in lines.Take(MaxLines))
             await output.WriteLineAsync($"  {PrintableText.Of(TextLayout.Shorten(line, MaxWidth))}");
         await output.WriteLineAsync(PrintableText.Of(TextLayout.Shorten(proof.Message, MaxWidth)));
-        await output.WriteLineAsync($"All {lines.Count} lines in full: {path}\n");
+        await output.WriteLineAsync($"All {lines.Count} lines in full: {path}");
+        var test = await ShrunkTest.WriteAsync(order, protocol, ReplayText.ListRows(protocol, part, fewest), stop);
+        await output.WriteLineAsync($"{PrintableText.Of(test)}\n");
         return true;
     }
 
