@@ -124,7 +124,7 @@ internal sealed class DifferenceJudge
 
     /// <summary>A pattern that needs a proof from the disk is too wide without it.</summary>
     private static bool Lists(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
-        || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Signature.Contains(FormatSignature(exit))
+        || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Lists(FormatSignature(exit))
             || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
 
     /// <summary>A listed bug that strikes by chance must not fail a change, even without its proof.</summary>

@@ -35,6 +35,7 @@ internal sealed class KnownExitTests
 
     [TestCase("runtime error: makeslice: cap out of range", "adapter.(*luaScriptContext).cmdZPopMin", "U-97")]
     [TestCase("runtime error: makeslice: cap out of range", "adapter.(*luaScriptContext).cmdLPop", null)]
+    [TestCase("runtime error: slice bounds out of range [:-1]", "adapter.(*luaScriptContext).cmdZPopMin", "U-97")]
     [TestCase("removed all voters", "internal/raftengine/etcd.(*Engine).applyConfChangeCommitted", "U-80")]
     public void A_recorded_panic_is_listed(string message, string function, string? issue) => Assert.That(
         Find(2, $"panic: {message}", "goroutine 9 [running]:", $"github.com/bootjp/elastickv/{function}(0x1)",
