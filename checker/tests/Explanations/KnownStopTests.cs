@@ -1,3 +1,4 @@
+using System.Text;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
@@ -59,6 +60,27 @@ public sealed class KnownStopTests
         Refused().Explain(Stop with { Proof = StopProof.NoRegistryRow })
             .Remaining[^1].NotTested.Select(item => item.Name),
         Is.EqualTo(["the stop of n1"]));
+
+    [TestCase(0UL, 20, "new")]
+    [TestCase(9999UL, 20, "known")]
+    [TestCase(9999UL, 11, "new")]
+    public void The_sidecar_that_a_repair_replaced_is_evidence_too(ulong snapshot, int start, string labels)
+    {
+        var kept = new SidecarKept(Encoding.UTF8.GetString(Upstream.Sidecar), snapshot);
+        var sketch = Refused().Event(12, RunEventKind.Note, SidecarKept.Note, "n1", kept).Start(start, "n1");
+
+        Assert.That(sketch.Explain(Stop with { Proof = StopProof.SidecarBehindSnapshot }).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(StartReason.Restart, "n1", "known")]
+    [TestCase(StartReason.Restart, "n2", "known new")]
+    [TestCase(StartReason.Newcomer, "n2", "known")]
+    public void A_start_refutes_a_stop_only_if_the_node_then_ran_on_the_same_files(
+        string reason, string next, string labels) =>
+        Assert.That(
+            Refused().Start(11, "n1", reason).Refuse(40, next, Error).Explain(Stop with { Proof = StopProof.EmptyLog })
+                .Labels(),
+            Is.EqualTo(labels));
 
     [TestCase(150, "known")]
     [TestCase(151, "new")]

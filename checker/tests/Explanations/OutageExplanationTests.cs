@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations;
 
@@ -40,6 +41,49 @@ public sealed class OutageExplanationTests
         var other = Halt with { Signature = ["node-down: the log is corrupt"] };
 
         Assert.That(sketch.Refuse(60, node, "the log is corrupt").Explain(Halt, other).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase(2, "known new")]
+    [TestCase(9, "known")]
+    [TestCase(70, "known new")]
+    public void It_may_also_refuse_a_sidecar_that_the_suite_rebuilt_meanwhile(int time, string labels) => Assert.That(
+        new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(3, "n2", "already bootstrapped")
+            .Event(time, RunEventKind.Note, RunNote.SidecarRebuilt, "n2").Refuse(60, "n2", "bad sidecar").Explain(Halt)
+            .Labels(),
+        Is.EqualTo(labels));
+
+    /// <summary>n2 stops at 3 s, starts at 20 s, stops again, and starts at 40 s.</summary>
+    [TestCase("sidecar-behind", "n2", 9, 25, 50, "known")]
+    [TestCase("sidecar-behind", "n2", 22, 25, 50, "known new")]
+    [TestCase("sidecar-behind", "n2", 9, 31, 50, "known new")]
+    [TestCase("unavailable", "n2", 26, 25, 50, "known")]
+    [TestCase("unavailable", "n1", 9, 25, 50, "known new")]
+    [TestCase("nonce-reused", "n2", 9, 25, 50, "known new")]
+    [TestCase("not-live", "n2", 60, 25, 50, "known new")]
+    [TestCase("not-live", "n2", 60, 25, 10, "known")]
+    public void Only_its_absence_follows_from_a_stop(
+        string kind, string node, int time, int again, int healed, string labels)
+    {
+        var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(3, "n2", "already bootstrapped")
+            .Start(20, "n2")
+            .Exit(again, "n2", "already bootstrapped").Start(40, "n2").Event(healed, RunEventKind.Healed, "healed");
+        var found = new Reporting(new Finding(kind, "") { Node = node, Time = RunSketch.At(time) });
+
+        Assert.That(Explaining.Explain(sketch.Run, new("K-1", "K-1", [Halt]), found).Labels(), Is.EqualTo(labels));
+    }
+
+    [TestCase("no primary", "no reason to say \"no-leader\" then; \"means\"")]
+    [TestCase("primary (n1)", "is a regular expression")]
+    [TestCase("no master", "no master does not match: no primary (n1)")]
+    public void A_reworded_error_that_does_not_help_says_why(string pattern, string reason)
+    {
+        var entry = new LawfulErrorExplanation(pattern, ErrorMeaning.NoLeader);
+        var run = new RunSketch().Elect(1, "n1").Calls(2, 3, "n1", "write")
+            .Calls(30, 45, "n1", "write", "no primary (n1)").Run;
+
+        var verdict = Explaining.Explain(run with { LawfulErrors = [entry.Row] }, new("K-1", "K-1", [entry]));
+
+        Assert.That(verdict.Issues.Single().Declined, Has.One.Contains(reason));
     }
 
     [TestCase(1, "known new")]

@@ -24,6 +24,10 @@ internal sealed partial class LoggedRun
 
     public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
 
+    public List<string> Gaps { get; } = [];
+
+    public List<DiskImage> Disks { get; } = [];
+
     public List<LoggedRequest> Log => Groups[0].Requests;
 
     /// <summary>The entries, rows and operations of a few keys in a run of elastickv d9a031d.</summary>
@@ -126,6 +130,7 @@ internal sealed partial class LoggedRun
     public LoggedRun During(RunSketch events)
     {
         Timeline.AddRange(events.Run.Timeline);
+        Disks.AddRange(events.Run.Disks);
         return this;
     }
 
@@ -162,7 +167,7 @@ internal sealed partial class LoggedRun
     public static ModelChecker CreateChecker(string model) =>
         new(model, model) { Initial = model == "bank-balances" ? 100 : OperationValue.Nil };
 
-    /// <summary>A run without disks, whose replay is that of <see cref="Groups"/>.</summary>
+    /// <summary>A run whose replay is that of <see cref="Groups"/>.</summary>
     public RunRecord ToRecord()
     {
         var canaries =
@@ -179,8 +184,9 @@ internal sealed partial class LoggedRun
             Timeline = [.. Timeline],
             Nodes = ["n1", "n2"],
             RequestOf = RequestOf,
+            Disks = [.. Disks],
         };
-        Derived.From(run, inputs: null, () => new LogReplay(Groups.ConvertAll(Replay), []));
+        Derived.From(run, inputs: null, () => new LogReplay(Groups.ConvertAll(Replay), Gaps));
         return run;
     }
 
@@ -207,7 +213,8 @@ internal sealed partial class LoggedRun
     {
         group.Requests.ForEach(request => request.Written.Clear());
         var rows = group.Store
-            ?? group.Requests.Where(request => request is { PreviousCommit: 0, Phase: not RequestPhase.Prepare })
+            ?? group.Requests.Where(
+                request => request is { PreviousCommit: 0, Phase: RequestPhase.OnePhase or RequestPhase.Commit })
             .SelectMany(request => request.Rows, (request, row) => new Stored(row, request.Commit))
             .DistinctBy(stored => (stored.Row.Key, stored.Timestamp));
         var store = new GroupStore("n1", ulong.MaxValue, 0, [.. rows.Select(stored => (stored.Row, stored.Timestamp))]);

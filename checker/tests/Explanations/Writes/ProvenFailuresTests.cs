@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Replay;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Tests.Causes;
 
 namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 
@@ -52,6 +53,36 @@ public sealed class ProvenFailuresTests
         run = isAcknowledged ? run.Calls("write o1 CNRYa") : run.Fails("write o1 CNRYa", "internal error");
 
         return run.Fails($"read {key} nil", error).ExcusesLastFailure(new DestroyedObjectsExplanation());
+    }
+
+    [TestCase("o1", false, ExpectedResult = true)]
+    [TestCase("o2", false, ExpectedResult = false)]
+    [TestCase("o1", true, ExpectedResult = false)]
+    public bool Without_a_log_a_missing_chunk_is_excused_but_not_tested(string logged, bool isReplaced)
+    {
+        var run = new LoggedRun { RequestOf = call => Sends(call, call.Function == "read" ? "GetObject" : "PutObject") }
+            .Calls("write o1 CNRYc").Fails("write o1 CNRYa", "internal error")
+            .Calls(isReplaced ? "write o1 CNRYb" : "read o1 nil")
+            .Fails("read o1 nil", NoBody);
+        var context = LoseLog(run, $"read chunk failed object_key={logged} err=not found").CreateContext(Locks);
+        context.Apply(new DestroyedObjectsExplanation());
+
+        Assert.That(context.Outcome.Declined, Is.EqualTo(run.Gaps));
+        return context.Evidence.NotTested.Exists(
+            gap => gap.Name == "the loss of o1" && gap.Why.Contains("like K-1", StringComparison.Ordinal));
+    }
+
+    [TestCase("k", "deadline exceeded", ExpectedResult = true)]
+    [TestCase("m", "deadline exceeded", ExpectedResult = false)]
+    [TestCase("m", "txn locked", ExpectedResult = true)]
+    public bool Without_a_log_the_node_names_the_locked_key(string key, string error) =>
+        LoseLog(Locked(), "retry limit exceeded: key: k: txn locked").Fails($"read {key} nil", error)
+            .ExcusesLastFailure(Locks);
+
+    private static LoggedRun LoseLog(LoggedRun run, string line)
+    {
+        run.Gaps.Add("no log");
+        return run.During(new RunSketch().Log("n1", "2026/01/01 00:00:00 ready", $"2026/01/01 00:00:09 {line}"));
     }
 
     private static ClientRequest Sends(Operation call, string name) =>
