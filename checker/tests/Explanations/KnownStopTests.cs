@@ -61,6 +61,12 @@ public sealed class KnownStopTests
             .Remaining[^1].NotTested.Select(item => item.Name),
         Is.EqualTo(["the stop of n1"]));
 
+    [TestCase("node-down: panic: index out of range in kv.f", ExpectedResult = true)]
+    [TestCase("node-down: panic: index out of range in rawkv.f", ExpectedResult = false)]
+    [TestCase("node-down: data race in kv.f", ExpectedResult = false)]
+    public bool A_function_stands_only_for_its_own_panics(string signature) =>
+        new NodeDownExplanation { PanicIn = ["kv.e", "kv.f"] }.Lists(signature);
+
     [TestCase(0UL, 20, "new")]
     [TestCase(9999UL, 20, "known")]
     [TestCase(9999UL, 11, "new")]

@@ -75,8 +75,8 @@ public sealed class RuleTests
                 one => $"{one.Access}: {one.Decided} decided, {one.Loose} loosely, {one.Excused} excused"),
             .. listed.NotTested.Concat(unproven.NotTested).Where(gap => gap.Name != "elections")
                 .Select(gap => $"not tested: {gap.Name}: {gap.Why}"),
-            .. new[] { listed, unproven }.Select(verdict => verdict.Issues[0]).Select(
-                issue => $"{issue.Triggers} triggers, signs: {issue.HasSigns}. {issue.Declined.FirstOrDefault()}".TrimEnd()),
+            .. new[] { listed, unproven }.Select(verdict => verdict.Issues[0]).Select(issue =>
+                $"{issue.Triggers} triggers, signs: {issue.HasSigns}. {issue.Declined.FirstOrDefault()}".TrimEnd()),
             .. (rule.IsSlow ? [] : RunEdits.All(rule)).GroupBy(
                 edit => Summarize(rule.Check(edit.Run, [rule.Entry])),
                 (outcome, edits) => $"{string.Join(' ', edits.Select(edit => edit.Name))} => {outcome}",

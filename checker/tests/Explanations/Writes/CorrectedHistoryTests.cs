@@ -20,6 +20,8 @@ public sealed class CorrectedHistoryTests
         ["object without a canary"] = run => Put(run.Race([Head("a", "1")], [Head("a", "CNRYb")])),
         ["objects half undone"] = run => Put(run.Entry(1, 2, Head("a", "CNRYc")).Calls("request j [[Put CNRYc x]]")
             .Race([Head("a", "CNRYa"), Head("b", "1")], [Head("a", "CNRYc CNRYb")])),
+        ["objects wholly undone"] = run => Put(run.Entry(1, 2, Head("a", "CNRYc")).Calls("request j [[Put CNRYc x]]")
+            .Race([Head("a", "CNRYa")], [Head("a", "CNRYc CNRYb")])),
         ["object skipped"] = run => Put(run.Entry(1, 2, Head("a", "CNRYa")).Entry(1, 2, Head("a", "CNRYb"))),
         ["objects torn"] = run => Put(Tear(run, [Head("a", "CNRYa")], Head("b", "CNRYb"))),
         ["object not torn"] = run => Put(Tear(run, ["!s3|blob|x=1"], Head("b", "CNRYb"))),
@@ -63,13 +65,16 @@ public sealed class CorrectedHistoryTests
         var acknowledged =
             context.Run with { Canaries = [.. context.Run.Canaries.Select(one => one with { Acked = true })] };
         var corrected = context.History.ApplyTo(acknowledged);
+        var open = corrected.Canaries.Where(one => !one.Acked).Select(one => one.Operation);
         string[] lines =
         [
             .. Attempt.Pair(corrected.History, ClientRequest.Of).Select(one =>
-                $"{one.Invocation.Index}-{one.Completion.Index} {one.Completion.Type} {one.Command} {one.Completion.Value}"),
-            $"unacknowledged [{string.Join(' ', corrected.Canaries.Where(one => !one.Acked).Select(one => one.Operation))}]",
+                $"{one.Invocation.Index}-{one.Completion.Index} "
+                + $"{one.Completion.Type} {one.Command} {one.Completion.Value}"),
+            $"unacknowledged [{string.Join(' ', open)}]",
             $"edited [{string.Join(' ', context.History.FindEditedKeys(context.Evidence.Attempts))}]",
-            $"{context.Outcome.Triggers} triggers, sign: {context.HasSign}, [{string.Join(", ", context.Outcome.Excused)}]",
+            $"{context.Outcome.Triggers} triggers, sign: {context.HasSign}, "
+                + $"[{string.Join(", ", context.Outcome.Excused)}]",
             .. context.Outcome.Declined,
         ];
 

@@ -34,6 +34,7 @@ public sealed class StoredValueTests
         ("damaged: string [v] and set [a] with the length 0", [Member("k", "a"), Text("k", "v")]),
         ("damaged: list [a] with stray rows", [.. Push("k", 0, "a"), Item("k", 1, "b"), Item("k", -1, "c")]),
         ("stream [5-2]", [$"!stream|meta|{Stream}={Number(0)}{Number(5)}{Number(2)}"]),
+        ("stream [5-2] with a TTL", [$"!stream|meta|{Stream}={Number(0)}{Number(5)}{Number(2)}{Number(Date)}"]),
         ("stream [6-2]", [$"!stream|meta|{Stream}={Number(6)}{Number(2)}{Number(0)}"]),
         ("stream [5-2 [5-2 [f v]]]",
         [
