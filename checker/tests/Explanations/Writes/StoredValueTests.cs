@@ -1,5 +1,6 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;

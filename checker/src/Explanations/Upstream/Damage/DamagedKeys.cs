@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Explanations.Steps;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;

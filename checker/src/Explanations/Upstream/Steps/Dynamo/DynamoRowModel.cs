@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Services;
 using Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.Inventories;

@@ -1,6 +1,7 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 

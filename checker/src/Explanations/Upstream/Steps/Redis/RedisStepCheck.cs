@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Consistency.Specifications;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;

@@ -1,5 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis;
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
+using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 

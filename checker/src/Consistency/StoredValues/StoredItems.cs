@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>Reads DynamoDB items and tables as elastickv stores them (proto/dynamodb_internal.proto).</summary>
 internal static class StoredItems

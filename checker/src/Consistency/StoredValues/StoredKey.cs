@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Histories;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>What the rows of one Redis key mean to the model.</summary>
 internal sealed class StoredKey

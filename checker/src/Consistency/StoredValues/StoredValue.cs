@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>What the rows of one type hold under a Redis key.</summary>
 /// <param name="Entry">The value, without its deadline.</param>

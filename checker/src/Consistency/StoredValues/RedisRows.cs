@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Formats.Rows;
 using Elastickv.Jepsen.Checker.Histories;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>Reads the rows of one Redis key, as elastickv and the reference node lay them out.</summary>
 internal sealed class RedisRows

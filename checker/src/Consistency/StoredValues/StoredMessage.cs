@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
-namespace Elastickv.Jepsen.Checker.Explanations.Steps;
+namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 /// <summary>A protobuf message in a row.</summary>
 internal sealed class StoredMessage
