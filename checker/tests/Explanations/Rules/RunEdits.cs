@@ -25,7 +25,7 @@ internal static partial class RunEdits
     {
         var edits = EditReplies(run, "invented", Falsify).ToList();
         var added = new RunSketch();
-        added.Call((run.History.LastOrDefault()?.Time ?? 0) / 1e9, "n1", "read", "o1", value: "77");
+        added.Call((run.History.Max(one => (long?)one.Time) ?? 0) / 1e9, "n1", "read", "o1", value: "77");
         var read = added.Run.History.Select(one => one with { Index = one.Index + run.History.Count, Process = 9999 });
         return edits.Count > 0 ? edits
             : [("invented", KeepLog(run, run with { History = new([.. run.History, .. read]) }))];

@@ -11,7 +11,6 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 using Elastickv.Jepsen.Checker.Formats.Wal;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Runs;
-using Elastickv.Jepsen.Checker.Runs.Requests;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;

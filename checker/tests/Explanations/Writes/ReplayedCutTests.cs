@@ -20,8 +20,10 @@ public sealed class ReplayedCutTests
     {
         var evidence = LoggedRun.Read(cut).CreateContext(new WrongStepsExplanation()).Evidence;
         var (log, clock) = (CommitIndex.Of(evidence), new NodeClock(LogProofs.Read(evidence), long.MaxValue));
+
+        // With some symptoms listed, then all triggers, then every name.
         var lines =
-            from listed in new[] { "nothing", "triggered", " " }
+            from listed in new[] { ": nothing is", "triggered", " " }
             from calls in CallTable.Pair(evidence.Run.History).GroupBy(call => call.Key!, StringComparer.Ordinal)
             let model = new RedisRowModel(calls, clock, long.MaxValue)
             let commits = new KeyCommits(log, model, log.CommitsOf(calls.Key)!)
