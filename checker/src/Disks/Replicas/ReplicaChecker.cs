@@ -28,6 +28,12 @@ public sealed class ReplicaChecker : IChecker
         return notes.Result();
     }
 
+    /// <summary>The snapshots of each index, and the stores of the last capture.</summary>
+    private static IEnumerable<IGrouping<string,
+    ReplicaState>> GroupComparable(List<ReplicaState> states, string last) =>
+        states.Where(state => state.IsSnapshot || state.Label == last).OrderBy(state => !state.IsSnapshot)
+            .GroupBy(state => state.IsSnapshot ? $"snapshot {state.Index}" : "store", StringComparer.Ordinal);
+
     private static void Compare(
         RaftGroup raftGroup,
         DiskKeys keys,
@@ -44,10 +50,8 @@ public sealed class ReplicaChecker : IChecker
             .ToList();
         notes.Count("states", states.Count);
         var last = run.Disks.IsEmpty ? "" : run.Disks[^1].Label;
-        var groups = states.Where(state => state.IsSnapshot).GroupBy(state => $"snapshot {state.Index}", StringComparer.Ordinal)
-            .Concat(states.Where(state => !state.IsSnapshot && state.Label == last).GroupBy(_ => "store", StringComparer.Ordinal));
         var different = new HashSet<UInt128>();
-        foreach (var group in groups)
+        foreach (var group in GroupComparable(states, last))
         {
             // The same snapshot of the same node may stand on several captures.
             var replicas = group.DistinctBy(state => state.Node).ToList();
