@@ -96,7 +96,7 @@ internal static class InventoryReader
             && size is >= 0 and <= InventoryLine.MostMetadataBytes
             ? size
             : throw new FormatException(
-                $"\"max-bytes\" must be a whole number up to {InventoryLine.MostMetadataBytes}: more is not metadata");
+                $"\"max-bytes\" must be plain digits, up to {InventoryLine.MostMetadataBytes}: more is not metadata");
 
     private static ImmutableArray<int> ReadSizes(ref Utf8JsonReader reader)
     {
