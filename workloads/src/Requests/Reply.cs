@@ -31,14 +31,14 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     /// <summary>Whether the error is the suite's own, such as for a node that is down.</summary>
     public bool IsUnsent => IsError && Raw![ReplyJson.Error] switch
     {
-        JsonObject error => $"{error["Code"]}" == "NotSent",
+        JsonObject error => $"{error[nameof(Code)]}" == "NotSent",
         var text => $"{text}".StartsWith("not sent: ", StringComparison.Ordinal),
     };
 
     /// <summary>The code of an error, or nothing if it has none.</summary>
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
-        JsonObject error => $"{error["__type"] ?? error["Code"]}".Split('#')[^1],
+        JsonObject error => $"{error["__type"] ?? error[nameof(Code)]}".Split('#')[^1],
         var text => string.Concat($"{text}".TakeWhile(char.IsAsciiLetterUpper)),
     };
 

@@ -86,15 +86,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ParseResult parsed, CancellationToken stop, Action<CampaignOrder>? validate = null)
     {
         var shard = ReadShard(parsed.GetRequiredValue(_shard));
-        var runShard = shard with { Count = CampaignOrder.CountRunShards(shard, parsed.GetValue(_separate)) };
-        if (runShard.Count < 1)
-            throw new BadInputException("--separate needs three or more shards: add --shard 1/3, 2/3 or 3/3.");
+        var runShard = ReadRunShard(parsed, shard);
         var archive = _archive.Read(parsed);
-        var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
-            ? await NightlyAsync(parsed, archive, shard, stop)
-            : Source(parsed);
-        source = _scenarios.AddTo(
-            source, parsed, source.Name == CampaignCatalogue.Nightly ? parsed.GetValue(_seed) ?? Today() : 1);
+        var source = await ReadSourceAsync(parsed, archive, shard, stop);
         var jobs = CampaignJobs.Check(
             parsed.GetValue(_jobs)
             ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign), shard, Environment.ProcessorCount));
@@ -159,6 +153,21 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                 Store = parsed.GetRequiredValue(_store),
             };
         }
+    }
+
+    private Shard ReadRunShard(ParseResult parsed, Shard shard) =>
+        CampaignOrder.CountRunShards(shard, parsed.GetValue(_separate)) is > 0 and var count
+            ? shard with { Count = count }
+            : throw new BadInputException("--separate needs three or more shards: add --shard 1/3, 2/3 or 3/3.");
+
+    private async Task<CampaignSource> ReadSourceAsync(
+        ParseResult parsed, IArchive? archive, Shard shard, CancellationToken stop)
+    {
+        var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
+            ? await NightlyAsync(parsed, archive, shard, stop)
+            : Source(parsed);
+        return _scenarios.AddTo(
+            source, parsed, source.Name == CampaignCatalogue.Nightly ? parsed.GetValue(_seed) ?? Today() : 1);
     }
 
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>
