@@ -103,7 +103,7 @@ public sealed class RecordedAnswersTests
         Assert.That(
             found.Where(
                 one => !one.IsDoubt).Select(one => $"node-down: {one.Variant}").Distinct(StringComparer.Ordinal),
-            Is.EquivalentTo(issue.Explanations.OfType<NodeDownExplanation>().Single().Signature));
+            Is.EquivalentTo(issue.Explanations.OfType<NodeDownExplanation>().SelectMany(down => down.Signature)));
     }
 
     [Test]
