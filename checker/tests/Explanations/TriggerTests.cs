@@ -78,9 +78,10 @@ public sealed class TriggerTests
             Steps = signature == "not-linearizable" ? ["a step"] : null,
         };
         var cause = new Cause("", "", new Finding("", ""), count) { Parts = [part] };
-        var seen =
-            new CauseOccurrence(cause,
-                sketch.Run.Timeline) { AllParts = [part, part with { Checker = "d" }, part with { Signature = "s" }] };
+        var seen = new CauseOccurrence(cause, sketch.Run.Timeline)
+        {
+            AllParts = [part, part with { Checker = "d" }, part with { Signature = "s" }],
+        };
 
         return ExplanationDraft.Create([seen], _ => bounds).SingleOrDefault() switch
         {

@@ -37,8 +37,12 @@ internal sealed record Rule(
         var known = lawful.IsEmpty ? run : RunEdits.KeepLog(run, run with { LawfulErrors = lawful });
         var first = Checkers.Select((_, place) => Derived.From(known, place, () => Ask(place, known)))
             .Select(result => failsAgain ? result with { IsSample = true } : result);
-        return new SecondCheck(known,
-            Ask) { RequestOf = run.RequestOf ?? ClientRequest.Of, Workloads = [new("workload", run.History)] }.Apply(
+        var second = new SecondCheck(known, Ask)
+        {
+            RequestOf = run.RequestOf ?? ClientRequest.Of,
+            Workloads = [new("workload", run.History)],
+        };
+        return second.Apply(
             new RunVerdict([.. first]),
             [new("K-1", "K-1", [.. entries]) { IsProvoked = true }, new("K-2", "K-2", Beside)],
             CancellationToken.None);

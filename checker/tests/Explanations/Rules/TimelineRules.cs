@@ -126,8 +126,10 @@ internal static class TimelineRules
             Proof = proof,
             When = new(TriggerEvent.Start) { Seconds = 5 },
         },
-        hasProof => new RunSketch().Refuse(10, "n1", Refusal).Event(11, RunEventKind.Capture, "stop", "n1").Run
-            with { Disks = [capture(hasProof) with { Label = "stop" }] },
+        hasProof => new RunSketch().Refuse(10, "n1", Refusal).Event(11, RunEventKind.Capture, "stop", "n1").Run with
+        {
+            Disks = [capture(hasProof) with { Label = "stop" }],
+        },
         new RefusalChecker());
 
     private static DiskImage WithLog(ForgedWal wal) =>
@@ -175,8 +177,8 @@ internal static class TimelineRules
     {
         ForgedEntry[] log = [Put(2), Put(3), Put(4)];
         var line = $"INFO: newRaft 1 [term: 2, commit: 3, applied: {applied}, lastindex: 3]";
-        return Sketch.Run(Node("n1", 2, 3, 4), Node("n2", 2, 4)
-            .WithFile("node.log", Encoding.UTF8.GetBytes(line))) with { Nodes = ["n1", "n2"] };
+        var behind = Node("n2", 2, 4).WithFile("node.log", Encoding.UTF8.GetBytes(line));
+        return Sketch.Run(Node("n1", 2, 3, 4), behind) with { Nodes = ["n1", "n2"] };
 
         ForgedEntry Put(byte index) => Sketch.Entry(index,
         [

@@ -15,10 +15,10 @@ public sealed class KeptVerdictTests
         var leak = new Finding("canary-leak", "a value is in cleartext");
         var stored =
             new RunVerdict([new("scan", Verdict.Invalid, [leak], ImmutableSortedDictionary<string, long>.Empty)])
-        {
-            Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
-            Issues = [new("U-08") { Excused = [new(Count: 1, Total: 9, Unit: "writes")] }],
-        };
+            {
+                Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
+                Issues = [new("U-08") { Excused = [new(Count: 1, Total: 9, Unit: "writes")] }],
+            };
         var issues = KnownIssueOptions.Combine([KnownIssueFile.Shipped]).Where(issue => issue.Id != dropped);
         var known = new KnownIssueChoice([.. issues], Accepts: true);
 
