@@ -49,7 +49,8 @@ public sealed class MachineExamination(string nodeBinary, string store)
 
     private Examination Binary() => File.Exists(nodeBinary)
         ? new Examination("node binary", Grade.Good, nodeBinary)
-        : new Examination("node binary", Grade.Missing, $"{nodeBinary} does not exist", "build it, or name another with --node-binary; make build builds the reference node");
+        : new Examination("node binary", Grade.Missing, $"{nodeBinary} does not exist",
+            "build it, or name another with --node-binary; make build builds the reference node");
 
     private static Examination Processors() => Environment.ProcessorCount >= 2
         ? new Examination("processors", Grade.Good, string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessorCount}"))

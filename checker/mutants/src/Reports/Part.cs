@@ -23,7 +23,8 @@ internal sealed record Part(string Area, int Population, IReadOnlyList<Mutant> D
     public static List<Part> Draw(IEnumerable<Mutant> mutants, string[] areas, int sample, int seed)
     {
         var shuffled = mutants.OrderBy(mutant => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed} {mutant.Id}")))).ToList();
-        return [.. (areas.Length > 0 ? areas : ["", .. Critical, "Explanations"]).Select(area => shuffled.FindAll(mutant => mutant.IsIn(area)) is { Count: > 0 } all
+        areas = areas.Length > 0 ? areas : ["", .. Critical, "Explanations"];
+        return [.. areas.Select(area => shuffled.FindAll(mutant => mutant.IsIn(area)) is { Count: > 0 } all
             ? new Part(area, all.Count, [.. all.Take(sample)])
             : throw new InvalidDataException($"checker/src/{area} has no mutant: name a folder or a file below checker/src, such as Disks/Nonces."))];
     }

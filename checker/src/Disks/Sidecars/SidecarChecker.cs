@@ -179,7 +179,9 @@ public sealed class SidecarChecker : IChecker
     private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
         return unread.Select(found => SidecarReader.FindLaterVersion(found.File) is { } version
-            ? About(found.Image, found.File, EvidenceKinds.SidecarVersion, $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}", "version") with
+            ? About(found.Image, found.File, EvidenceKinds.SidecarVersion,
+                $"the sidecar of {found.Image.Node} has a newer version than this suite can read: {found.Error}",
+                "version") with
             {
                 IsDoubt = true,
                 Addition = Versions.Suggest(Versions.Sidecar, version),

@@ -44,7 +44,8 @@ public sealed class SnapshotFile(DiskFile file)
         Span<byte> head = stackalloc byte[MagicSize];
         using var stream = file.Open();
         head = head[..stream.ReadAtLeast(head, MagicSize, throwOnEndOfStream: false)];
-        return head.StartsWith("EKVTHLC"u8) || head.StartsWith("EKVPBBL"u8) || head.StartsWith("EKVMVCC2"u8) || head.StartsWith("EKVSSTI1"u8);
+        return head.StartsWith("EKVTHLC"u8) || head.StartsWith("EKVPBBL"u8)
+            || head.StartsWith("EKVMVCC2"u8) || head.StartsWith("EKVSSTI1"u8);
     }
 
     /// <summary>The version of a snapshot of raw rows, if the inventory lacks it.</summary>

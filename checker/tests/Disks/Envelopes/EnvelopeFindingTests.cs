@@ -64,7 +64,9 @@ public sealed class EnvelopeFindingTests
     private static readonly (string Kind, string Message, Action<ForgedCluster> Spoil)[] Others =
     [
         ("row-illegal", @"the row of \x01\x02 on n2 is neither a versioned row nor known store metadata", cluster => Add(cluster, new ForgedRow([1, 2], [3]))),
-        ("row-illegal", "the row of _meta_min_retained_ts on n2 has the name of store metadata, but is not valid metadata", cluster => Add(cluster, new ForgedRow([.. "_meta_min_retained_ts"u8], [3]))),
+        ("row-illegal",
+            "the row of _meta_min_retained_ts on n2 has the name of store metadata, but is not valid metadata",
+            cluster => Add(cluster, new ForgedRow([.. "_meta_min_retained_ts"u8], [3]))),
         ("tombstone-body", "the row of !redis|str|k0055 on n2 is a tombstone with a body of 43 bytes", cluster => Row(cluster, Clear).Value[0] = 1),
         ("rebadged-row", "the row of !redis|str|k0225 on n2 is marked as cleartext, but holds a valid envelope: its state bits were cleared", cluster => Row(cluster).Value[0] = 0),
         ("sealed-too-early", "the row of !redis|str|early on n2 is encrypted in a snapshot at index 90, before the storage cutover (100)",

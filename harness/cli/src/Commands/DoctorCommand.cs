@@ -22,7 +22,9 @@ internal static class DoctorCommand
         {
             Description = "The node binary to look for. [default: the reference node]",
         };
-        var command = new Command("doctor", "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.") { store, binary };
+        const string Summary =
+            "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.";
+        var command = new Command("doctor", Summary) { store, binary };
         command.SetAction((parsed, stop) => ExamineAsync(
             parsed.GetValue(binary), parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output,
             stop));
