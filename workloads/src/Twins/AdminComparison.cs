@@ -29,6 +29,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     public bool SendsAll { get; init; }
 
+    /// <summary>Whether the restarts, and the starts without each flag, are compared even if the time is up.</summary>
+    public bool SendsStarts { get; init; }
+
     public AddedRows Added { get; init; } = new([]);
 
     public (LogKinds Baseline, LogKinds Candidate) Logs { get; init; } = (new(), new());
@@ -41,8 +44,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         var (done, reached) = (0, 0);
         foreach (var lifecycle in lifecycles)
         {
-            if (time.GetElapsedTime(began) >= (lifecycle.IsOptional ? duration : duration + MaxOvertime))
-                break;
+            var isDue = !lifecycle.IsOptional || SendsAll || (SendsStarts && lifecycle.Tier == SectionTier.More);
+            if (time.GetElapsedTime(began) >= (isDue ? duration + MaxOvertime : duration))
+                continue;
             Progress($"admin: cluster {++done} of {lifecycles.Count}, {lifecycle.Name}");
             var trial = await CompareAsync(lifecycle, stop);
             reached += lifecycle.IsOptional ? 0 : trial.Comparable;
@@ -59,7 +63,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             NotCompared = [.. _ledger.Omissions],
             Notes = [.. ListOddLines(minClusters: 2)],
         };
-        return Judge.AddExits(report, pair);
+        var stored = $"admin: the base's answers were stored for {pair.Recalled} of {done} clusters";
+        return Judge.AddExits(pair.Recalled > 0 ? report with { Notes = report.Notes.Add(stored) } : report, pair);
     }
 
     private static bool ChangesState(Reply reply) =>
@@ -95,7 +100,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     private async Task<Trial> CompareAsync(Lifecycle lifecycle, CancellationToken stop)
     {
-        var trial = await pair.SendAsync(lifecycle.Sequence, stop);
+        var trial = await pair.SendOrRecallAsync(lifecycle.Sequence, Logs, stop);
         var hasOddLines = !_oddLines.IsSupersetOf(ListOddLines(minClusters: 1));
         var isOpen = hasOddLines || ListSuspects(trial) is not [] || trial.Baseline[^1] is { IsLost: true, Exit: null };
         for (var count = 1; isOpen && count < MaxTrials; count++)

@@ -11,6 +11,11 @@ internal sealed partial class LogKinds
     /// <summary>How many clusters logged each kind.</summary>
     private readonly Dictionary<string, int> _clusters = new(StringComparer.Ordinal);
 
+    private List<string> _latest = [];
+
+    /// <summary>The kinds that the last cluster logged.</summary>
+    public string Latest => string.Join('\n', _latest);
+
     /// <summary>Lines that depend on timing: the Raft library's, Pebble's, and those about absent peers.</summary>
     [GeneratedRegex(@"^raft|\[JOB |outbound dispatch failed|attempt failed", RegexOptions.None, 60_000)]
     private static partial Regex Noise { get; }
@@ -26,14 +31,23 @@ internal sealed partial class LogKinds
     {
         var kinds = lines.Where(line => ErrorSignature.HasTimeStamp(line) || Level.IsMatch(line))
             .Where(line => !Noise.IsMatch(line)).Select(Classify).Distinct(StringComparer.Ordinal);
-        foreach (var kind in kinds.Where(kind => _clusters.Count < MaxKinds || _clusters.ContainsKey(kind)))
-            _clusters[kind] = _clusters.GetValueOrDefault(kind) + 1;
+        Count([.. kinds.Order(StringComparer.Ordinal)]);
     }
+
+    /// <summary>Counts a cluster that is known to have logged what the other build's last one did.</summary>
+    public void AddLatestOf(LogKinds other) => Count(other._latest);
 
     /// <summary>The kinds that so many clusters have logged, and none of the other build.</summary>
     public IEnumerable<string> Except(LogKinds other, int minClusters) => _clusters
         .Where(kind => kind.Value >= minClusters && !other._clusters.ContainsKey(kind.Key))
         .Select(kind => kind.Key).Order(StringComparer.Ordinal);
+
+    private void Count(List<string> kinds)
+    {
+        _latest = kinds;
+        foreach (var kind in kinds.Where(kind => _clusters.Count < MaxKinds || _clusters.ContainsKey(kind)))
+            _clusters[kind] = _clusters.GetValueOrDefault(kind) + 1;
+    }
 
     private static string Classify(string line)
     {

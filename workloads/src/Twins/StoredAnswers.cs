@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -14,7 +15,8 @@ internal sealed class StoredAnswers
 {
     private const int EntryBytes = 16, MaxEntries = 250_000;
 
-    private readonly Dictionary<long, long> _earlier = [], _added = [];
+    private readonly Dictionary<long, long> _earlier = [];
+    private readonly ConcurrentDictionary<long, long> _added = [];
 
     public static StoredAnswers Read(string path)
     {
@@ -35,14 +37,16 @@ internal sealed class StoredAnswers
 
     /// <summary>A number that stands for the sequence in the other calls.</summary>
     public static long Identify(RequestSequence sequence) => Hash(sequence.Requests
-        .Select(row => $"{row.Name} {row.Batch} {row.Connection} {row.Varies} {row.MayFail} {row.Arguments}")
+        .Select(row => $"{row.Name} {row.Batch} {row.Connection} {row.Port} {row.Varies} {row.MayFail} {row.Arguments}")
         .Prepend($"{sequence.Table.Protocol}{sequence.Route.Description} {sequence.Route.Ranges}"));
 
     public bool Has(long sequence) => _earlier.ContainsKey(sequence);
 
-    public bool Matches(long sequence, List<Reply> replies) => _earlier[sequence] == Hash(replies);
+    /// <param name="log">What the cluster logged meanwhile, if that is compared too.</param>
+    public bool Matches(long sequence, List<Reply> replies, string log = "") =>
+        _earlier[sequence] == Hash(replies, log);
 
-    public void Add(long sequence, List<Reply> replies) => _added[sequence] = Hash(replies);
+    public void Add(long sequence, List<Reply> replies, string log = "") => _added[sequence] = Hash(replies, log);
 
     /// <summary>Returns whether the answers are in the file.</summary>
     public bool TryWrite(string path)
@@ -67,7 +71,7 @@ internal sealed class StoredAnswers
         }
     }
 
-    private static long Hash(List<Reply> replies) => Hash(replies.Select(reply => reply.Text));
+    private static long Hash(List<Reply> replies, string log) => Hash(replies.Select(reply => reply.Text).Append(log));
 
     private static long Hash(IEnumerable<string> lines) =>
         BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))));

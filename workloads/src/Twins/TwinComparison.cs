@@ -39,6 +39,12 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     /// <summary>Whether the nightly sections and further borders are sent too.</summary>
     public bool SendsAll { get; init; }
 
+    /// <summary>
+    /// How many derived sequences are sent even if the time is up, and so all sections before them. A busy machine
+    /// then takes longer, and does not test less.
+    /// </summary>
+    public int MinDerived { get; init; }
+
     /// <summary>Whether it ends before its time once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
@@ -68,7 +74,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Count = Count,
         };
         (_began, _deadline) = (time.GetTimestamp(), duration + MaxOvertime);
-        await SendSectionsAsync(schedule, duration, stop);
+        await SendSectionsAsync(schedule, SendsAll ? _deadline : duration, stop);
         _comparer.ForgetLosses();
         if (Derives)
             await DeriveAsync(schedule, races, SendsAll ? _deadline : duration, stop);
@@ -89,18 +95,18 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         return Judge.AddExits(report, pair);
     }
 
-    private async Task SendSectionsAsync(TwinSchedule schedule, TimeSpan duration, CancellationToken stop)
+    private async Task SendSectionsAsync(TwinSchedule schedule, TimeSpan end, CancellationToken stop)
     {
         var core = schedule.ListCore();
         await SendAloneAsync(core, stop);
         await DiscardSlowedAsync(core);
         var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
-        await SendTogetherAsync("sequences of further sections", more, Derives ? _deadline : duration, stop);
+        await SendTogetherAsync("sequences of further sections", more, Derives ? _deadline : end, stop);
         foreach (var route in Derives ? schedule.ListRoutes(SendsAll ? NightlyBorders : 1, Settings) : [])
         {
             var highest = route.Setting is null ? SectionTier.More : SectionTier.Core;
             var all = schedule.DrawSections(SectionTier.Core, highest, route);
-            await SendTogetherAsync($"sequences{route.Description}", all, SendsAll ? _deadline : duration, stop);
+            await SendTogetherAsync($"sequences{route.Description}", all, end, stop);
             if (route.Nodes == 1)
                 await pair.DiscardAsync(route);
         }
@@ -112,7 +118,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var accepted = _accepted = [];
         await SendTogetherAsync(name: null, originals, end, stop);
         _accepted = null;
-        if (!HasTime(end))
+        if (!HasTime(Extend(end)))
         {
             Omit($"races, and {(accepted.Count == 0 ? "all" : "most")} derived sequences");
             return;
@@ -165,7 +171,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             Omit(sent == 0 ? $"all {name}" : $"{all.Count - sent} of {all.Count} {name}");
 
         // A candidate that keeps exiting would use up the overtime with restarts.
-        bool GoesOn() => HasTime(pair.CandidateExits.Any() && !SendsAll ? _deadline - MaxOvertime : end);
+        bool GoesOn() => HasTime(pair.CandidateExits.Any() && !SendsAll ? _deadline - MaxOvertime : Extend(end));
     }
 
     private async Task SendAloneAsync(List<RequestSequence> all, CancellationToken stop)
@@ -184,6 +190,8 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         foreach (var route in sent.Where(TwinSchedule.IsLarge).Select(one => one.Route).Distinct())
             await pair.DiscardAsync(route);
     }
+
+    private TimeSpan Extend(TimeSpan end) => !_repeats && _derived < MinDerived ? _deadline : end;
 
     /// <summary>Also shows the progress.</summary>
     private bool HasTime(TimeSpan end)

@@ -44,6 +44,35 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
+    /// For a sequence that starts its own cluster. If its answers are stored, the baseline gets it only after the
+    /// candidate has departed from them, or from the kinds of line that were logged.
+    /// </summary>
+    public async Task<Trial> SendOrRecallAsync(
+        RequestSequence sequence, (LogKinds Baseline, LogKinds Candidate) logs, CancellationToken stop)
+    {
+        var id = StoredAnswers.Identify(sequence);
+        if (Stored?.Has(id) != true)
+            return Keep(await SendAsync(sequence, stop));
+        var space = Placeholders.FormatNamespace(++_spaces);
+        var now = await candidate.SendAsync(sequence, space, stop);
+        var isStored = Stored.Matches(id, now, logs.Candidate.Latest);
+        if (isStored)
+            logs.Baseline.AddLatestOf(logs.Candidate);
+        Recalled += isStored ? 1 : 0;
+        var trial = new Trial(sequence, isStored ? now : await baseline.SendAsync(sequence, space, stop), now);
+        RecordExits(trial);
+        return Keep(trial);
+
+        // A time-out may be the machine's doing, and must not later excuse a candidate that hangs.
+        Trial Keep(Trial done)
+        {
+            if (!done.Baseline.Exists(reply => reply is { IsLost: true, Exit: null }))
+                Stored?.Add(id, done.Baseline, logs.Baseline.Latest);
+            return done;
+        }
+    }
+
+    /// <summary>
     /// Faster than one by one, but a difference or a loss may be the doing of another sequence. The baseline gets only
     /// those whose answers are not stored. Where the candidate departs from stored ones, the baseline has no replies.
     /// </summary>

@@ -21,6 +21,9 @@ internal sealed class AdminComparisonTests
         first SEND:${n1|n2} state
         first Keys.Rotate:${n1|n2} {}
         first SEND:${n1|n2} state
+        section more/starts
+        first START 1 1
+        case RESTART
         """;
 
     [Test]
@@ -75,12 +78,76 @@ internal sealed class AdminComparisonTests
     public async Task<Verdict> A_lifecycle_that_breaks_off_does_not_pass(string? baseline) =>
         (await CompareAsync(new KeyStore { HangsOn = baseline }, new KeyStore { HangsOn = "Keys.GetNote" })).Verdict;
 
-    private static Task<TwinReport> CompareAsync(KeyStore baseline, KeyStore candidate)
+    [Test]
+    public async Task Stored_answers_spare_the_base_its_cluster()
+    {
+        var (baseline, stored) = (Create(), await StoreAsync(Create()));
+
+        var report = await CompareAsync(baseline, Create(), stored);
+
+        Assert.That((report.Verdict, report.Equal, baseline.Clusters), Is.EqualTo((Verdict.Valid, 15, 0)));
+
+        static KeyStore Create() => new() { Log = ["INFO ready"] };
+    }
+
+    [Test]
+    public async Task Stored_answers_hide_no_changed_reply()
+    {
+        var report = await CompareAsync(new(), new() { FollowerRotates = true }, await StoreAsync(new()));
+
+        Assert.That(report.Differences.Single().Cause, Is.EqualTo("admin: Keys.Rotate is accepted"));
+    }
+
+    [Test]
+    public async Task Stored_answers_hide_no_missing_log_line()
+    {
+        string[] log = ["WARN odd"];
+
+        var report = await CompareAsync(new() { Log = log }, new(), await StoreAsync(new() { Log = log }));
+
+        Assert.That(report.Notes, Is.EqualTo(["Only the base logs: WARN odd"]));
+    }
+
+    [Test]
+    public async Task An_earlier_timeout_of_the_base_excuses_no_hang()
+    {
+        var stored = await StoreAsync(new() { HangsOn = "Keys.Rotate" });
+
+        var report = await CompareAsync(new(), new() { HangsOn = "Keys.Rotate" }, stored);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+    }
+
+    [TestCase(false, ExpectedResult = 1)]
+    [TestCase(true, ExpectedResult = 2)]
+    public async Task<int> The_starts_can_be_due_after_the_time(bool sendsStarts)
+    {
+        var candidate = new KeyStore();
+
+        await CompareAsync(new(), candidate, sendsStarts: sendsStarts);
+
+        return candidate.Clusters;
+    }
+
+    private static async Task<StoredAnswers> StoreAsync(KeyStore baseline)
+    {
+        var (path, stored) = (Path.GetTempFileName(), new StoredAnswers());
+        await CompareAsync(baseline, new KeyStore(), stored);
+        Assert.That(stored.TryWrite(path), Is.True);
+        stored = StoredAnswers.Read(path);
+        File.Delete(path);
+        return stored;
+    }
+
+    private static Task<TwinReport> CompareAsync(
+        KeyStore baseline, KeyStore candidate, StoredAnswers? stored = null, bool sendsStarts = false)
     {
         var (reader, time) = (new TableReader(), new FakeTimeProvider());
         reader.Add("table", Table);
-        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time), reader.Tables[0], time)
+        var pair = new TwinPair(baseline, candidate, time) { Stored = stored };
+        var comparison = new AdminComparison(pair, reader.Tables[0], time)
         {
+            SendsStarts = sendsStarts,
             Logs = (baseline.Logs, candidate.Logs),
         };
         return comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);

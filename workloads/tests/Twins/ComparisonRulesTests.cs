@@ -143,6 +143,22 @@ internal sealed class ComparisonRulesTests
         return report.Verdict;
     }
 
+    [TestCase(0, ExpectedResult = Verdict.Valid)]
+    [TestCase(100, ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> The_minimum_of_derived_sequences_is_sent_after_the_time(int minimum)
+    {
+        var (reader, time) = (new TableReader(), new FakeTimeProvider());
+        reader.Add("table", Table);
+        var candidate = new SetStore { Answer = row => RedisWords.List(row) is ["EXPIRE", _, "-1", ..] ? "x" : null };
+        var comparison = new TwinComparison(new(new SetStore(), candidate, time), reader.Tables, time)
+        {
+            Derives = true,
+            MinDerived = minimum,
+        };
+
+        return (await comparison.RunAsync(new("base", "candidate", 1), TimeSpan.Zero, default)).Verdict;
+    }
+
     [TestCase("error 409", ExpectedResult = 0)]
     [TestCase("error 500", ExpectedResult = 1)]
     public async Task<int> A_race_differs_only_by_an_outcome_that_the_base_never_has(string loser)

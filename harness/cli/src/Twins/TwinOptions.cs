@@ -43,7 +43,7 @@ internal sealed class TwinOptions
             Added = files.Twins.Added,
             Approved = approved,
             Inputs = inputs,
-            Duration = TimeSpan.FromSeconds(against is null ? 25 : 180),
+            Duration = against is null ? TimeSpan.FromSeconds(25) : TwinRequest.FullDuration,
             NeedsSameAnswers = parsed.GetValue(_same),
         };
     }

@@ -15,6 +15,9 @@ namespace Elastickv.Jepsen.Cli.Twins;
 /// <param name="Setup">How the nodes are started, and what is avoided.</param>
 internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
 {
+    /// <summary>The default for two builds.</summary>
+    public static readonly TimeSpan FullDuration = TimeSpan.FromMinutes(3);
+
     public required IReadOnlyList<RequestTable> Tables { get; init; }
 
     /// <summary>The rows that users' files have added to the tables.</summary>
@@ -32,6 +35,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     /// <summary>Whether it also sends what is slow or depends on the stored layout.</summary>
     public bool SendsAll { get; init; }
+
+    /// <summary>Whether every section, the starts and some derived sequences are sent even if time is up.</summary>
+    public bool HasMinimum => Base is not null && Duration >= FullDuration;
 
     /// <summary>Whether it ends before its time once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }

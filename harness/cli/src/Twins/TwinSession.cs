@@ -12,6 +12,8 @@ namespace Elastickv.Jepsen.Cli.Twins;
 /// <summary>Starts the clusters of both sides, compares their answers, and prints and stores the report.</summary>
 internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, string disks, TextWriter output)
 {
+    private const int MinDerived = 5000;
+
     private readonly AddedRows _added = new(request.Added);
     private readonly Lock _printing = new();
 
@@ -19,7 +21,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
     {
         var report = request.BeginReport();
-        await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for at least "
+        await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for about "
             + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
         TableReader.AddFurther(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
@@ -78,6 +80,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
                 .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
             Derives = request.Derives,
             SendsAll = request.SendsAll,
+            MinDerived = request.HasMinimum ? MinDerived : 0,
             EndsWhenSent = request.EndsWhenSent,
             Settings = request.SendsAll ? TwinSetup.ListSettings(request.Settings, clusters[0]) : [],
             Touched = request.Touched,
@@ -85,8 +88,8 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Added = _added,
             Progress = Print,
         };
-        var parts =
-            await Task.WhenAll(comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, stop));
+        var parts = await Task.WhenAll(
+            comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, pair.Stored, stop));
         if (pair.Stored?.TryWrite(file!) == false)
             Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
         return parts[0].Merge(parts[1]).Merge(empty with
@@ -96,7 +99,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         });
     }
 
-    private async Task<TwinReport> CompareAdminAsync(TwinReport empty, CancellationToken stop)
+    private async Task<TwinReport> CompareAdminAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
     {
         var table = request.Tables.FirstOrDefault(one => one.Protocol == RequestTable.Admin);
         if (table is null || request.Base is null)
@@ -106,11 +109,12 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         var baseline = new AdminTwin(request.Base, request.BaselineSettings, Path.Combine(disks, "admin-a"));
         var candidate = new AdminTwin(request.Node, request.Settings, Path.Combine(disks, "admin-b"));
         var time = TimeProvider.System;
-        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time), table, time)
+        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time) { Stored = stored }, table, time)
         {
             Judge = judge,
             Added = _added,
             SendsAll = request.SendsAll,
+            SendsStarts = request.HasMinimum,
             Logs = (baseline.Logs, candidate.Logs),
             Progress = Print,
         };

@@ -7,6 +7,8 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 /// <param name="IsOptional">Whether it is left out when the time is up.</param>
 internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsOptional)
 {
+    public SectionTier Tier => Sequence.Table.Sections[Name].Tier;
+
     /// <summary>
     /// Each <c>any</c> row of a section with <c>START</c> gets a cluster of its own. Other sections are sets of calls
     /// for <c>SEND</c>; one that is never named goes to a single node.
