@@ -31,7 +31,10 @@ internal sealed class CampaignCost(string name, CampaignOrder order, RunSubject?
         var request = name switch
         {
             _ when order.Shard.Number < order.Shard.Count => null,
-            CampaignCatalogue.PullRequest when against is not null => new(subject.Node, against, overhead.Setup),
+            CampaignCatalogue.PullRequest when against is not null => new(subject.Node, against, overhead.Setup)
+            {
+                MayEndEarly = !order.IsSeparate && Duration == CostRequest.DefaultDuration,
+            },
             _ when overhead.Settings.Unencrypted => null,
             CampaignCatalogue.Gate => overhead,
             CampaignCatalogue.Nightly when order.Budget >= MinNightlyBudget => overhead,

@@ -50,7 +50,7 @@ internal sealed class CostComparison(CostRequest request, TextWriter output)
             await candidate.EncryptAsync(stop);
         var series = _latest = new CostSeries(request, baseline, candidate, output);
         _series.Add(await series.RunAsync(stop));
-        var ratios = request.Measures.Select(measure => CostEstimator.Estimate(measure, _series, request.Duration)
+        var ratios = request.Measures.Select(measure => CostEstimator.Estimate(measure, _series, series.Duration)
             ?? (measure.Budget is null ? null : throw new ClusterException($"{measure.Name} cannot be read here.")));
         _report = _report with
         {

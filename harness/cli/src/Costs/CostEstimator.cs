@@ -37,6 +37,17 @@ internal static class CostEstimator
     }
 
     /// <summary>
+    /// Whether every ratio is within its budget. If that holds after half the rounds, the other half will hardly put a
+    /// whole interval beyond it.
+    /// </summary>
+    public static bool SeemsKept(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
+    {
+        var (baseline, candidate) = Pool(measure, rounds.FindAll(pair => pair.Load == measure.Load));
+        return measure.Limit is not { } limit
+            || (measure.HigherIsBetter ? candidate / baseline >= limit : candidate / baseline <= limit);
+    });
+
+    /// <summary>
     /// A bootstrap over whole rounds, so that what slows both clusters cancels out. The percentile interval is too
     /// narrow for few rounds, and Student's for rare stalls, so the wider end of the two is taken.
     /// </summary>

@@ -18,6 +18,9 @@ internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TimeSpan Duration { get; init; } = DefaultDuration;
 
+    /// <summary>Whether it ends after half its time if nothing then looks too costly.</summary>
+    public bool MayEndEarly { get; init; }
+
     public int Clients { get; init; } = DefaultClients;
 
     public int ValueBytes { get; init; } = 1024;

@@ -27,6 +27,9 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private readonly HashSet<BenchCluster> _failed = [];
     private double _rate;
 
+    /// <summary>The time that it was asked for, or half of that if it ended early.</summary>
+    public TimeSpan Duration { get; private set; } = request.MayEndEarly ? request.Duration / 2 : request.Duration;
+
     public int FailedRounds { get; private set; }
 
     /// <summary>Whether requests failed or a node exited in the candidate's cluster, and never in the other.</summary>
@@ -38,7 +41,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         for (var round = -WarmUpRounds; round < 0; round++)
             await RepeatRoundAsync(round, stop);
         var (pairs, clock, shown) = (new List<LoadPair>(), Stopwatch.StartNew(), TimeSpan.Zero);
-        for (var round = 0; round < CostEstimator.MinRounds || clock.Elapsed < request.Duration; round++)
+        for (var round = 0; round < CostEstimator.MinRounds || GoesOn(); round++)
         {
             pairs.AddRange(await RepeatRoundAsync(round, stop));
             if (clock.Elapsed - shown < ProgressInterval)
@@ -47,7 +50,17 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
             await output.WriteLineAsync($"  {round + 1} rounds in {(int)shown.TotalSeconds} s");
         }
 
+        if (Duration < request.Duration)
+            await output.WriteLineAsync("  Ending at half time, because no measure is beyond its budget.");
         return pairs;
+
+        bool GoesOn()
+        {
+            var elapsed = clock.Elapsed;
+            if (elapsed >= Duration && !CostEstimator.SeemsKept(request.Measures, pairs))
+                Duration = request.Duration;
+            return elapsed < Duration;
+        }
     }
 
     /// <summary>A busy machine may cause an election, in which requests fail.</summary>

@@ -18,6 +18,23 @@ internal sealed class CostEstimatorTests
         Assert.That(Simulate(Throughput, 1 / 1.3, 0.1), Is.All.EqualTo(BudgetStatus.Exceeded));
 
     [Test]
+    public void Ending_at_half_time_hardly_loses_a_slowdown([Values(0.8, 0.85)] double ratio)
+    {
+        var random = new Random(1);
+        var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
+            .Where(rounds => Estimate(Throughput, rounds).Status == BudgetStatus.Exceeded).ToList();
+
+        var lost = found.Count(rounds => CostEstimator.SeemsKept([Throughput], rounds[..(rounds.Count / 2)]));
+
+        Assert.That(lost, Is.LessThan(found.Count / 25.0));
+    }
+
+    [TestCase(91, ExpectedResult = true)]
+    [TestCase(89, ExpectedResult = false)]
+    public bool Only_ratios_within_their_budgets_end_it_early(int candidate) =>
+        CostEstimator.SeemsKept([Throughput, Throughput with { Budget = null }], [Pair(100, candidate)]);
+
+    [Test]
     public void An_unresolved_budget_names_a_time_that_decides_it()
     {
         var first = Estimate(Throughput, Alternate(10));
@@ -63,18 +80,20 @@ internal sealed class CostEstimatorTests
             Is.EqualTo(["BenchmarkWrite/cluster=base 200 200 ops/s", "BenchmarkWrite/cluster=change 150 150 ops/s"]));
     }
 
-    /// <summary>The machine's speed drifts from round to round, and each pair of clusters has a bias.</summary>
     private static List<BudgetStatus?> Simulate(CostMeasure measure, double ratio, double noise)
     {
         var random = new Random(1);
-        return [.. Enumerable.Range(0, 40).Select(_ => Estimate(measure, Measure(), Measure()).Status)];
+        return [.. Enumerable.Range(0, 40).Select(_ => Estimate(measure, Next(), Next()).Status)];
 
-        List<LoadPair> Measure()
-        {
-            var bias = LogNormal.Sample(random, 0, 0.03);
-            var speeds = Enumerable.Range(0, 28).Select(_ => LogNormal.Sample(random, 7, 0.3));
-            return [.. speeds.Select(speed => Pair(Jitter(speed), Jitter(speed * ratio * bias)))];
-        }
+        List<LoadPair> Next() => Measure(random, ratio, noise);
+    }
+
+    /// <summary>The machine's speed drifts from round to round, and each pair of clusters has a bias.</summary>
+    private static List<LoadPair> Measure(Random random, double ratio, double noise)
+    {
+        var bias = LogNormal.Sample(random, 0, 0.03);
+        var speeds = Enumerable.Range(0, 28).Select(_ => LogNormal.Sample(random, 7, 0.3));
+        return [.. speeds.Select(speed => Pair(Jitter(speed), Jitter(speed * ratio * bias)))];
 
         long Jitter(double speed) => (long)(speed * LogNormal.Sample(random, 0, noise / Math.Sqrt(2)));
     }
