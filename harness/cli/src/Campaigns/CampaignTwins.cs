@@ -55,12 +55,16 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
             Catalogue = order.KnownIssues,
             FindRequests = new ReproFiles(order.KnownIssues).FindRequests,
         };
+        var runsEarly = name == CampaignCatalogue.PullRequest && order is { Jobs: > 1, IsSeparate: false }
+            && Environment.ProcessorCount >= CoresForBoth;
         var chosen = name switch
         {
             CampaignCatalogue.PullRequest when against is not null && order.IsSeparate =>
                 asked with { Duration = Clamp(order.Budget, MaxNightly) },
-            CampaignCatalogue.PullRequest when against is not null =>
-                asked with { Duration = Clamp(order.Budget * 0.3, asked.Duration) },
+            CampaignCatalogue.PullRequest when against is not null => asked with
+            {
+                Duration = Clamp(order.Budget * 0.3, runsEarly ? asked.Duration : TwinRequest.MinFullDuration),
+            },
             _ when against is not null => asked with { Duration = Clamp(order.Budget / 10, MaxNightly) },
             _ when asked.Settings.Unencrypted => null,
             CampaignCatalogue.Gate => asked with { Derives = false },
@@ -81,8 +85,7 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
 
         return new(order.ComparesAnswers ? chosen : null, parsed.InvocationConfiguration.Output)
         {
-            RunsEarly = name == CampaignCatalogue.PullRequest && order is { Jobs: > 1, IsSeparate: false }
-                && Environment.ProcessorCount >= CoresForBoth,
+            RunsEarly = runsEarly,
             Store = order.Store,
         };
 

@@ -43,7 +43,7 @@ internal sealed class TwinOptions
             Added = files.Twins.Added,
             Approved = approved,
             Inputs = inputs,
-            Duration = against is null ? TimeSpan.FromSeconds(25) : TwinRequest.FullDuration,
+            Duration = TimeSpan.FromSeconds(against is null ? 25 : 180),
             NeedsSameAnswers = parsed.GetValue(_same),
         };
     }

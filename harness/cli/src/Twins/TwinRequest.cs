@@ -15,8 +15,8 @@ namespace Elastickv.Jepsen.Cli.Twins;
 /// <param name="Setup">How the nodes are started, and what is avoided.</param>
 internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
 {
-    /// <summary>The default for two builds.</summary>
-    public static readonly TimeSpan FullDuration = TimeSpan.FromMinutes(3);
+    /// <summary>A shorter time is taken as the wish for a quick look.</summary>
+    public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
 
     public required IReadOnlyList<RequestTable> Tables { get; init; }
 
@@ -37,7 +37,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public bool SendsAll { get; init; }
 
     /// <summary>Whether every section, the starts and some derived sequences are sent even if time is up.</summary>
-    public bool HasMinimum => Base is not null && Duration >= FullDuration;
+    public bool HasMinimum => Base is not null && Duration >= MinFullDuration;
 
     /// <summary>Whether it ends before its time once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
