@@ -19,7 +19,7 @@ internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoad
     [
         mutated,
         .. tests,
-        .. tests.SelectMany(file => Directory.GetFiles(Path.GetDirectoryName(file)!, "?lastickv??epsen*.dll"))
+        .. tests.SelectMany(file => Directory.GetFiles(Path.GetDirectoryName(file)!, "*lastickv*.dll"))
             .Where(file => Path.GetFileName(file) != Path.GetFileName(typeof(MutantSwitch).Assembly.Location)),
     ];
 
