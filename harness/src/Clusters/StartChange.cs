@@ -48,6 +48,9 @@ public sealed record StartChange
     /// </summary>
     public bool RotatesOnStartup { get; init; }
 
+    /// <summary>Another value for one flag, as <c>NAME=TEXT</c>, in which <c>*</c> is its usual value.</summary>
+    internal string? Assignment { get; init; }
+
     /// <summary>Arguments that are added.</summary>
     public ImmutableArray<string> Arguments { get; init; } = [];
 
@@ -104,6 +107,13 @@ public sealed record StartChange
         }
 
         changed.AddRange(Arguments);
+        if (Assignment?.Split('=', 2) is [var name, var text])
+        {
+            var usual = arguments.SkipWhile(word => word != $"--{name}").Skip(1)
+                .TakeWhile(word => word is not ['-', ..]);
+            changed.Add($"--{name}={text.Replace("*", usual.FirstOrDefault(), StringComparison.Ordinal)}");
+        }
+
         if (RotatesOnStartup)
             changed.Add($"--{RotateFlag}");
         if (KillAtStep is { } step)

@@ -137,7 +137,9 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     {
         var words = AdminRow.ListWords(step);
         var flags = words.SkipWhile(word => word == AdminRow.Wiped).Skip(1).Select(flag => flag.TrimStart('-'));
-        var change = usual with { Joins = step.Operation == AdminRow.Join, Without = [.. flags] };
+        var change = words is [AdminRow.With, .. var assignment]
+            ? usual with { Assignment = string.Join(' ', assignment).TrimStart('-') }
+            : usual with { Joins = step.Operation == AdminRow.Join, Without = [.. flags] };
         if (change.Joins || words is [AdminRow.Wiped, ..])
             await node.WipeAsync(stop);
         await node.ChangeStartAsync(change, stop);

@@ -42,6 +42,16 @@ internal sealed class AdminTwinTests
         Assert.That(replies[4].Text, Does.Contain("\"writer_registry_for_caller\":{\"1\":1,"));
     }
 
+    [Test]
+    [Category("Slow")]
+    public async Task A_restart_can_change_the_value_of_one_flag()
+    {
+        var replies = await SendAsync("first RESTART with kekFile=${*.missing|*}");
+
+        Assert.That(replies[1].Text, Does.Contain("StartRefused"));
+        Assert.That(replies[2].Text, Is.EqualTo("\"done\""));
+    }
+
     private static async Task<List<Reply>> SendAsync(string rows)
     {
         using var folder = new TestFolder();

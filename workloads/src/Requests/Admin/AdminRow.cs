@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 internal static partial class AdminRow
 {
     public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
-    public const string Join = "JOIN", Send = "SEND", Wiped = "wiped";
+    public const string Join = "JOIN", Send = "SEND", Wiped = "wiped", With = "with";
 
     [GeneratedRegex(@"\.(Raw)?(Get|List|Status|Configuration|Watch|Stream|Scan|Latest|Resync|Verify)",
         RegexOptions.ExplicitCapture, 60_000)]
@@ -47,7 +47,8 @@ internal static partial class AdminRow
             (Start, _) => "the numbers of nodes and of groups, each from 1 to 5",
             (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",
             (Restart, [] or [Wiped] or ["without", ..] or [Wiped, "without", ..]) => null,
-            (Restart, _) => "nothing, wiped, or without and names of flags",
+            (Restart, [With, var flag, ..]) when flag.IndexOf('=', StringComparison.Ordinal) > 0 => null,
+            (Restart, _) => "nothing, wiped, without and names of flags, or with FLAG=TEXT",
             (Rollout, var steps) => steps.All(RolloutAction.InOrder.Contains)
                 ? null
                 : $"some of {string.Join(", ", RolloutAction.InOrder)}",
