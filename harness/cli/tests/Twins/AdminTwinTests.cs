@@ -18,13 +18,15 @@ internal sealed class AdminTwinTests
             first grpc.reflection.v1alpha.ServerReflection.ServerReflectionInfo {"list_services":"*"}
             first EncryptionAdmin.BootstrapEncryption {${deks},${ids},${batch}}
             first RaftAdmin.Configuration {}
+            first RaftAdmin.RemoveServer {"id":"n1","previous_index":65536}
             first RESTART without kekFile
             """);
 
         Assert.That(replies[1].Text, Does.Contain("{\"name\":\"RaftAdmin\"}"));
         Assert.That(replies[2].Text, Is.EqualTo("""{"body":{"applied_index":"*"}}"""));
         Assert.That(replies[3].Text, Does.Contain("\"address\":\"n1:group1\""));
-        Assert.That(replies[4].Text, Does.Contain("StartRefused"));
+        Assert.That(replies[4].Text, Does.Contain("previous_index").And.Not.Match("[0-9]"));
+        Assert.That(replies[5].Text, Does.Contain("StartRefused"));
     }
 
     [Test]

@@ -67,7 +67,8 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
         if (core.Role != Role.Leader)
             return Proposer.NotLeader(core.Leader == 0 ? "leader not found" : "etcd raft engine is not leader", mayHaveHappened: false);
         if (change.PreviousIndex != 0 && change.PreviousIndex != members.Index)
-            return new MembershipRefusedException($"previous_index {change.PreviousIndex} is not the configuration's, {members.Index}");
+            return new MembershipRefusedException(
+                $"previous_index {change.PreviousIndex} is not the configuration's index {members.Index}");
         var match = core.Members.FirstOrDefault(member => member.Id == NodeIdentity.Of(change.Member.Id).FullId)?.Match ?? 0;
         return match < change.LeastReplicated
             ? new MembershipRefusedException(
