@@ -72,7 +72,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
         var match = core.Members.FirstOrDefault(member => member.Id == NodeIdentity.Of(change.Member.Id).FullId)?.Match ?? 0;
         return match < change.LeastReplicated
             ? new MembershipRefusedException(
-                $"{change.Member.Id} holds the log up to {match}, not {change.LeastReplicated}")
+                $"{change.Member.Id} holds the log up to index {match}, not {change.LeastReplicated}")
             { Replicated = match }
             : null;
     }
