@@ -22,10 +22,19 @@ internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
             throw new InvalidDataException($"none of {survey.Tests.Length} tests has \"{filter}\" in its name: use part of a test's name, or no filter.");
         var replies = new ConcurrentDictionary<TestName, Reply>();
         var steps = (long)(MostSteps * Math.Max(1, patience));
-        crew.Do("tests", names, (worker, name) => replies[name] = worker.Ask(new Request(name, Steps: steps) { Covers = true }));
+        crew.Do("tests", names, (worker, name) => replies[name] = Ask(worker, new(name, Steps: steps) { Covers = true }));
         var failures = names.Where(name => replies[name].Ending is Ending.Failed or Ending.Hung).Select(name => $"{name.FullName} fails without a mutant; fix that first: {replies[name].Message?.Trim()}").ToList();
         return failures.Count == 0
             ? new Coverage([.. names.Select(name => new CoveringTest(name, replies[name].Steps, replies[name].Seconds, replies[name].Reached, replies[name].Ending == Ending.CutOff))], [.. survey.Reached])
             : throw new InvalidDataException(string.Join('\n', failures));
+    }
+
+    /// <summary>A test that was cut off may leave work behind, so a failure counts only in a new process.</summary>
+    private static Reply Ask(IWorker worker, Request request)
+    {
+        if (worker.Ask(request) is { Ending: not Ending.Failed } reply)
+            return reply;
+        worker.Reset();
+        return worker.Ask(request);
     }
 }

@@ -1,4 +1,5 @@
 using System.Runtime;
+using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 using System.Text.Json;
 
@@ -21,6 +22,8 @@ internal sealed class TestHost(string[] tests, string mutated)
         {
             AssemblyLoadContext.Default.Resolving += (context, name) =>
                 packages.ResolveAssemblyToPath(name) is { } file ? context.LoadFromAssemblyPath(file) : null;
+            AssemblyLoadContext.Default.ResolvingUnmanagedDll += (_, name) =>
+                packages.ResolveUnmanagedDllToPath(name) is { } file ? NativeLibrary.Load(file) : 0;
         }
 
         _warm.Initialize();
