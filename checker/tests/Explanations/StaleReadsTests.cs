@@ -40,6 +40,16 @@ public sealed class StaleReadsTests
         Assert.That(sketch.Explain(Lease with { ResumesWithin = 1 }).Labels(), Is.EqualTo(labels));
     }
 
+    [Test]
+    public void Only_the_first_reply_after_waking_extends_the_lease()
+    {
+        var sketch = Deposed("pause", "n1");
+        foreach (var time in new[] { 14.1, 15.5, 16.4 })
+            sketch.Call(time, "n1", "read", "r", value: "2");
+
+        Assert.That(sketch.Explain(Lease with { ResumesWithin = 1 }).Labels(), Is.EqualTo("new"));
+    }
+
     [TestCase("partition-leader", "n1")]
     [TestCase("pause", "n3")]
     public void Without_a_paused_leader_nothing_is_explained(string fault, string leader)
