@@ -63,10 +63,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         RecordExits(trial);
         return Keep(trial);
 
-        // A time-out may be the machine's doing, and must not later excuse a candidate that hangs.
+        // A time-out or an exit may be chance, and must not later excuse a candidate that always has it.
         Trial Keep(Trial done)
         {
-            if (!done.Baseline.Exists(reply => reply is { IsLost: true, Exit: null }))
+            if (!done.Baseline.Exists(reply => reply.IsLost))
                 Stored?.Add(id, done.Baseline, logs.Baseline.Latest);
             return done;
         }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
@@ -109,13 +110,13 @@ internal sealed class AdminComparisonTests
     }
 
     [Test]
-    public async Task An_earlier_timeout_of_the_base_excuses_no_hang()
+    public async Task An_earlier_hang_or_listed_exit_of_the_base_excuses_none_of_the_candidate([Values] bool exits)
     {
-        var stored = await StoreAsync(new() { HangsOn = "Keys.Rotate" });
-
-        var report = await CompareAsync(new(), new() { HangsOn = "Keys.Rotate" }, stored);
+        var report = await CompareAsync(new(), Create(), await StoreAsync(Create()));
 
         Assert.That(report.Verdict, Is.EqualTo(Verdict.Invalid));
+
+        KeyStore Create() => new() { HangsOn = "Keys.Rotate", Exit = exits ? NodeError.Of("out of range") : null };
     }
 
     [TestCase(false, ExpectedResult = 1)]
@@ -148,6 +149,7 @@ internal sealed class AdminComparisonTests
         var comparison = new AdminComparison(pair, reader.Tables[0], time)
         {
             SendsStarts = sendsStarts,
+            Judge = new() { Known = [new("X-1", "link") { Signature = ["node-down: out of range"] }] },
             Logs = (baseline.Logs, candidate.Logs),
         };
         return comparison.RunAsync(new TwinReport("base", "candidate", 1), TimeSpan.Zero, CancellationToken.None);
@@ -160,6 +162,8 @@ internal sealed class AdminComparisonTests
         public bool CountsRefusals { get; init; }
 
         public string? HangsOn { get; init; }
+
+        public NodeError? Exit { get; init; }
 
         public Func<int> Note { get; init; } = () => 0;
 
@@ -187,7 +191,9 @@ internal sealed class AdminComparisonTests
                     "Keys.GetNote" => Note(),
                     _ => RequestTable.Marker,
                 };
-                replies.Add(request.Operation == HangsOn ? Reply.Lose(request, "timeout") : new(request, reply, reply));
+                replies.Add(request.Operation == HangsOn
+                    ? Reply.Lose(request, "timeout") with { Exit = Exit }
+                    : new(request, reply, reply));
             }
 
             return Task.FromResult(replies);
