@@ -256,9 +256,9 @@ internal sealed class KeyCommits
         else if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
             step.Call, owner => step.Names(owner) && _states[^1].Owners.Contains(owner, StringComparer.Ordinal)))
             fault = fault with { Request = $"{fault.Request} that is locked" };
-        else if (fault.Effect is StepEffects.WrongReply or StepEffects.Invented
-            && _states.Take(position).TakeLast(2 * MaxMissed)
-                .Any(old => step.Check(old, old, LooseKeys.None) == StepResult.Right))
+        else if (fault.Effect is StepEffects.WrongReply or StepEffects.Invented && !IsListed(fault.ListedAs)
+            && _states.Take(position).TakeLast(2 * MaxMissed).Any(old =>
+                step.Check(old, old, LooseKeys.None) is { Fault: null, IsApproximate: false, Deviations: [] }))
             fault = fault with { Request = null, Effect = StepEffects.Stale };
         return placement with { Faults = placement.Faults.SetItem(0, fault) };
     }
