@@ -25,7 +25,7 @@ internal sealed class BackupChecker : IChecker
             var isBackup = ClusterDisks.IsBackup(image);
             AddedStores.Check(image, rows, notes);
             foreach (var dump in LogicalDump.FindAll(image))
-                DiskWalk.Guard(image, notes, dump.Root, () => CheckDump(run, image, dump, notes));
+                DiskWalk.Guard(image, notes, dump.Folder, () => CheckDump(run, image, dump, notes));
             foreach (var file in image.Files)
             {
                 cancellationToken.ThrowIfCancellationRequested();
@@ -94,7 +94,7 @@ internal sealed class BackupChecker : IChecker
 
     private static void CheckDump(RunRecord run, DiskImage image, LogicalDump dump, AuditNotes notes)
     {
-        var folder = dump.Root.Length == 0 ? "./" : dump.Root;
+        var folder = dump.Folder;
         var exposure = $"the logical dump {folder} of {image.Node} has all its {dump.Files.Count} files in cleartext";
         notes.Count("dump-files", dump.Files.Count);
         notes.Unsupported("logical-dump", $"elastickv does not encrypt dumps or their archives: {exposure}");

@@ -14,6 +14,9 @@ internal sealed partial record LogicalDump(string Root, IReadOnlyDictionary<stri
 {
     private const string Checksums = "CHECKSUMS";
 
+    /// <summary>Its root as a finding names it.</summary>
+    public string Folder => Root.Length == 0 ? "./" : Root;
+
     [GeneratedRegex(
         @"(?<=^|/)(redis/db_\d+/|dynamodb/[^/]+/(_schema\.json$|items/)"
             + @"|s3/[^/]+/(_bucket|.+\.elastickv-meta)\.json$|sqs/[^/]+/(_queue\.json|messages\.jsonl)$)",
