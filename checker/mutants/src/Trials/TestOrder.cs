@@ -20,21 +20,33 @@ internal sealed class TestOrder(Coverage coverage, IEnumerable<Mutant> mutants)
     public IEnumerable<CoveringTest> Reaching(Mutant mutant, string? first) =>
         _reaching[mutant.Number].OrderBy(test => test.Name.FullName == first ? 0 : Price(test, mutant));
 
-    /// <summary>None unless a static constructor reaches the mutant; then all, for nobody knows who reads the field. Those that run code of its file are the likeliest.</summary>
+    /// <summary>
+    /// None unless a static constructor reaches the mutant; then all, for nobody knows who reads the field.
+    /// Those of its folder are the likeliest.
+    /// </summary>
     public IEnumerable<CoveringTest> AtLoad(Mutant mutant, string? first)
     {
         if (!coverage.AtLoad.Contains(mutant.Number))
             return [];
         var near = _inFile[mutant.File].SelectMany(other => _reaching[other]).ToHashSet(ReferenceEqualityComparer.Instance);
-        return coverage.Tests.OrderBy(test => test.Name.FullName == first ? 0 : Price(test, mutant) * (near.Contains(test) ? 1 : 10));
+
+        // Each class is loaded and compiled again for such a mutant, which takes longer than most tests.
+        return coverage.Tests.OrderByDescending(test => test.Name.FullName == first)
+            .ThenByDescending(test => _noticed.ContainsKey((mutant.File, MethodOf(test.Name.FullName))))
+            .ThenByDescending(test => CountSharedNames(test, mutant))
+            .ThenBy(test => Price(test, mutant) * (near.Contains(test) ? 1 : 10));
     }
 
     /// <summary>Tests mirror the folders and the names of the source, so one whose name has more of the file's path is likelier to look closely.</summary>
     private double Price(CoveringTest test, Mutant mutant)
     {
-        var shared = Path.ChangeExtension(mutant.File, extension: null).Split('/').Count(part => test.Name.Fixture.Contains("." + part, StringComparison.Ordinal));
+        var shared = CountSharedNames(test, mutant);
         return (test.Seconds + Overhead) / Math.Pow(4, shared) / (1 + (3 * Math.Sqrt(_noticed.GetValueOrDefault((mutant.File, MethodOf(test.Name.FullName))))));
     }
+
+    private static int CountSharedNames(CoveringTest test, Mutant mutant) =>
+        Path.ChangeExtension(mutant.File, extension: null).Split('/')
+            .Count(part => test.Name.Fixture.Contains("." + part, StringComparison.Ordinal));
 
     private static string MethodOf(string test) => test.Split('(', 2)[0];
 }
