@@ -24,6 +24,17 @@ public sealed class LeftBehindTests
     public void A_value_may_stand_there_but_no_key() =>
         Assert.That(Scans.Check(Run([.. Scans.Control, .. Scans.Late, .. Upstream.Kek]).Run).Findings.Select(finding => finding.Kind), Is.EqualTo(new[] { "key-leak" }));
 
+    [Test]
+    public void The_copy_that_a_repair_keeps_has_them_too([Values(".broken", ".old")] string suffix)
+    {
+        var (run, lost) = Run([1, 2, 3]);
+        var copy = run.Disks[0].Files[0] with { Path = Wal + suffix };
+
+        var left = new LeftBehind(run with { Disks = [run.Disks[0] with { Files = run.Disks[0].Files.Add(copy) }] });
+
+        Assert.That(left.Contains(copy, lost[0]), Is.EqualTo(suffix == ".broken"));
+    }
+
     /// <summary>Entries 2, 3 and, behind a hard state, 4 of the first term are replaced by those of the second.</summary>
     private static (RunRecord Run, List<int> Lost) Run(byte[] data)
     {

@@ -80,6 +80,16 @@ public sealed class ScanReportTests
         Scans.Check(Sketch.Run(new ForgedNode(cluster, "n1"))).AssertKinds("key-guessable");
     }
 
+    [Test]
+    public void The_delete_character_is_not_printable() =>
+        Assert.That(GuessableKey.FindPattern([0x7F, .. Scans.Late[1..]]), Is.Null);
+
+    [TestCase(15, ExpectedResult = true)]
+    [TestCase(16, ExpectedResult = false)]
+    public bool A_key_is_guessable_if_at_most_half_of_its_steps_differ(int steps) => GuessableKey.FindPattern(
+        [.. Enumerable.Range(0, 32).Select(at => (byte)Enumerable.Range(0, at).Sum(one => 1 + (one % steps)))])
+        is not null;
+
     /// <summary>The first marker is sent at 0 ms, and the second at 2 ms. The third gets no answer.</summary>
     [TestCase(-1, true, "key-part-readable")]
     [TestCase(0, true, "key-part-readable")]
@@ -104,7 +114,8 @@ public sealed class ScanReportTests
             },
             CancellationToken.None);
 
-        Assert.That(result.NotTested, Has.Length.EqualTo(cutover is null ? 1 : 0));
+        Assert.That(
+            result.NotTested.SingleOrDefault()?.Why, cutover is null ? Does.StartWith("no envelope") : Is.Null);
         result.AssertKinds(kinds);
     }
 }

@@ -31,6 +31,14 @@ public sealed class StructuredFileTests
     }
 
     [Test]
+    public void The_blocks_of_a_snapshot_that_was_cut_off_are_searched()
+    {
+        var snapshot = ForgedSnapshot.OfTables(9, ForgedTable.Of([Sealer.Clear("c", 1, Scans.Late)]));
+
+        Assert.That(Check(Snapshot, snapshot[..^30]).Findings[0].Message, Does.Contain("as a compressed table block"));
+    }
+
+    [Test]
     public void Records_of_a_log_are_searched_behind_damage_too()
     {
         var log = new ForgedPebbleLog(4).Record(new byte[20]).Record(new byte[20]).Record(Scans.Late).ToArray();

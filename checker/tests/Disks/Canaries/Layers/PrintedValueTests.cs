@@ -29,6 +29,7 @@ public sealed class PrintedValueTests
     [TestCase(@"\u{9}", "\t")]
     [TestCase(@"\ud800\udc00", "\u00F0\u0090\u0080\u0080")]
     [TestCase(@"\udc80\udcff", "\u0080\u00FF")]
+    [TestCase(@"\udbff\udfff", "\u00F4\u008F\u00BF\u00BF")]
     [TestCase(@"\u{}", null)]
     [TestCase("\\\u007F", null)]
     public void Escapes_of_other_languages_are_decoded(string text, string? plain) =>
