@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Tests.Causes;
 using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Verdicts;
@@ -60,6 +61,22 @@ public sealed class NodeWithoutKeysTests
             .Exit(6, "n2", error)
             .Explain(new MissingKeysExplanation(new(TriggerEvent.Start))).Labels();
 
+    [TestCase("n2", 12, StartReason.Restart, ExpectedResult = true)]
+    [TestCase("n3", 12, StartReason.Restart, ExpectedResult = false)]
+    [TestCase("n2", 4, StartReason.Restart, ExpectedResult = false)]
+    [TestCase("n2", 12, StartReason.Newcomer, ExpectedResult = false)]
+    public bool A_snapshot_is_blamed_only_by_a_later_error_of_an_old_member(string node, int time, string start) =>
+        FindAfterSnapshot(new RunSketch().Start(5, "n2", start).Exit(time, node, "unknown key_id").Run) is not null;
+
+    [TestCase("n2", "node.log", ExpectedResult = true)]
+    [TestCase("n3", "node.log", ExpectedResult = false)]
+    [TestCase("n2", "encryption/keys.json", ExpectedResult = false)]
+    public bool A_missing_sidecar_is_evidence_and_an_unreadable_one_is_not(string node, string file) =>
+        FindAfterSnapshot(new RunSketch().Event(20, RunEventKind.Capture, "final").Run with
+        {
+            Disks = [new Disk(node).With(file, [1]).Image],
+        }) is not null;
+
     [Test]
     public void Results_after_it_has_led_are_not_tested()
     {
@@ -72,6 +89,15 @@ public sealed class NodeWithoutKeysTests
             sketch.Explain(new MissingKeysExplanation(new(TriggerEvent.Start)))
                 .NotTested.Select(gap => (gap.Issue, gap.Why)),
             Has.One.EqualTo(("K-1", "n2 served clients without its keys (K-1), so later results prove nothing")));
+    }
+
+    private static NodeWithoutKeys? FindAfterSnapshot(RunRecord run)
+    {
+        var events = new RunSketch().Step(2, "bootstrap", 1).Run.Timeline.AddRange(run.Timeline.Skip(3));
+        var stops = new RefusalChecker().Check(run, CancellationToken.None).Findings;
+        return NodeWithoutKeys.Find(
+            (run with { Timeline = events }).ToEvidence([.. stops]), "n2",
+            new(["n2"], RunSketch.At(9), RunSketch.At(10)));
     }
 
     private static Finding OnDisk(string kind, string file) =>

@@ -48,6 +48,22 @@ public sealed class CorrectedHistoryTests
         ["write repeated in part"] = run => Repeat(run).Calls("txn - [[w e CNRYa] [w f CNRYb]]"),
         ["write repeated elsewhere"] = run =>
             run.Entry(1, 2, Text("e", "CNRYa")).Entry(2, 3, Text("f", "CNRYa")).Calls("write e CNRYa"),
+        ["debit dropped"] = run => Tear(run, [Text("b1", "105 CNRYb")], Text("b0", "95 CNRYa"))
+            .Calls("transfer b [b0 b1 5 CNRYa CNRYb]").Calls("read b [[b0 100] [b1 105]]"),
+        ["debit of an open transfer dropped"] = run => Tear(run, [Text("b1", "105 CNRYb")], Text("b0", "95 CNRYa"))
+            .Fails("transfer b [b0 b1 5 CNRYa CNRYb]", "no answer: timeout").Calls("read b [[b0 100] [b1 100]]"),
+        ["object rewritten unchanged"] = run => Put(run.Entry(1, 2, Head("a", "1"))
+            .Race([Head("a", "1")], [Head("a", "CNRYb")])),
+        ["objects overwritten in part"] = run =>
+            Put(run.Race([Head("a", "CNRYa"), Head("b", "1")], [Head("a", "CNRYb")])),
+        ["item deleted in a race"] = run => run.Race([Item("l", 0, "CNRYa")], [Item("l", 0)]).Calls("enqueue l CNRYa"),
+        ["string overwritten"] = run =>
+            run.Race([Text("e", "CNRYa")], [Text("e", "CNRYb")]).Calls("write e CNRYa", "write e CNRYb"),
+        ["retry found a rival"] = run => run.Entry(1, 2, Text("c", "1")).Entry(1, 2, Text("c", "1"))
+            .Entry(2, 3, Text("c", "2")).Entry(3, 4, Text("c", "1")).Retries(2).Calls("incr c 1", "incr c 1"),
+        ["one of two values repeated more"] = run => run.Entry(1, 2, Text("e", "CNRYa"), Text("f", "CNRYb"))
+            .Entry(2, 3, Text("e", "CNRYa"), Text("f", "CNRYb")).Entry(3, 4, Text("f", "CNRYb"))
+            .Calls("txn - [[w e CNRYa] [w f CNRYb]]"),
         ["copy overwritten"] = run =>
             run.Entry(1, 2, Item("l", 0, "CNRYa")).Race([Item("l", 1, "CNRYa")], [Item("l", 1, "CNRYb")])
             .Calls("txn - [[append l CNRYa]]", "txn - [[append l CNRYb]]"),

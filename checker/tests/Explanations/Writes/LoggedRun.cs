@@ -24,6 +24,9 @@ internal sealed partial class LoggedRun
 
     public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
 
+    /// <summary>The term of the entries that are added next.</summary>
+    public ulong Term { get; set; } = 1;
+
     public List<string> Gaps { get; } = [];
 
     public List<DiskImage> Disks { get; } = [];
@@ -97,7 +100,7 @@ internal sealed partial class LoggedRun
         Log.Add(new()
         {
             Index = (ulong)Log.Count + 2,
-            Term = 1,
+            Term = Term,
             Start = start,
             Commit = commit,
             Primary = mutations[0].Key,

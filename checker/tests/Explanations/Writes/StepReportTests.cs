@@ -134,6 +134,23 @@ public sealed class StepReportTests
         return CommitIndex.Of(run.ToRecord().ToEvidence()).All.Single().IsMixed;
     }
 
+    [Test]
+    public void A_wrong_step_decides_a_key_that_the_model_left_open()
+    {
+        var evidence = Set().Calls("read y [[GET y.a nil]]").Calls("read y [[GET y.a nil]]").ToRecord().ToEvidence();
+        var result = LoggedRun.CreateChecker("redis").Check(evidence.Run, CancellationToken.None);
+        var open = result.Findings[0] with { Kind = "search-limit", IsDoubt = true };
+        var other = new Finding("no-reads", "") { IsDoubt = true };
+
+        var steps = StepAnalysis.Of(evidence).Apply(
+            result with { Verdict = Verdict.Unknown, Findings = [open, other, other], Unexplained = [open] },
+            one => one.Step is not null);
+
+        Assert.That(steps.Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That(
+            steps.Findings.Select(one => one.Kind), Is.EqualTo(["not-linearizable", "not-linearizable", "no-reads"]));
+    }
+
     private static LoggedRun Set() =>
         new LoggedRun().Entry(1, 2, Text("y.a", "CNRYa")).Calls("command y [[SET y.a CNRYa OK]]", Other);
 
