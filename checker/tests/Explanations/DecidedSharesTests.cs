@@ -14,6 +14,14 @@ public sealed class DecidedSharesTests
     private static readonly Finding Stale = new("stale-read", "") { Operations = [1, 11] };
 
     [Test]
+    public void The_shares_of_two_runs_add_up()
+    {
+        var share = new DecidedShare("w", "reads", 1, 2, 3, 4) { Loose = 1 };
+
+        Assert.That(share.Add(share), Is.EqualTo(new DecidedShare("w", "reads", 2, 4, 6, 8) { Loose = 2 }));
+    }
+
+    [Test]
     public void A_weakened_read_is_excused_only_in_a_workload_with_a_violation()
     {
         Assert.That(Count(Result(Stale))[0], Is.EqualTo(new DecidedShare("c", "reads", 2, 1, 1, 0) { Loose = 2 }));
