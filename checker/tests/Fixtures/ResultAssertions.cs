@@ -26,7 +26,10 @@ internal static class ResultAssertions
     {
         var test = TestContext.CurrentContext.Test;
         var part = string.Concat(test.Name.Where(letter => letter is not ('"' or '/' or '?' or '\\' or '*' or '|')));
+        var name = test.ClassName!.Split('.')[^1];
         if (lines.OfType<string>().ToList() is [_, ..] all)
-            VerifiedText.IsPart(test.ClassName!.Split('.')[^1], part, string.Join('\n', all));
+            VerifiedText.IsPart(name, part, string.Join('\n', all));
+        else
+            Assert.That(VerifiedText.Read(name), Does.Not.Contain($"== {part}\n"), "the expected text is missing");
     }
 }

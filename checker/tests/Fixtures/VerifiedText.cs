@@ -34,7 +34,7 @@ internal static class VerifiedText
         return text;
     }
 
-    private static string Read(string name)
+    public static string Read(string name)
     {
         using var stream = typeof(VerifiedText).Assembly.GetManifestResourceStream($"explanations/{name}.txt") ?? Stream.Null;
         using var text = new StreamReader(stream);
