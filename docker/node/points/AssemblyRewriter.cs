@@ -16,7 +16,9 @@ internal sealed class AssemblyRewriter(MethodDefinition hit, string checkout)
     private readonly StringBuilder _table = new();
     private int _count;
 
-    /// <summary>Leaves an assembly alone that has points already, as after an incremental build.</summary>
+    /// <summary>
+    /// Instruments the assembly in place, unless it already has points, as after an incremental build.
+    /// </summary>
     public static void Rewrite(string path, string checkout)
     {
         using var resolver = new DefaultAssemblyResolver();
@@ -62,7 +64,9 @@ internal sealed class AssemblyRewriter(MethodDefinition hit, string checkout)
         method.Body.OptimizeMacros();
     }
 
-    /// <summary>Braces, generated code and the runtime of the points get none.</summary>
+    /// <summary>
+    /// Checks whether to instrument a sequence point. Braces, generated code and the points runtime are skipped.
+    /// </summary>
     private bool IsStatement(SequencePoint source) =>
         !source.IsHidden
         && (source.EndLine > source.StartLine || source.EndColumn > source.StartColumn + 1)

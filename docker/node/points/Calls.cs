@@ -4,10 +4,10 @@ using Mono.Cecil.Cil;
 
 namespace Elastickv.Node.Rewriter;
 
-/// <summary>Names methods and statements as the table of points does.</summary>
+/// <summary>Builds the method names and statement labels of the point table.</summary>
 internal static partial class Calls
 {
-    /// <summary>These only pass a call on. Their callers tell what it is for.</summary>
+    /// <summary>Types that only forward disk calls. Their callers get the <c>disk</c> tag instead.</summary>
     private static readonly string[] Wrappers = ["FileOperations", "PosixFile"];
 
     [GeneratedRegex(
@@ -18,11 +18,13 @@ internal static partial class Calls
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex DiskCall { get; }
 
-    /// <summary>The compiler names lambdas, local functions and state machines after their method.</summary>
+    /// <summary>
+    /// Extracts the source method's name from the generated name of a lambda, local function or state machine.
+    /// </summary>
     [GeneratedRegex(@"<(?<name>[\w.]+)>", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Generated { get; }
 
-    /// <summary>The label is the statement's disk call, or else its first call.</summary>
+    /// <summary>Labels a statement with its disk call, or else its first call.</summary>
     public static (string Label, string Tags) Describe(
         MethodDefinition method, Instruction first, IDictionary<Instruction, SequencePoint> starts)
     {

@@ -6,7 +6,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin;
 
-/// <summary>What the admin services know of this node's encryption: its configuration, sidecar and replicated writer registry (spec §4, §5, §7). Safe to call from any thread.</summary>
+/// <summary>
+/// Thread-safe view of the node's encryption configuration, sidecar and writer registry, for the admin services (spec
+/// §4, §5, §7).
+/// </summary>
 public interface IEncryptionState
 {
     /// <summary>Hash of this node's raftId (spec §5.2).</summary>
@@ -19,22 +22,21 @@ public interface IEncryptionState
     int Groups => 1;
 
     /// <summary>
-    /// The KEK of a node that has all of <c>--encryption-enabled</c>, a KEK and a sidecar path; otherwise null. Only with it a node can apply
-    /// encryption entries, and may propose them (H-06).
+    /// The KEK, or null unless <c>--encryption-enabled</c>, a KEK and a sidecar path are all set. Required to apply or
+    /// propose encryption entries (H-06).
     /// </summary>
     KekWrapper? Kek { get; }
 
-    /// <summary>The sidecar as it is now on disk, or null if there is no file.</summary>
+    /// <summary>Reads the sidecar from disk. Returns null if there is no file.</summary>
     /// <exception cref="EncryptionException">The file exists but is no valid sidecar.</exception>
     Sidecar? ReadSidecar();
 
-    /// <summary>The row of the writer registry as applied here, or null.</summary>
+    /// <summary>Returns a row of the locally applied writer registry, or null.</summary>
     WriterRow? FindWriter(uint dekId, ushort nodeId16);
 
-    /// <summary>What was counted since the process began.</summary>
     EncryptionCounters Counters { get; }
 
-    /// <summary>Reads and counts everything this node keeps. It takes as long as that takes.</summary>
+    /// <summary>Decrypts and counts all data stored on this node, with no timeout.</summary>
     /// <exception cref="IOException">The files cannot be read.</exception>
     StoreReport VerifyStore();
 

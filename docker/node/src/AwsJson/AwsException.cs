@@ -2,16 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Node.AwsJson;
 
-/// <summary>A request is refused, in the protocol's own words; nothing was changed by it.</summary>
-/// <param name="type">The error's name with its namespace, as <c>__type</c> tells it.</param>
-/// <param name="message">What is wrong.</param>
+/// <summary>An AWS protocol error for a rejected request that changed nothing.</summary>
+/// <param name="type">The namespaced error name for <c>__type</c>.</param>
 internal class AwsException(string type, string message) : Exception(message)
 {
     private const string Service = "com.amazon.coral.service#";
 
     private const int LongestMessage = 1000;
 
-    /// <summary>The body of the answer.</summary>
     public virtual JsonObject ToJson() => new() { ["__type"] = type, ["message"] = Message.Length > LongestMessage ? Message[..LongestMessage] : Message };
 
     public static AwsException Invalid(string message) => new("com.amazon.coral.validate#ValidationException", message);

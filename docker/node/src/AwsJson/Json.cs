@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Node.AwsJson;
 
-/// <summary>JSON as requests, rows and answers have it: text stands in it as it is, not escaped.</summary>
+/// <summary>Parses and writes the JSON of requests, rows and responses, with minimal escaping.</summary>
 internal static class Json
 {
     private static readonly JsonDocumentOptions Reading = new() { MaxDepth = 256, AllowDuplicateProperties = false };
@@ -20,7 +20,7 @@ internal static class Json
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
-            // The latter for names that are no Unicode.
+            // InvalidOperationException means a name that is not valid Unicode.
             throw AwsException.Unreadable(e.Message);
         }
     }

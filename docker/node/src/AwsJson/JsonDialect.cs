@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.AwsJson;
 
 /// <summary>
-/// How a JSON protocol words its responses. This class is the reference profile, which follows AWS: status 400 says
-/// that nothing was done, 500 that the outcome is unknown.
+/// Formats a JSON protocol's responses. This base class follows AWS: status 400 means no effect, and 500 an unknown
+/// outcome.
 /// </summary>
 /// <param name="model">The namespace of the protocol's errors.</param>
 internal class JsonDialect(string model)
@@ -14,14 +14,14 @@ internal class JsonDialect(string model)
     /// <summary>The response of a follower whose leader map lacks the leader; null if the map is not needed.</summary>
     public virtual JsonReply? LeaderUnmapped => null;
 
-    /// <summary>The request was carried out.</summary>
+    /// <summary>Builds the response to a successful request.</summary>
     public virtual JsonReply Done(string operation, ReadOnlyMemory<byte> answer) =>
         new(StatusCodes.Status200OK, answer);
 
-    /// <summary>The operation refused the request and changed nothing.</summary>
+    /// <summary>Builds the response to a rejected request, which changed nothing.</summary>
     public virtual JsonReply Refused(JsonObject error) => new(StatusCodes.Status400BadRequest, Json.Bytes(error));
 
-    /// <summary>The cluster did not carry out the request, or may not have.</summary>
+    /// <summary>Builds the response to a cluster failure with a definite or unknown outcome.</summary>
     public virtual JsonReply Failed(InnerAnswer answer) => answer.End == InnerEnd.NotDone
         ? Refused(new AwsException(model + "ThrottlingException", "nothing was done: " + answer.Error).ToJson())
         : new JsonReply(

@@ -8,10 +8,10 @@ using Elastickv.Node.Redis.Protocol;
 namespace Elastickv.Node.AwsJson;
 
 /// <summary>
-/// A protocol of JSON over HTTP, and the two commands that its requests travel in: an operation's name and its JSON. Replicas carry out writes while they apply them; the leader answers
-/// reads. The reply is the answer's JSON, or an error of the code <see cref="Refusal"/> with the JSON of that.
+/// Maps a JSON-over-HTTP protocol to internal read and write commands, which carry an operation name and its JSON.
+/// Replicas execute writes at apply time; the leader serves reads. Error replies start with <see cref="Refusal"/>.
 /// </summary>
-/// <typeparam name="TBody">What operations read a request from.</typeparam>
+/// <typeparam name="TBody">The parsed request type.</typeparam>
 internal sealed class JsonProtocol<TBody>
     where TBody : RequestMembers
 {
@@ -19,11 +19,11 @@ internal sealed class JsonProtocol<TBody>
     private readonly FrozenDictionary<string, Func<TBody, Func<ReadView, JsonObject>>> _reads;
     private readonly FrozenDictionary<string, Func<TBody, Func<WriteView, JsonObject>>> _writes;
 
-    /// <param name="name">What the commands and their errors are called after, in lower case.</param>
-    /// <param name="open">Makes the body of a request.</param>
-    /// <param name="reads">Operations that change nothing, by name: from a request to what it reads from the store.</param>
-    /// <param name="writes">The others: from a request to what it does to the store.</param>
-    /// <param name="conflicts">Names what a write may change, and says how often one that conflicts is tried.</param>
+    /// <param name="name">The lowercase name used in commands and error codes.</param>
+    /// <param name="open">Wraps a request's JSON.</param>
+    /// <param name="reads">Read operations by name. Each parses a request and returns its handler.</param>
+    /// <param name="writes">Write operations, in the same form.</param>
+    /// <param name="conflicts">The keys that a write may change, and the number of attempts on conflict.</param>
     public JsonProtocol(
         string name,
         Func<JsonObject, TBody> open,
@@ -42,21 +42,20 @@ internal sealed class JsonProtocol<TBody>
         };
     }
 
-    /// <summary>What stands before an operation's name in <c>X-Amz-Target</c>.</summary>
+    /// <summary>The prefix of operation names in <c>X-Amz-Target</c>.</summary>
     public required string Target { get; init; }
 
-    /// <summary>How it words its responses.</summary>
     public required JsonDialect Dialect { get; init; }
 
-    /// <summary>The code that its errors begin with, and a space.</summary>
+    /// <summary>The prefix of this protocol's internal error replies, including a space.</summary>
     public string Refusal { get; }
 
     public CommandSpec Read { get; }
 
     public CommandSpec Write { get; }
 
-    /// <summary>The words of a request.</summary>
-    /// <exception cref="AwsException">It cannot be read, so that no node need see it.</exception>
+    /// <summary>Validates a request and converts it to an internal command.</summary>
+    /// <exception cref="AwsException">The request is malformed.</exception>
     public (CommandSpec Command, Arguments Words) Of(string operation, byte[] body)
     {
         bool isRead = _reads.ContainsKey(operation);
@@ -70,8 +69,11 @@ internal sealed class JsonProtocol<TBody>
 
     private static string Name(Arguments arguments) => Encoding.ASCII.GetString(arguments[1]);
 
-    /// <summary>Reads a request to the end before anything is done: nothing that a client sends can fail later than here, but by an <see cref="AwsException"/>.</summary>
-    /// <exception cref="AwsException">It cannot be read.</exception>
+    /// <summary>
+    /// Parses a whole request and returns its handler. After this, client input can cause only an
+    /// <see cref="AwsException"/>.
+    /// </summary>
+    /// <exception cref="AwsException">The request is malformed.</exception>
     private Func<TView, JsonObject> Prepare<TView>(FrozenDictionary<string, Func<TBody, Func<TView, JsonObject>>> operations, string name, ReadOnlySpan<byte> text)
     {
         if (!operations.TryGetValue(name, out Func<TBody, Func<TView, JsonObject>>? read))

@@ -1,7 +1,5 @@
 namespace Elastickv.Node.AwsJson;
 
 /// <summary>An HTTP response of a JSON protocol.</summary>
-/// <param name="Status">The HTTP status.</param>
-/// <param name="Body">The JSON.</param>
 /// <param name="ErrorType">The value of <c>x-amzn-ErrorType</c>, or null for no such header.</param>
 internal readonly record struct JsonReply(int Status, ReadOnlyMemory<byte> Body, string? ErrorType = null);

@@ -9,16 +9,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Node.AwsJson;
 
-/// <summary>JSON 1.0 over HTTP/1.1, with any credentials.</summary>
+/// <summary>Serves the AWS JSON 1.0 protocol over HTTP/1.1, accepting any credentials.</summary>
 internal static class JsonServer
 {
     private const int MaxBodyBytes = 8 * 1024 * 1024;
 
-    /// <param name="address">Where to listen.</param>
-    /// <param name="protocol">The operations and their dialect.</param>
-    /// <param name="router">The way to the leader.</param>
     /// <param name="leaderMap">The protocol's address by Raft address, which only some dialects need.</param>
-    /// <param name="decorate">Wraps what answers the requests.</param>
+    /// <param name="decorate">Wraps the request handler.</param>
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At<TBody>(
         string address,

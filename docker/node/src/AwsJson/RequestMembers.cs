@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Node.AwsJson;
 
-/// <summary>Members of a request, or of a part of one. What nobody asks for is not known here, and refused.</summary>
+/// <summary>
+/// Reads the members of a JSON request, tracking them so that unread ones can be rejected as unsupported.
+/// </summary>
 internal class RequestMembers(JsonObject members)
 {
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
@@ -19,10 +21,10 @@ internal class RequestMembers(JsonObject members)
 
     public bool Flag(string name, bool otherwise) => Node(name) is null ? otherwise : Value<bool>(name);
 
-    /// <summary>A positive number, or null.</summary>
+    /// <summary>Reads a member that must be a positive integer; null if absent.</summary>
     public int? Count(string name) => Node(name) is null ? null : Value<int>(name) is > 0 and var count ? count : throw AwsException.Invalid($"{name} must be at least 1");
 
-    /// <exception cref="AwsException">The request has members that were not asked for.</exception>
+    /// <exception cref="AwsException">The request has unread members.</exception>
     public virtual void RequireNothingElse()
     {
         if (members.FirstOrDefault(member => member.Value is not null && !_known.Contains(member.Key)).Key is { } unknown)

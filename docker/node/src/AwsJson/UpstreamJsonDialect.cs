@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Node.AwsJson;
 
 /// <summary>
-/// What DynamoDB and SQS have in common on the real elastickv: error types have no namespace, a follower is an HTTP
-/// proxy that needs a leader map, and every failure of the cluster is a 5xx, even if nothing was done.
+/// Upstream's error format for DynamoDB and SQS: types have no namespace, followers proxy through a leader map, and
+/// every cluster failure is a 5xx, even without effect.
 /// </summary>
 /// <param name="proxyError">The error type of a follower that cannot reach the leader.</param>
 /// <param name="internalError">The error type of other failures.</param>
@@ -31,7 +31,7 @@ internal abstract class UpstreamJsonDialect(string proxyError, string internalEr
             : Error(StatusCodes.Status500InternalServerError, internalError, ErrorReplies.WithoutCode(answer.Error));
     }
 
-    /// <summary>The real node's type and message for one of this node's refusals.</summary>
+    /// <summary>Translates an error's type and message to upstream's.</summary>
     protected abstract (string Type, string Message) Reword(string type, string message);
 
     private JsonReply Unavailable(string message) =>

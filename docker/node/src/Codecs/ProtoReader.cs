@@ -9,19 +9,18 @@ internal ref struct ProtoReader(ReadOnlySpan<byte> message)
     private readonly int _length = message.Length;
     private ReadOnlySpan<byte> _rest = message;
 
-    /// <summary>Number of the present field.</summary>
+    /// <summary>The current field's number.</summary>
     public int Field { get; private set; }
 
-    /// <summary>Whether the present field has a <see cref="Content"/> and no <see cref="Number"/>.</summary>
+    /// <summary>Whether the current field is length-delimited.</summary>
     public bool HasLength { get; private set; }
 
-    /// <summary>Value of the present field, if it is a varint.</summary>
+    /// <summary>The current field's value, if it is a varint.</summary>
     public ulong Number { get; private set; }
 
-    /// <summary>Content of the present field, if it has a length.</summary>
+    /// <summary>The current field's bytes, if it is length-delimited.</summary>
     public ReadOnlySpan<byte> Content { get; private set; }
 
-    /// <summary>Bytes read so far.</summary>
     public readonly int Position => _length - _rest.Length;
 
     /// <summary>Goes to the next field; false at the end.</summary>

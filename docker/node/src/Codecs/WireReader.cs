@@ -2,14 +2,12 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Codecs;
 
-/// <summary>Reads what <see cref="WireWriter"/> wrote.</summary>
-/// <param name="data">The fields.</param>
-/// <param name="malformed">Makes the error for bytes that end early or are left over, of its description.</param>
+/// <summary>Reads big-endian fields written by <see cref="WireWriter"/>.</summary>
+/// <param name="malformed">Creates the exception for truncated or trailing data.</param>
 internal ref struct WireReader(ReadOnlySpan<byte> data, Func<string, Exception> malformed)
 {
     private readonly ReadOnlySpan<byte> _data = data;
 
-    /// <summary>Bytes read so far.</summary>
     public int Position { get; private set; }
 
     public readonly int Remaining => _data.Length - Position;
@@ -22,7 +20,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> data, Func<string, Exception> 
 
     public ulong UInt64() => BinaryPrimitives.ReadUInt64BigEndian(Take(sizeof(ulong)));
 
-    /// <summary>Bytes with their length in front.</summary>
+    /// <summary>Reads bytes prefixed with a 32-bit length.</summary>
     public ReadOnlySpan<byte> Bytes()
     {
         var length = UInt32();

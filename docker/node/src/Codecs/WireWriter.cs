@@ -30,7 +30,7 @@ internal readonly struct WireWriter(ArrayBufferWriter<byte> buffer)
         buffer.Advance(sizeof(ulong));
     }
 
-    /// <summary>Bytes with their length in front.</summary>
+    /// <summary>Writes bytes prefixed with a 32-bit length.</summary>
     public void Bytes(ReadOnlySpan<byte> value)
     {
         UInt32((uint)value.Length);

@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Configuration;
 
 /// <summary>
-/// What this node has and upstream's binary has not: planted defects and the commands <c>resync-sidecar</c>, <c>health</c> and <c>admin</c>. The variable
-/// <c>ELASTICKV_NODE_EXTRAS=off</c> takes them away, so that a suite can be tried on a node that looks like upstream's.
-/// The upstream profile never has them.
+/// The switch for features that upstream lacks: planted defects and the <c>resync-sidecar</c>, <c>health</c> and
+/// <c>admin</c> commands. <c>ELASTICKV_NODE_EXTRAS=off</c> or the upstream profile disables them, to test the suite
+/// against an upstream-like node.
 /// </summary>
 public static class Extras
 {

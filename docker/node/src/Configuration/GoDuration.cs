@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Node.Configuration;
 
-/// <summary>A positive duration in the form Go's flags take, of one number and one unit: <c>500ms</c>, <c>5s</c>, <c>1.5m</c>, <c>2h</c>.</summary>
+/// <summary>Parses a positive Go duration with one unit: <c>500ms</c>, <c>5s</c>, <c>1.5m</c>, <c>2h</c>.</summary>
 public static class GoDuration
 {
     private static readonly (string Suffix, TimeSpan Unit)[] Units =

@@ -34,7 +34,6 @@ public sealed partial class GoFlags
 
     public bool Bool(string name) => ParseBool(name, String(name));
 
-    /// <summary>Reads a command line.</summary>
     /// <exception cref="UsageException">A flag is unknown or malformed, or there is an argument that is no flag.</exception>
     /// <exception cref="HelpException">Help is asked for.</exception>
     public void Parse(IReadOnlyList<string> arguments)
@@ -58,7 +57,7 @@ public sealed partial class GoFlags
         }
     }
 
-    /// <summary>Every flag with its default and meaning, in alphabetical order.</summary>
+    /// <summary>Prints each flag's default and description, in alphabetical order.</summary>
     public void WriteUsage(TextWriter writer, string program)
     {
         writer.WriteLine($"Usage of {program}:");

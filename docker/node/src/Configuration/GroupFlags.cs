@@ -9,7 +9,7 @@ internal static class GroupFlags
 {
     private const string Peers = "raftGroupPeers";
 
-    /// <summary>The groups by id, so the default group is first. Empty without <c>--raftGroups</c>.</summary>
+    /// <summary>Parses the groups, sorted by id so the default is first. Empty without <c>--raftGroups</c>.</summary>
     /// <exception cref="RefusalException">The flags are malformed or contradict each other.</exception>
     public static ImmutableArray<GroupSpec> ReadGroups(GoFlags flags, string raftId)
     {
@@ -48,7 +48,7 @@ internal static class GroupFlags
         }
     }
 
-    /// <summary>The ranges in key order. Without the flag, the default group holds every key.</summary>
+    /// <summary>Parses <c>--shardRanges</c> in key order. Without it, the default group holds every key.</summary>
     /// <exception cref="RefusalException">An entry is malformed, or the ranges do not cover each key once.</exception>
     public static ImmutableArray<ShardRange> ReadRanges(GoFlags flags, IReadOnlyList<ulong> groups)
     {
@@ -84,7 +84,9 @@ internal static class GroupFlags
         return entries;
     }
 
-    /// <summary>Upstream reserves group 0 for timestamps, which this node does not replicate.</summary>
+    /// <summary>
+    /// Parses a positive group id. Upstream reserves group 0 for timestamps, which this node does not replicate.
+    /// </summary>
     private static ulong ParseId(string text, string flag, string entry) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var id) && id > 0
             ? id

@@ -1,9 +1,11 @@
 namespace Elastickv.Node.Configuration;
 
-/// <summary>The flags of the main binary (spec §12.1): those this node acts on, those it accepts and ignores, and those it must refuse to be given.</summary>
+/// <summary>Defines the node's supported, ignored and rejected command-line flags (spec §12.1).</summary>
 internal static class NodeFlags
 {
-    /// <summary>Other adapters and front ends of upstream that this node does not have: their flags may stand on a shared command line.</summary>
+    /// <summary>
+    /// Flags of upstream features that this node lacks, accepted so that both can share a command line.
+    /// </summary>
     private static readonly string[] IgnoredStrings =
     [
         "adminFullAccessKeys", "adminListen", "adminReadOnlyAccessKeys", "adminSessionSigningKey", "adminSessionSigningKeyFile",

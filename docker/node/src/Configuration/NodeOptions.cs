@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Node.Configuration;
 
-/// <summary>What the command line and the environment say about this node, checked as far as that is possible without looking at files.</summary>
+/// <summary>The node's settings from its command line and environment, validated without reading files.</summary>
 public sealed record NodeOptions
 {
     public required string RaftId { get; init; }
@@ -11,16 +11,16 @@ public sealed record NodeOptions
 
     public required string RedisAddress { get; init; }
 
-    /// <summary>Empty for no DynamoDB listener.</summary>
+    /// <summary>The DynamoDB listen address; empty disables it.</summary>
     public string DynamoAddress { get; init; } = "";
 
-    /// <summary>Empty for no S3 listener.</summary>
+    /// <summary>The S3 listen address; empty disables it.</summary>
     public string S3Address { get; init; } = "";
 
-    /// <summary>Empty for no SQS listener.</summary>
+    /// <summary>The SQS listen address; empty disables it.</summary>
     public string SqsAddress { get; init; } = "";
 
-    /// <summary>Empty for no metrics listener.</summary>
+    /// <summary>The metrics listen address; empty disables it.</summary>
     public string MetricsAddress { get; init; } = "";
 
     public string MetricsToken { get; init; } = "";
@@ -55,10 +55,10 @@ public sealed record NodeOptions
 
     public bool EncryptionEnabled { get; init; }
 
-    /// <summary>Empty if not given.</summary>
+    /// <summary>The KEK file's path; empty if unset.</summary>
     public string KekFile { get; init; } = "";
 
-    /// <summary>A key service. Empty if not given.</summary>
+    /// <summary>The URI of the key service holding the KEK; empty if unset.</summary>
     public string KekUri { get; init; } = "";
 
     /// <summary>File of the KEK that is to replace the present one; empty if not given.</summary>
@@ -73,16 +73,18 @@ public sealed record NodeOptions
     /// <summary>Writes allowed under one key in one process; null for 2^32.</summary>
     internal int? WriteBudget { get; init; }
 
-    /// <summary>Empty if not given.</summary>
+    /// <summary>The path of <c>keys.json</c>; empty if unset.</summary>
     public string SidecarPath { get; init; } = "";
 
-    /// <summary>Names of the defects to plant (<c>--defect</c>); none on a sound node.</summary>
+    /// <summary>Names of the defects to plant (<c>--defect</c>); empty on a correct node.</summary>
     public ImmutableArray<string> Defects { get; init; } = [];
 
-    /// <summary>At which durable step it ends itself, counted from 1; null for never.</summary>
+    /// <summary>
+    /// The 1-based durable step (write, flush or rename) at which the process kills itself; null for never.
+    /// </summary>
     public int? KillAtStep { get; init; }
 
-    /// <summary>Whose surface the node presents (<c>ELASTICKV_PROFILE</c>).</summary>
+    /// <summary>Selects the reference node's or upstream's external behavior (<c>ELASTICKV_PROFILE</c>).</summary>
     public NodeProfile Profile { get; init; }
 
     public Tuning Tuning { get; init; } = new();

@@ -3,15 +3,14 @@ using System.Globalization;
 
 namespace Elastickv.Node.Configuration;
 
-/// <summary>Makes <see cref="NodeOptions"/> of a command line and the environment.</summary>
+/// <summary>Parses <see cref="NodeOptions"/> from the command line and environment.</summary>
 public static class NodeOptionsReader
 {
-    /// <summary>Names defects as <c>--defect</c> does, also where that flag does not exist.</summary>
+    /// <summary>The environment equivalent of <c>--defect</c>, available in every profile.</summary>
     internal const string DefectVariable = "ELASTICKV_DEFECT";
 
     /// <exception cref="UsageException">The command line cannot be read (exit code 2).</exception>
-    /// <exception cref="HelpException">Help is asked for.</exception>
-    /// <exception cref="RefusalException">It can be read but makes no sense (exit code 1).</exception>
+    /// <exception cref="RefusalException">The options are invalid or inconsistent (exit code 1).</exception>
     public static NodeOptions Read(IReadOnlyList<string> arguments, Func<string, string?> environment)
     {
         var extras = Extras.AreOn(environment);
@@ -68,7 +67,6 @@ public static class NodeOptionsReader
         };
     }
 
-    /// <summary>Writes the usage text.</summary>
     public static void WriteUsage(TextWriter writer, bool extras = true) => NodeFlags.Create(extras).WriteUsage(writer, "elastickv-node");
 
     private static ImmutableArray<GroupMember> ReadMembers(GoFlags flags, string id, string address)
@@ -86,7 +84,10 @@ public static class NodeOptionsReader
         return members;
     }
 
-    /// <summary>A node founds a group or joins one; as a learner or not is for the group to say, so that flag has to agree only.</summary>
+    /// <summary>
+    /// Parses <c>--raftJoinMembers</c>, which excludes bootstrapping. <c>--raftJoinAsLearner</c> is only validated,
+    /// since the group decides the role.
+    /// </summary>
     private static ImmutableArray<GroupMember> ReadJoinMembers(GoFlags flags, ImmutableArray<GroupMember> founders)
     {
         var text = flags.String("raftJoinMembers");
@@ -132,7 +133,7 @@ public static class NodeOptionsReader
         }
     }
 
-    /// <summary>The id names a directory below the data directory.</summary>
+    /// <summary>Requires a Raft id to be a valid directory name.</summary>
     private static string CheckedId(string id) =>
         id is "." or ".." || id.AsSpan().ContainsAny(Path.GetInvalidFileNameChars())
             ? throw new RefusalException($"raft id \"{id}\" cannot name a directory")

@@ -1,4 +1,4 @@
 namespace Elastickv.Node.Configuration;
 
-/// <summary>The keys from <paramref name="Start"/> up to the start of the next range belong to one group.</summary>
+/// <summary>A group's key range, from <paramref name="Start"/> up to the start of the next range.</summary>
 internal sealed record ShardRange(byte[] Start, ulong Group);

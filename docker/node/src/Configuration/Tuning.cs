@@ -12,7 +12,9 @@ public sealed record Tuning
     /// <summary>Entries applied between two snapshots.</summary>
     public ulong SnapshotCount { get; init; } = 10_000;
 
-    /// <summary>Entries kept in the log behind a snapshot, so that a follower that was away for a moment needs no snapshot.</summary>
+    /// <summary>
+    /// Log entries retained before a snapshot's index, so that a slightly lagging follower needs no snapshot.
+    /// </summary>
     public ulong CatchUpEntries { get; init; } = 5_000;
 
     /// <summary>
@@ -20,10 +22,13 @@ public sealed record Tuning
     /// </summary>
     internal bool SnapshotsMembershipChanges { get; init; }
 
-    /// <summary>Whether the first founder campaigns without waiting for an election timeout.</summary>
+    /// <summary>Whether the first bootstrap member campaigns without waiting for an election timeout.</summary>
     internal bool HastensFirstElection { get; init; } = true;
 
-    /// <summary>Whether each raft key begins a log segment. Upstream begins one only when the last is full.</summary>
+    /// <summary>
+    /// Whether a new WAL segment starts at the first snapshot after a raft key change. Upstream starts one only when
+    /// the last is full.
+    /// </summary>
     internal bool SeparatesRaftKeys { get; init; } = true;
 
     /// <summary>How long old versions are kept.</summary>
@@ -31,13 +36,15 @@ public sealed record Tuning
 
     internal bool PreVote { get; init; } = true;
 
-    /// <summary>By how much a leader's lease is shorter than the election timeout: what clocks may drift apart meanwhile, with room to spare.</summary>
+    /// <summary>How much shorter the leader lease is than the election timeout, to allow for clock drift.</summary>
     private const int LeaseMarginMs = 300;
 
-    /// <summary>How long a leader that a majority confirmed may serve reads by itself; 0 where elections are too short for it.</summary>
+    /// <summary>
+    /// How long a leader may serve reads locally after quorum confirmation; 0 if the election timeout is too short.
+    /// </summary>
     public int LeaseMs => LeaseCoveredBy(ElectionTimeoutMs);
 
-    /// <summary>The lease that the promise of a member with this election timeout covers; 0 for none.</summary>
+    /// <summary>Returns the longest safe leader lease for a member's election timeout; 0 for none.</summary>
     public static int LeaseCoveredBy(int electionTimeoutMs) => Math.Max(0, electionTimeoutMs - LeaseMarginMs);
 
     /// <summary>The least time without a leader before this node helps to elect another.</summary>
@@ -47,12 +54,10 @@ public sealed record Tuning
 
     public int ElectionTicks => Math.Max(HeartbeatTicks * 2, ElectionMs / TickMs);
 
-    /// <summary>Time between the attempts of a new group's first member to lead it; the others may still be starting.</summary>
+    /// <summary>Ticks between the first bootstrap member's campaigns, while the others may still be starting.</summary>
     public int FoundingTicks => Math.Max(1, ElectionTicks / 10);
 
-    /// <summary>
-    /// Upstream's constants, and the two variables that it reads. It ignores a value that it cannot parse.
-    /// </summary>
+    /// <summary>Returns upstream's tuning with its two environment overrides. Unparsable values are ignored.</summary>
     internal static Tuning OfUpstream(Func<string, string?> environment)
     {
         var tuning = new Tuning
@@ -70,8 +75,6 @@ public sealed record Tuning
             : tuning;
     }
 
-    /// <summary>Reads the overrides.</summary>
-    /// <param name="environment">Value of a variable, or null.</param>
     /// <exception cref="RefusalException">A variable holds no number above zero.</exception>
     public static Tuning FromEnvironment(Func<string, string?> environment)
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Configuration;
 
-/// <summary>The command lines that the real elastickv refuses, in its order and with its texts.</summary>
+/// <summary>Rejects invalid command lines with upstream's messages, in upstream's order.</summary>
 internal static class UpstreamFlagChecks
 {
     private const string Founders = "raftBootstrapMembers";

@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Consensus;
 
-/// <summary>An entry that was applied here.</summary>
-/// <param name="Index">Its index in the log.</param>
-/// <param name="Reply">What applying it answered: the replies of Redis commands, or null.</param>
+/// <summary>The result of applying a log entry locally.</summary>
+/// <param name="Reply">The replies of the entry's Redis commands, or null.</param>
 public sealed record Applied(ulong Index, object? Reply);

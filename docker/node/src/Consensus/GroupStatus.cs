@@ -32,7 +32,7 @@ public sealed record GroupStatus
     /// <summary>Greatest clock ceiling applied (opcode 0x02), in milliseconds since the Unix epoch; 0 before the first.</summary>
     public long CeilingMs { get; init; }
 
-    /// <summary>The entry that last changed the membership.</summary>
+    /// <summary>The index of the last membership change.</summary>
     public ulong ConfigurationIndex { get; init; }
 
     /// <summary>Whether a membership change that this node proposed is not applied yet.</summary>

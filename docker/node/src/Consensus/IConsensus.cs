@@ -6,18 +6,19 @@ public interface IConsensus
     /// <summary>A recent view of the group; cheap.</summary>
     GroupStatus Status { get; }
 
-    /// <summary>Whether this node leads on a lease now: then a local read needs no fence to be linearizable, if it arrived before this call (spec §13.2).</summary>
+    /// <summary>
+    /// Whether this node holds the leader lease. If so, a read that arrived earlier is linearizable without a fence
+    /// (spec §13.2).
+    /// </summary>
     bool HoldsLease { get; }
 
     /// <summary>
     /// Proposes one state machine payload (spec §6, first byte is the opcode) and waits until this node has applied it.
     /// Sealing in the raft envelope and the proposal framing happen below this call.
     /// </summary>
-    /// <param name="payload">What is proposed.</param>
-    /// <param name="kind">Who proposes.</param>
-    /// <param name="cancellationToken">The caller gives up.</param>
-    /// <param name="leadTerm">The term in which the caller judged the state on which the proposal rests: if this node does not lead it any more, nothing is proposed. Null for any.</param>
-    /// <returns>The index of the entry and what applying it answered.</returns>
+    /// <param name="leadTerm">
+    /// The only term in which to propose, because the caller validated its state then; null for any.
+    /// </param>
     /// <exception cref="NotLeaderException">This node does not lead, or lost the lead: if <c>MayHaveHappened</c> the entry may still be applied.</exception>
     /// <exception cref="CutoverInProgressException">The quiescence barrier is shut (spec §3.5); nothing was proposed.</exception>
     /// <exception cref="OperationCanceledException">The caller gave up; the entry may still be applied.</exception>
@@ -30,7 +31,10 @@ public interface IConsensus
     /// <exception cref="NotLeaderException">This node does not lead.</exception>
     Task<ulong> ReadFenceAsync(CancellationToken cancellationToken);
 
-    /// <summary>Hands the lead to <paramref name="target"/> (raft id), or to the most advanced voter if null, and waits until this node leads no more.</summary>
+    /// <summary>
+    /// Transfers leadership to <paramref name="target"/> (a raft id), or to the most advanced voter if null, and waits
+    /// until this node steps down.
+    /// </summary>
     /// <exception cref="NotLeaderException">This node does not lead.</exception>
     /// <exception cref="TransferAbortedException">The other did not take over within an election timeout.</exception>
     Task TransferLeadershipAsync(string? target, CancellationToken cancellationToken);

@@ -2,18 +2,18 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Consensus;
 
-/// <summary>Where messages of peers go. Called from many threads; must not block.</summary>
+/// <summary>Receives peer messages and transport events. Called from many threads; must not block.</summary>
 public interface IPeerReceiver
 {
-    /// <summary>A peer opened a stream of messages and said how long it waits without a leader; its messages follow.</summary>
+    /// <summary>Reports a peer's election timeout when it opens a stream, before any of its messages.</summary>
     void PeerIntroduced(ulong id, TimeSpan electionTimeout);
 
-    /// <summary>A message came; false if it had to be dropped.</summary>
+    /// <summary>Delivers a message. Returns false if it was dropped.</summary>
     bool Receive(Message message);
 
-    /// <summary>Messages to this peer were lost.</summary>
+    /// <summary>Reports that messages to a peer were lost.</summary>
     void PeerUnreachable(ulong id);
 
-    /// <summary>Sending a snapshot to this peer ended.</summary>
+    /// <summary>Reports the outcome of sending a snapshot to a peer.</summary>
     void SnapshotSent(ulong id, bool arrived);
 }

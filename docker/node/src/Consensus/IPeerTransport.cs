@@ -7,6 +7,9 @@ public interface IPeerTransport
 {
     void Send(Message message);
 
-    /// <summary>Sends the bytes of a snapshot file and then the message that announces it; the end is told to <see cref="IPeerReceiver.SnapshotSent"/>.</summary>
+    /// <summary>
+    /// Sends a snapshot file and then its Raft message. Reports the outcome to
+    /// <see cref="IPeerReceiver.SnapshotSent"/>.
+    /// </summary>
     void SendSnapshot(Message message, string file);
 }

@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Consensus;
 
-/// <summary>Which way a proposal takes past the barrier and the raft envelope.</summary>
+/// <summary>Determines how the cutover barrier and the raft envelope treat a proposal.</summary>
 public enum ProposalKind
 {
-    /// <summary>Client writes and lease entries: waits behind nothing, refused while the barrier is shut.</summary>
+    /// <summary>Client writes and lease entries, rejected while the cutover barrier is closed.</summary>
     User,
 
     /// <summary>Encryption entries (registration, rotation, …): pass the barrier, sealed after the cutover.</summary>

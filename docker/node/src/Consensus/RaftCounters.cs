@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Consensus;
 
-/// <summary>What happened to the Raft group in this process life, as far as its present state does not tell (spec §12.6). Safe to use from any thread.</summary>
+/// <summary>Thread-safe Raft event counters since the process started (spec §12.6).</summary>
 public sealed class RaftCounters
 {
     private long _leaderChanges;
@@ -10,19 +10,19 @@ public sealed class RaftCounters
     private long _refusedMessages;
     private long _coldStartRestores;
 
-    /// <summary>How often this node came to know another leader than before; the first counts.</summary>
+    /// <summary>Leader changes seen by this node, including the first leader.</summary>
     public long LeaderChanges => Interlocked.Read(ref _leaderChanges);
 
-    /// <summary>Proposals whose caller was not told that they were applied, whatever became of them.</summary>
+    /// <summary>Proposals that ended in an error or cancellation, even if later applied.</summary>
     public long FailedProposals => Interlocked.Read(ref _failedProposals);
 
-    /// <summary>Messages to peers that were given up on this node.</summary>
+    /// <summary>Outgoing peer messages that this node dropped.</summary>
     public long DroppedMessages => Interlocked.Read(ref _droppedMessages);
 
     /// <summary>Streams to peers that could not be opened or ended.</summary>
     public long BrokenStreams => Interlocked.Read(ref _brokenStreams);
 
-    /// <summary>Messages of peers for which the loop had no room.</summary>
+    /// <summary>Incoming peer messages dropped because the Raft loop's inbox was full or closed.</summary>
     public long RefusedMessages => Interlocked.Read(ref _refusedMessages);
 
     /// <summary>Restores of the store from a snapshot at the start of the process.</summary>

@@ -1,4 +1,6 @@
 namespace Elastickv.Node.Consensus;
 
-/// <summary>The member that was to lead did not within an election timeout: this one still does.</summary>
+/// <summary>
+/// The transfer target did not take over within an election timeout, so this node is still the leader.
+/// </summary>
 public sealed class TransferAbortedException() : Exception("etcd raft leadership transfer aborted");

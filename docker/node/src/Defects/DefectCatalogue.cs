@@ -26,7 +26,7 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects;
 
-/// <summary>Every defect that has a scenario, the gravest first. It also plants the unscripted ones.</summary>
+/// <summary>Lists the defects that have a scenario, most severe first, and plants any defect by name.</summary>
 internal static class DefectCatalogue
 {
     private const string AllOfUpstream = "upstream";
@@ -166,9 +166,9 @@ internal static class DefectCatalogue
             .OrderBy(defect => defect.Id, StringComparer.Ordinal),
     ];
 
-    /// <summary>The seams of a node with these defects; those of a sound node if there are none.</summary>
+    /// <summary>Returns the node's replaceable components with the named defects planted.</summary>
     /// <param name="names">Names, U-numbers, or <c>upstream</c> for every defect with a U-number.</param>
-    /// <param name="log">Where an unscripted defect reports that it has struck; null for nowhere.</param>
+    /// <param name="log">Where unscripted defects log that they triggered, or null.</param>
     /// <exception cref="UsageException">A name is unknown, or two defects would replace the same part.</exception>
     public static NodeSeams Plant(ImmutableArray<string> names, NodeLog? log = null)
     {
@@ -178,7 +178,7 @@ internal static class DefectCatalogue
         return SeamComposer.Compose(names.SelectMany(name => Find(name, unscripted)));
     }
 
-    /// <summary>One line a defect, its fields parted by tabs: name, id, scenario, checker, summary.</summary>
+    /// <summary>Prints one tab-separated line per defect: name, id, scenario, checker, summary.</summary>
     public static void Write(TextWriter writer)
     {
         foreach (var defect in All)

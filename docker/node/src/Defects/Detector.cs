@@ -1,6 +1,5 @@
 namespace Elastickv.Node.Defects;
 
-/// <summary>Who must find a defect, in the suite's own names.</summary>
+/// <summary>The scenario and checker expected to detect a defect.</summary>
 /// <param name="Scenario">The scenario that shows it fastest.</param>
-/// <param name="Checker">The checker that must speak up.</param>
 internal sealed record Detector(string Scenario, string Checker);

@@ -5,8 +5,7 @@ using Elastickv.Node.Shards;
 
 namespace Elastickv.Node.Defects;
 
-/// <summary>What <c>--defect</c> can plant: a named change of parts at the node's seams.</summary>
-/// <param name="name">As the command line spells it.</param>
+/// <summary>A named replacement of node components that <c>--defect</c> can select.</summary>
 internal abstract class Plantable(string name)
 {
     public string Name => name;
@@ -15,19 +14,19 @@ internal abstract class Plantable(string name)
     public virtual IEnumerable<Plantable> Includes => [];
 
     /// <summary>
-    /// Properties of the seams whose earlier part this defect keeps working, so that it can share them with another
-    /// defect. Decorators of an interface are stacked without being named here.
+    /// Names of the <c>NodeSeams</c> properties that this defect wraps rather than replaces, so other defects can share
+    /// them. Interface decorators stack without being listed.
     /// </summary>
     public virtual IEnumerable<string> Wraps => [];
 
-    /// <summary>A node that was correct at these seams, with the bug in it.</summary>
+    /// <summary>Returns the given components with this bug added.</summary>
     public abstract NodeSeams Plant(NodeSeams seams);
 
-    /// <summary>On a node with one Raft group, adds an interceptor of writes before those that are there.</summary>
+    /// <summary>Prepends a write interceptor, only on a node with a single Raft group.</summary>
     protected static NodeSeams InterceptInOneGroup(NodeSeams seams, Func<LocalGroups, WriteInterceptor> create) =>
         Intercept(seams, groups => groups.Shards.Count > 1 ? null : create(groups));
 
-    /// <summary>Adds an interceptor of writes, if there is one for these groups, before those that are there.</summary>
+    /// <summary>Prepends a write interceptor, unless <c>create</c> returns null.</summary>
     protected static NodeSeams Intercept(NodeSeams seams, Func<LocalGroups, WriteInterceptor?> create)
     {
         return seams with { Writes = Chain };
@@ -41,7 +40,7 @@ internal abstract class Plantable(string name)
         }
     }
 
-    /// <summary>Adds filters to the loop, after those that are there.</summary>
+    /// <summary>Appends filters to those of the Raft loop.</summary>
     protected static NodeSeams AddFilters(NodeSeams seams, Func<LoopContext, LoopFilters> create) => seams with
     {
         Loop = context =>

@@ -15,22 +15,22 @@ internal sealed class Seam
 
     public static ImmutableArray<Seam> All { get; } = [.. Find(typeof(NodeSeams), [])];
 
-    /// <summary>The property of <see cref="NodeSeams"/> that holds it.</summary>
+    /// <summary>The name of the top-level <see cref="NodeSeams"/> property that contains this seam.</summary>
     public string Group => _path[0].Name;
 
     public string Name => string.Join('.', _path.Select(property => property.Name));
 
-    /// <summary>Whether it maps an interface to itself, so that any number of decorators can be stacked.</summary>
+    /// <summary>Whether the seam is a function from an interface to itself, so decorators can be stacked.</summary>
     public bool IsDecorator => _path[^1].PropertyType is { GenericTypeArguments: [var given, var returned] } type
         && type.GetGenericTypeDefinition() == typeof(Func<,>)
         && given == returned
         && given.IsInterface;
 
-    /// <summary>The seams in which these parts differ from a correct node's.</summary>
+    /// <summary>Returns the seams that differ from a correct node's.</summary>
     public static IEnumerable<Seam> ChangedIn(NodeSeams seams) =>
         All.Where(seam => !Equals(seam.Get(NodeSeams.Sound), seam.Get(seams)));
 
-    /// <summary>Whether a name means this seam: its own property, or a record that holds it.</summary>
+    /// <summary>Checks whether the name is that of this seam's property or of an enclosing one.</summary>
     public bool IsNamed(string name) => _path.Any(property => property.Name == name);
 
     public object? Get(NodeSeams seams) =>
@@ -38,7 +38,7 @@ internal sealed class Seam
 
     public NodeSeams With(NodeSeams seams, object? part) => (NodeSeams)With(seams, 0, part);
 
-    /// <summary>A decorator that applies <paramref name="inner"/>, then <paramref name="outer"/>.</summary>
+    /// <summary>Composes two decorators: <paramref name="inner"/>, then <paramref name="outer"/>.</summary>
     public object Stack(object inner, object outer) => typeof(Seam)
         .GetMethod(nameof(Compose))!
         .MakeGenericMethod(_path[^1].PropertyType.GenericTypeArguments[0])

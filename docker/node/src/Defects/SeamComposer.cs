@@ -40,7 +40,7 @@ internal static class SeamComposer
     private static IEnumerable<Plantable> WithIncluded(Plantable defect) =>
         defect.Includes.SelectMany(WithIncluded).Append(defect);
 
-    /// <summary>A correct node, except for the present parts at the seams that the defect wraps.</summary>
+    /// <summary>Returns a correct node's seams, except that those the defect wraps keep their current values.</summary>
     private static NodeSeams WrappedParts(Plantable defect, NodeSeams present) => Seam.All
         .Where(seam => defect.Wraps.Any(seam.IsNamed))
         .Aggregate(NodeSeams.Sound, (seams, seam) => seam.With(seams, seam.Get(present)));

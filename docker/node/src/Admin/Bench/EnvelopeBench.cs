@@ -7,18 +7,15 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Admin.Bench;
 
 /// <summary>
-/// What the storage envelope costs beyond its cipher: a value sealed and opened as the store does it, against a bare <see cref="AesGcm"/> that encrypts and decrypts the
-/// same value, bound to the same associated data, into buffers that are there already. All take turns in short slices, so that whatever else the machine does
-/// falls on each.
+/// Benchmarks the storage envelope against bare <see cref="AesGcm"/> with the same value, the same associated data and
+/// preallocated buffers. The variants alternate in short slices, so background load affects them equally.
 /// </summary>
-/// <param name="valueBytes">Length of the value.</param>
-/// <param name="time">Measures.</param>
 public sealed class EnvelopeBench(int valueBytes, TimeProvider time)
 {
     private const int PairsPerSlice = 500;
     private const uint KeyId = 1;
 
-    /// <summary>Measures for about this long. The median of the slices counts, which a few that something else fell on do not move.</summary>
+    /// <summary>Runs for about the given duration. Uses the median slice time, to ignore outliers.</summary>
     public EnvelopeCost Run(TimeSpan lasts)
     {
         var key = RandomNumberGenerator.GetBytes(DataKey.Size);
@@ -50,7 +47,6 @@ public sealed class EnvelopeBench(int valueBytes, TimeProvider time)
         return time.GetElapsedTime(begin);
     }
 
-    /// <summary>The cipher alone.</summary>
     private sealed class RawCipher(byte[] key, byte[] value, byte[] associatedData) : IDisposable
     {
         private readonly AesGcm _cipher = new(key, DataKey.TagSize);
@@ -71,7 +67,7 @@ public sealed class EnvelopeBench(int valueBytes, TimeProvider time)
         public void Dispose() => _cipher.Dispose();
     }
 
-    /// <summary>A value on its way into the store and out of it.</summary>
+    /// <summary>Seals and opens a value as the store does.</summary>
     private sealed class SealedValue
     {
         private readonly byte[] _rowKey = RowKey.Encode("!redis|str|bench:1"u8, commitTimestamp: 1);

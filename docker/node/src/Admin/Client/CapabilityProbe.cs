@@ -3,12 +3,11 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Client;
 
-/// <summary>Asks over the network, anew each time.</summary>
-/// <param name="rpc">Makes the calls.</param>
-/// <param name="timeout">Limit of a question that needs no work.</param>
+/// <summary>Queries members over gRPC, without caching.</summary>
+/// <param name="timeout">Timeout of a capability request.</param>
 public sealed class CapabilityProbe(RpcClient rpc, TimeSpan timeout) : ICapabilityProbe
 {
-    /// <summary>How long a member may take to read everything it keeps.</summary>
+    /// <summary>Timeout for a member to verify its whole store.</summary>
     private static readonly TimeSpan ReadLimit = TimeSpan.FromMinutes(10);
 
     public Task<CapabilityReport> ProbeAsync(string address, CancellationToken cancellationToken) =>

@@ -23,7 +23,9 @@ public sealed class EncryptionAdminClient(RpcClient rpc, string address, TimeSpa
     public Task<RotateDEKResponse> RotateAsync(RotateDEKRequest request, CancellationToken cancellationToken) =>
         CallAsync((admin, options) => admin.RotateDEKAsync(request, options), cancellationToken);
 
-    /// <summary>Registers one writer; how a follower's own registration reaches the leader (spec §5.4).</summary>
+    /// <summary>
+    /// Registers one writer. Followers use this to send their registration to the leader (spec §5.4).
+    /// </summary>
     public Task<RegisterEncryptionWriterResponse> RegisterWriterAsync(
         uint dekId, ulong fullNodeId, uint localEpoch, CancellationToken cancellationToken)
     {

@@ -3,13 +3,13 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Client;
 
-/// <summary>Asks a member of the group what it is capable of.</summary>
+/// <summary>Queries a group member's encryption capabilities and stored data.</summary>
 public interface ICapabilityProbe
 {
-    /// <exception cref="RpcException">The member cannot be asked.</exception>
+    /// <exception cref="RpcException">The request failed.</exception>
     Task<CapabilityReport> ProbeAsync(string address, CancellationToken cancellationToken);
 
-    /// <summary>Asks it to read and count everything it keeps.</summary>
-    /// <exception cref="RpcException">The member cannot be asked.</exception>
+    /// <summary>Requests that a member decrypt and count all its stored data.</summary>
+    /// <exception cref="RpcException">The request failed.</exception>
     Task<StoreReport> VerifyAsync(string address, CancellationToken cancellationToken);
 }

@@ -9,7 +9,7 @@ namespace Elastickv.Node.Admin.Client;
 /// </summary>
 internal static class LegacyFields
 {
-    /// <summary>Repeats the extensions for older clients.</summary>
+    /// <summary>Copies the extension fields to their legacy field numbers, for older clients.</summary>
     public static CapabilityReport Append(CapabilityReport report)
     {
         var legacy = new LegacyCapabilityFields { NextKekId = report.NextKekId };
@@ -18,7 +18,7 @@ internal static class LegacyFields
         return report;
     }
 
-    /// <summary>Repeats the extensions for older clients.</summary>
+    /// <summary>Copies the extension fields to their legacy field numbers, for older clients.</summary>
     public static SidecarStateReport Append(SidecarStateReport report)
     {
         var legacy = new LegacySidecarStateFields { StorageEnvelopeCutoverIndex = report.StorageEnvelopeCutoverIndex };
@@ -28,7 +28,7 @@ internal static class LegacyFields
     }
 
     /// <summary>
-    /// Fills in the extensions of an older node. A node that sets field 6 as upstream does is not one.
+    /// Fills the extension fields from their legacy numbers, unless the report uses field 6 as upstream does.
     /// </summary>
     public static CapabilityReport Upgrade(CapabilityReport report)
     {
@@ -40,7 +40,9 @@ internal static class LegacyFields
         return report;
     }
 
-    /// <summary>Fills in the extensions of an older node, which names the purpose of every key.</summary>
+    /// <summary>
+    /// Fills the extension fields from their legacy numbers, if those hold the active storage key's purpose.
+    /// </summary>
     public static SidecarStateReport Upgrade(SidecarStateReport report)
     {
         if (report.PurposesById.Count > 0)

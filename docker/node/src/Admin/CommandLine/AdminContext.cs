@@ -7,7 +7,7 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Admin.CommandLine;
 
-/// <summary>One call of an admin subcommand: its flags, typed, and where its answer goes.</summary>
+/// <summary>The parsed flags, clients and output of one admin subcommand invocation.</summary>
 internal sealed class AdminContext(GoFlags flags, Func<string, EncryptionAdminClient> clients, TextWriter output)
 {
     public EncryptionAdminClient Client => ClientOf(flags.String("endpoint"));
@@ -22,7 +22,6 @@ internal sealed class AdminContext(GoFlags flags, Func<string, EncryptionAdminCl
 
     public bool Has(string flag) => flags.Bool(flag);
 
-    /// <summary>An optional number.</summary>
     public uint UInt32Or(string flag, uint fallback) => flags.String(flag).Length == 0 ? fallback : UInt32(flag);
 
     public IReadOnlyList<string> All(string flag) => flags.All(flag);
@@ -32,7 +31,7 @@ internal sealed class AdminContext(GoFlags flags, Func<string, EncryptionAdminCl
 
     public ulong UInt64(string flag) => ParseUInt64(Text(flag)) ?? throw Malformed(flag, "a whole number, decimal or after 0x");
 
-    /// <summary>Wrapped key bytes: those given, or those of a new key wrapped under the KEK of <c>--kekFile</c>.</summary>
+    /// <summary>Returns the wrapped key given in a flag, or else a new key wrapped under <c>--kekFile</c>.</summary>
     public ByteString WrappedKey(string flag)
     {
         if (flags.String(flag).Length == 0 && flags.String("kekFile").Length > 0)
@@ -47,16 +46,14 @@ internal sealed class AdminContext(GoFlags flags, Func<string, EncryptionAdminCl
         }
     }
 
-    /// <summary>The KEK of <c>--kekFile</c> or of the environment; null without either.</summary>
+    /// <summary>Loads the KEK from <c>--kekFile</c> or the environment; null if neither is set.</summary>
     public KekWrapper? KekIfAny() => KekSource.Load(flags.String("kekFile"));
 
     public KekWrapper Kek() => KekSource.Load(Text("kekFile")) ?? throw new EncryptionException(EncryptionError.KekRequiredWithFlag);
 
-    /// <param name="flag">Whose value it is.</param>
-    /// <param name="wanted">What would be understood.</param>
     public static UsageException Malformed(string flag, string wanted) => new($"invalid value for flag -{flag}: want {wanted}");
 
-    /// <summary>Decimal, or hexadecimal after <c>0x</c>; null if it is neither.</summary>
+    /// <summary>Parses a decimal or <c>0x</c> hexadecimal number; null if malformed.</summary>
     public static ulong? ParseUInt64(string text)
     {
         bool isHex = text.StartsWith("0x", StringComparison.OrdinalIgnoreCase);

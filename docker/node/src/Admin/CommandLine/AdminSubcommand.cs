@@ -5,9 +5,7 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Admin.CommandLine;
 
 /// <summary>A subcommand of <c>admin encryption</c>.</summary>
-/// <param name="Name">As it is typed.</param>
-/// <param name="Flags">Its flags with their meaning, besides the common ones.</param>
-/// <param name="RunAsync">Makes the call and writes the answer.</param>
+/// <param name="Flags">Flags in addition to the common ones.</param>
 internal sealed record AdminSubcommand(string Name, IReadOnlyList<(string Name, string Usage)> Flags, Func<AdminContext, Task> RunAsync)
 {
     private static readonly (string Name, string Usage) KekFlag = ("kekFile", "file of the KEK: makes and wraps new keys in place of wrapped ones given");
@@ -21,10 +19,10 @@ internal sealed record AdminSubcommand(string Name, IReadOnlyList<(string Name, 
     /// <summary>Flags without a value.</summary>
     public IReadOnlyList<(string Name, string Usage)> Switches { get; init; } = [];
 
-    /// <summary>How many words its name has.</summary>
+    /// <summary>The number of words in the subcommand's name.</summary>
     public int Words => Name.Split(' ').Length;
 
-    /// <summary>Whether a command line begins with its name.</summary>
+    /// <summary>Checks whether the arguments start with the subcommand's name.</summary>
     public bool IsNamedBy(IEnumerable<string> arguments) => arguments.Take(Words).SequenceEqual(Name.Split(' '), StringComparer.Ordinal);
 
     public static IReadOnlyList<AdminSubcommand> All { get; } =

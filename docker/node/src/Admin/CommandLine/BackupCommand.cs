@@ -2,7 +2,9 @@ using Elastickv.Node.Admin.Recovery;
 
 namespace Elastickv.Node.Admin.CommandLine;
 
-/// <summary><c>admin encryption backup verify</c>: whether a copy of a node's files could be served again. Needs no node.</summary>
+/// <summary>
+/// <c>admin encryption backup verify</c>: checks offline that a copy of a node's files is restorable.
+/// </summary>
 internal static class BackupCommand
 {
     public static Task VerifyAsync(AdminContext context)

@@ -3,7 +3,7 @@ using Elastickv.Node.Admin.Bench;
 
 namespace Elastickv.Node.Admin.CommandLine;
 
-/// <summary><c>admin encryption bench-envelope</c>: how fast this machine seals and opens values, needs no node.</summary>
+/// <summary><c>admin encryption bench-envelope</c>: measures envelope throughput on this machine, offline.</summary>
 internal static class BenchCommand
 {
     private const uint DefaultBytes = 1024, MostBytes = 1 << 20;

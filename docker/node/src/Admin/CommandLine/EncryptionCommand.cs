@@ -23,7 +23,7 @@ internal sealed class EncryptionCommand(RpcClient rpc, TextWriter output)
         return subcommand.RunAsync(context);
     }
 
-    /// <summary>The usage of the subcommand that a command line names, or of all if it names none.</summary>
+    /// <summary>Prints the usage of the named subcommand, or of all if none is named.</summary>
     public static void WriteUsage(TextWriter writer, IReadOnlyList<string> arguments)
     {
         AdminSubcommand? named = Find(arguments);

@@ -4,8 +4,8 @@ using Elastickv.Node.Configuration;
 namespace Elastickv.Node.Admin.CommandLine;
 
 /// <summary>
-/// <c>elastickv-node health</c>: whether the node that is the first process here, as in its container, takes connections on both its ports. The ports are asked and
-/// not the process, which has been seen alive with its port closed (spec §12).
+/// <c>elastickv-node health</c>: checks that the node running as PID 1 accepts connections on both ports. A live
+/// process is not enough: one has been seen with its port closed (spec §12).
 /// </summary>
 public static class HealthCommand
 {
@@ -20,11 +20,11 @@ public static class HealthCommand
             await ConnectAsync(address, time);
     }
 
-    /// <summary>The addresses on a node's command line, given as the kernel shows it: words that each end with a zero byte.</summary>
+    /// <summary>Extracts the Redis and gRPC addresses from a NUL-terminated <c>/proc</c> command line.</summary>
     public static IReadOnlyList<string> Addresses(string commandLine)
     {
         var flags = NodeFlags.Create();
-        // Each word ends with a zero byte, so the last piece is none; an empty word is one.
+        // Drop the piece after the last NUL, but keep empty arguments.
         flags.Parse(commandLine.Split('\0')[1..^1]);
         return [flags.String("redisAddress"), flags.String("address")];
     }

@@ -4,7 +4,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.CommandLine;
 
-/// <summary>The subcommands that change the cluster; each says in one line what it did.</summary>
+/// <summary>The admin subcommands that change the cluster's encryption state.</summary>
 internal static class MutationCommands
 {
     public static async Task BootstrapAsync(AdminContext context)
@@ -73,7 +73,7 @@ internal static class MutationCommands
         await context.WriteAsync($"rewrapped keys={response.Rewrapped} applied_index={response.AppliedIndex}");
     }
 
-    /// <summary>Starts the job of one node, or shows how far it is.</summary>
+    /// <summary>Starts re-encryption on one node, or prints its progress.</summary>
     public static async Task RewriteAsync(AdminContext context)
     {
         RewriteValuesResponse response = await context.Client.RewriteAsync(context.UInt32Or("rate", 0), CancellationToken.None);

@@ -7,9 +7,8 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Admin.CommandLine;
 
 /// <summary>
-/// What the executable does other than run a node: <c>resync-sidecar</c>, <c>health</c>,
-/// <c>publish</c>, <c>restore</c> and <c>admin encryption …</c>. Exit code 0, or 1 with one line on stderr, or 2
-/// with the usage.
+/// A command that runs no node: <c>resync-sidecar</c>, <c>health</c>, <c>publish</c>, <c>restore</c> or <c>admin
+/// encryption …</c>. Exits with 0, 1 (one line on stderr) or 2 (usage).
 /// </summary>
 public sealed class OfflineCommand
 {
@@ -22,7 +21,7 @@ public sealed class OfflineCommand
 
     private OfflineCommand(Func<RpcClient, TimeProvider, TextWriter, Task> run, Action<TextWriter> usage) => (_run, _usage) = (run, usage);
 
-    /// <summary>The command that a command line names, or null if it is that of a node.</summary>
+    /// <summary>Returns the command that the arguments select, or null for a normal node start.</summary>
     public static OfflineCommand? Find(IReadOnlyList<string> arguments, Func<ResyncOptions, SidecarFile>? sidecarOf = null) => arguments.ToArray() switch
     {
         ["resync-sidecar", .. var rest] => Resync(rest, sidecarOf),

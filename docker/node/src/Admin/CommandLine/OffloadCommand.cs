@@ -124,7 +124,7 @@ internal static class OffloadCommand
     private static JsonNode Field(JsonNode? parent, string name) =>
         parent?[name] ?? throw new RefusalException($"the manifest has no {name}: publish the snapshot again");
 
-    /// <summary>The path of a key in the store, with its folder made.</summary>
+    /// <summary>Creates the directory for an object key, and returns the object's path.</summary>
     private static string Prepare(string root, string key)
     {
         var path = Path.Join(root, key);

@@ -5,7 +5,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.CommandLine;
 
-/// <summary><c>admin encryption status</c>: what a node says about itself.</summary>
+/// <summary><c>admin encryption status</c>: prints a node's capabilities and sidecar state.</summary>
 internal static class StatusCommand
 {
     public static async Task RunAsync(AdminContext context)
@@ -23,7 +23,7 @@ internal static class StatusCommand
             await VerifyAsync(context, client);
     }
 
-    /// <summary>Everything on the node's disk, opened and counted; a failure is the command's.</summary>
+    /// <summary>Prints the node's store verification report, and fails if any value cannot be decrypted.</summary>
     private static async Task VerifyAsync(AdminContext context, EncryptionAdminClient client)
     {
         StoreReport report = await client.VerifyStoreAsync(CancellationToken.None);

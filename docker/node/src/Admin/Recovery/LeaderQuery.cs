@@ -8,8 +8,8 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Recovery;
 
 /// <summary>
-/// Asks the peers one after the other until one answers as the leader. ResyncSidecar is verified by a quorum but tells neither flags nor cutovers
-/// (D-95); those come from GetSidecarState of the same node, and count only if both speak of the same state.
+/// Polls the peers for the leader's encryption state. ResyncSidecar is quorum-verified but omits flags and cutovers
+/// (D-95), so those come from the same node's GetSidecarState, if both responses match.
 /// </summary>
 internal sealed class LeaderQuery(RpcClient rpc, ResyncOptions options, TimeProvider time)
 {

@@ -3,7 +3,9 @@ using Elastickv.Node.Configuration;
 
 namespace Elastickv.Node.Admin.Recovery;
 
-/// <summary>What <c>resync-sidecar</c> needs. It takes the flags of a normal start, so that the same command line serves both, and ignores the others.</summary>
+/// <summary>
+/// Options of <c>resync-sidecar</c>. Accepts a normal start's command line and ignores the flags that it does not need.
+/// </summary>
 public sealed record ResyncOptions
 {
     public required string RaftId { get; init; }
@@ -24,7 +26,7 @@ public sealed record ResyncOptions
     /// <summary>The other members: <c>--peers</c>, or else <c>--raftBootstrapMembers</c>, under the addresses by which this node reaches them.</summary>
     public required ImmutableArray<GroupMember> Peers { get; init; }
 
-    /// <summary>How long it looks for a leader in all.</summary>
+    /// <summary>The total time allowed for finding a leader.</summary>
     public required TimeSpan Timeout { get; init; }
 
     /// <inheritdoc cref="NodeOptions.Defects"/>

@@ -9,19 +9,17 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Admin.Recovery;
 
-/// <summary>
-/// Makes a node's sidecar out of what the leader tells and what the node itself still knows (spec §5.5, §9). Everything but the epochs is the group's and
-/// comes from the leader. An epoch is the node's own and is never lowered: it is the greatest that any witness knows, and one more for the keys the node
-/// will write with, which its next start raises once again.
-/// <para>
-/// The index is that of the last entry that changed the leader's sidecar: what the next start checks its store against. A node that has not yet applied
-/// up to there applies those entries over a newer sidecar, which then changes nothing but the writer registry.
-/// </para>
-/// </summary>
+/// <summary>Rebuilds a sidecar from the leader's state and the node's own epochs (spec §5.5, §9).</summary>
+/// <remarks>
+/// Epochs never decrease: each is the maximum from the old sidecar, the store and the registry, plus one for active
+/// keys. The next start increments those again. The index, which that start checks against the store, is the last that
+/// changed the leader's sidecar. A lagging node replays earlier entries over the newer sidecar, changing only the
+/// writer registry.
+/// </remarks>
 internal sealed class SidecarRebuilder(KekWrapper kek, Sidecar? old, IReadOnlyDictionary<uint, ushort> usedEpochs, TimeProvider time)
 {
     /// <exception cref="EncryptionException">A key does not open under the KEK, or an epoch is exhausted.</exception>
-    /// <exception cref="RefusalException">The leader knows less than this node.</exception>
+    /// <exception cref="RefusalException">The leader's sidecar is older than this node's.</exception>
     public Sidecar Rebuild(LeaderState leader)
     {
         SidecarStateReport state = leader.State;
@@ -76,7 +74,10 @@ internal sealed class SidecarRebuilder(KekWrapper kek, Sidecar? old, IReadOnlyDi
         return isActive ? LocalEpochs.Recover(own, registered) : Math.Max(own, registered);
     }
 
-    /// <summary>Upstream's leaders do not tell: then what this node knows, and otherwise unknown, which is 0 (spec §7.2).</summary>
+    /// <summary>
+    /// Returns the leader's storage cutover index. Upstream omits it, so falls back to the old sidecar's, then to 0 for
+    /// unknown (spec §7.2).
+    /// </summary>
     private ulong StorageCutover(SidecarStateReport state)
     {
         if (!state.StorageEnvelopeActive)

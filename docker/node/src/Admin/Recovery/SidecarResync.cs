@@ -16,7 +16,7 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
 {
     /// <summary>Rebuilds the sidecar and makes it durable.</summary>
     /// <returns>One line about the new sidecar.</returns>
-    /// <exception cref="Exception">It cannot be done; the message says why, and the old file stands.</exception>
+    /// <exception cref="Exception">The rebuild failed; the old file is unchanged.</exception>
     public async Task<string> RunAsync(CancellationToken cancellationToken)
     {
         KekWrapper kek = KekSource.Load(options.KekFile, options.KekUri, options.KekNextFile)
@@ -47,14 +47,14 @@ public sealed class SidecarResync(ResyncOptions options, RpcClient rpc, TimeProv
             + $"keys={sidecar.Keys.Count} from={leader.Address}";
     }
 
-    /// <summary>A node whose data directory is gone too has no store to learn from.</summary>
+    /// <summary>Opens every row store in the data directory, if that exists.</summary>
     private IEnumerable<RowStore> OpenStores() => !Directory.Exists(options.DataDirectory)
         ? []
         : Directory.EnumerateDirectories(options.DataDirectory, "fsm.db", SearchOption.AllDirectories)
             .Where(directory => File.Exists(Path.Combine(directory, RowStore.FileName)))
             .Select(RowStore.Open);
 
-    /// <summary>A damaged sidecar is one of the reasons to be here: it tells nothing.</summary>
+    /// <summary>Reads the existing sidecar; null if it is missing or corrupt.</summary>
     private static Sidecar? ReadOld(SidecarFile file)
     {
         try

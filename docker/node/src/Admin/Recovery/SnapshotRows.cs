@@ -3,7 +3,7 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Admin.Recovery;
 
-/// <summary>The rows of a snapshot file, as far as a whole scan of them goes.</summary>
+/// <summary>A row reader over a snapshot file. Supports only full scans.</summary>
 internal sealed class SnapshotRows(FsmSnapshot snapshot) : IRowReader
 {
     public ulong GreatestTimestamp => snapshot.LastCommitTimestamp;

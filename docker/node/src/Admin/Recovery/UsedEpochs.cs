@@ -6,8 +6,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Admin.Recovery;
 
 /// <summary>
-/// The greatest epoch of this node under each key that its own store bears witness to: in its rows of the writer registry, and in the nonces of the
-/// values it has sealed. The latter may be greater, since values are sealed while entries are applied, before the registration is.
+/// Finds this node's highest epoch per key in its registry rows and stored nonces. Nonces may be ahead, because values
+/// can be sealed before the registration is applied.
 /// </summary>
 public static class UsedEpochs
 {
@@ -37,7 +37,7 @@ public static class UsedEpochs
                 Note(row.DekId, row.LastSeenEpoch);
         }
 
-        /// <summary>A row that is damaged says nothing about epochs; reading it will say what is wrong with it.</summary>
+        /// <summary>Records the epoch in a row's nonce, if this node sealed it. Skips malformed rows.</summary>
         private void Sealed(ReadOnlySpan<byte> row)
         {
             const byte EncryptedLive = 0x02;

@@ -5,26 +5,28 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>What the admin services look at before they answer or propose anything.</summary>
+/// <summary>Steps of the admin services that planted defects can replace.</summary>
 internal sealed record AdminSteps
 {
-    /// <summary>What a node tells others of its encryption.</summary>
+    /// <summary>Wraps the state that capability and sidecar queries report.</summary>
     public Func<IEncryptionState, IEncryptionState> Telling { get; init; } = state => state;
 
-    /// <summary>The applied index in a report of the sidecar, given the one from before that was read.</summary>
+    /// <summary>
+    /// Selects a sidecar report's applied index; by default the one sampled before reading the sidecar.
+    /// </summary>
     public Func<Consensus.IConsensus, ulong, CancellationToken, Task<ulong>> IndexOfState { get; init; } =
         (_, earlier, _) => Task.FromResult(earlier);
 
-    /// <summary>What a bootstrap is judged by.</summary>
+    /// <summary>Wraps the state used to validate a bootstrap.</summary>
     public Func<IEncryptionState, IEncryptionState> Founding { get; init; } = state => state;
 
-    /// <summary>The key that has the id already which a rotation asks for; null if it is free.</summary>
+    /// <summary>Finds the existing key with a rotation's requested id; null if the id is free.</summary>
     public Func<Sidecar, uint, SidecarKey?> KeyInUse { get; init; } = (sidecar, id) => sidecar.Keys.GetValueOrDefault(id);
 
-    /// <summary>What a newcomer to the group is judged by.</summary>
+    /// <summary>Wraps the state used to validate a joining member.</summary>
     public Func<IEncryptionState, IEncryptionState> Admitting { get; init; } = state => state;
 
-    /// <summary>Asks a newcomer what it is capable of.</summary>
+    /// <summary>Requests a joining member's capabilities.</summary>
     public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<CapabilityReport>> AskNewcomer { get; init; } =
         (probe, newcomer, cancellationToken) => probe.ProbeAsync(newcomer.Address, cancellationToken);
 
@@ -32,14 +34,17 @@ internal sealed record AdminSteps
     public Func<CapabilityCheck, CancellationToken, Task> CheckFounders { get; init; } =
         (check, cancellationToken) => check.RequireAllAsync(cancellationToken);
 
-    /// <summary>What a node says that it keeps, when a key is to be ended.</summary>
+    /// <summary>Wraps the state used for key retirement, store verification and rewrites.</summary>
     public Func<IEncryptionState, IEncryptionState> Keeping { get; init; } = state => state;
 
-    /// <summary>Asks another member what it keeps, before a key is retired.</summary>
+    /// <summary>Requests another member's store report before a key is retired.</summary>
     public Func<ICapabilityProbe, GroupMember, CancellationToken, Task<StoreReport>> AskMember { get; init; } =
         (probe, member, cancellationToken) => probe.VerifyAsync(member.Address, cancellationToken);
 
-    /// <summary>What ends the wait for the marker of a cutover, from what its caller ends the call by: nothing does, since the turn lasts until the marker is decided.</summary>
+    /// <summary>
+    /// Maps the caller's token to the one that cancels the wait for a cutover marker. None by default: the mutation
+    /// lock must be held until the marker's outcome is known.
+    /// </summary>
     public Func<CancellationToken, CancellationToken> Patience { get; init; } = _ => CancellationToken.None;
 
     /// <summary>
@@ -47,27 +52,27 @@ internal sealed record AdminSteps
     /// </summary>
     public bool RegistersStrangers { get; init; }
 
-    /// <summary>Judges registrations.</summary>
+    /// <summary>Creates the validator of writer registrations.</summary>
     public Func<Consensus.IConsensus, IEncryptionState, WriterChecks> Writers { get; init; } = (group, state) => new WriterChecks(group, state);
 
-    /// <summary>What decides whether the node may change keys at all.</summary>
+    /// <summary>Wraps the state that decides whether the node may change keys.</summary>
     public Func<IEncryptionState, IEncryptionState> Mutating { get; init; } = state => state;
 
-    /// <summary>What the metrics show.</summary>
+    /// <summary>Wraps the state that metrics report.</summary>
     public Func<IEncryptionState, IEncryptionState> Measuring { get; init; } = state => state;
 
-    /// <summary>Asks the members for their capabilities.</summary>
+    /// <summary>Wraps the probe used for capability checks.</summary>
     public Func<ICapabilityProbe, ICapabilityProbe> Polling { get; init; } = probe => probe;
 
-    /// <summary>Whether a member is asked before a cutover.</summary>
+    /// <summary>Selects the members whose capabilities are checked before a cutover.</summary>
     public Func<GroupMember, bool> PollsForCutover { get; init; } = _ => true;
 
-    /// <summary>Reads the epoch of a registration.</summary>
+    /// <summary>Maps a registration request's epoch to the one that is used.</summary>
     public Func<uint, uint> ReadEpoch { get; init; } = epoch => epoch;
 
     /// <summary>Whether a bootstrap requires distinct 16-bit node ids of all members.</summary>
     public bool ChecksMemberIds { get; init; } = true;
 
-    /// <summary>Whether any registration in epoch 0, and any key of a rotation, is proposed.</summary>
+    /// <summary>Whether epoch-0 registrations and rotation keys are proposed without validation.</summary>
     public bool ProposesUnchecked { get; init; }
 }

@@ -49,7 +49,9 @@ internal sealed class BootstrapMethod(
         return new BootstrapEncryptionResponse { AppliedIndex = await proposer.ProposeAsync(entry.Encode(), ProposalKind.Admin, turn.Term) };
     }
 
-    /// <summary>The same bootstrap again has been done; any other would halt every replica.</summary>
+    /// <summary>
+    /// Accepts an identical repeated bootstrap. Rejects a different one, which would halt every replica.
+    /// </summary>
     private static BootstrapEncryptionResponse Repeated(BootstrapEncryptionRequest request, Sidecar sidecar)
     {
         bool isSame = sidecar.ActiveStorage == request.StorageDekId && sidecar.ActiveRaft == request.RaftDekId
@@ -68,7 +70,7 @@ internal sealed class BootstrapMethod(
             throw Refusals.InvalidArgument("storage and raft DEK are the same key");
     }
 
-    /// <summary>Before the bootstrap every node's epoch is 0 (spec §5.5).</summary>
+    /// <summary>Requires a bootstrap writer to be a member with epoch 0 (spec §5.5).</summary>
     private void CheckWriter(WriterRegistryEntry writer)
     {
         writers.RequireMember(writer.FullNodeId);

@@ -8,21 +8,21 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>
-/// The capability gate (spec §8.1): asks every voter and learner anew, and lets pass only if all of them answer, as themselves, that they are
-/// capable.
+/// The capability gate (spec §8.1): polls every voter and learner, and requires each to report its expected id and
+/// encryption support.
 /// </summary>
 internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe probe, Func<CapabilityReport> self, TimeProvider time)
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(5);
 
-    /// <summary>Whether a member is asked.</summary>
+    /// <summary>Selects the members to poll.</summary>
     public Func<GroupMember, bool> Asks { get; init; } = _ => true;
 
-    /// <summary>One verdict a member, in the order of the members.</summary>
+    /// <summary>Requires all members to be capable, and returns their verdicts in member order.</summary>
     /// <exception cref="RpcException">FailedPrecondition: a member is unreachable or incapable. Its message names each.</exception>
     public Task<IReadOnlyList<CapabilityVerdict>> RequireAllAsync(CancellationToken cancellationToken) => RequireAllAsync(_ => null, cancellationToken);
 
-    /// <param name="complain">What else is wrong with an answer, or null.</param>
+    /// <param name="complain">An additional check of each report. Returns an error, or null.</param>
     public async Task<IReadOnlyList<CapabilityVerdict>> RequireAllAsync(Func<CapabilityReport, string?> complain, CancellationToken cancellationToken)
     {
         GroupStatus status = consensus.Status;

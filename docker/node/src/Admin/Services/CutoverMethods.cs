@@ -74,7 +74,9 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
     private Task<ulong> ProposeAsync(RotationSubtag subtag, Purpose purpose, Registration writer, ProposalKind kind, MutationTurn turn, CancellationToken caller) =>
         proposer.ProposeWithinAsync(new RotationEntry(subtag, writer.DekId, (byte)purpose, [], writer).Encode(), kind, turn.Term, patience(caller));
 
-    /// <summary>A marker whose key is not active any more when it is applied changes nothing.</summary>
+    /// <summary>
+    /// Throws if the cutover marker had no effect, as when its key was rotated before it was applied.
+    /// </summary>
     private static void RequireEffect(ulong cutover, ulong index)
     {
         if (cutover != index)

@@ -4,7 +4,7 @@ using Grpc.Core;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>The EncryptionAdmin service as gRPC calls it.</summary>
+/// <summary>The gRPC adapter of <see cref="EncryptionAdminService"/>.</summary>
 internal sealed class EncryptionAdminCalls(EncryptionAdminService service) : EncryptionAdmin.EncryptionAdminBase
 {
     public override async Task<CapabilityReport> GetCapability(Empty request, ServerCallContext context) =>

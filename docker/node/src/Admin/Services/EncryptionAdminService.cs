@@ -58,16 +58,16 @@ public sealed class EncryptionAdminService : IDisposable
 
     internal AdminSteps Steps { get; }
 
-    /// <summary>Rotations that the node makes itself.</summary>
+    /// <summary>The rotation handler, exposed for rotations that the node starts itself.</summary>
     internal RotateMethod Rotation => _rotate;
 
-    /// <summary>Keeps mutations back while a start-up rotation is still to come.</summary>
+    /// <summary>A predicate that blocks admin mutations while a startup rotation is pending.</summary>
     internal Func<bool> IsStartupRotationPending
     {
         set => _gate.IsStartupRotationPending = value;
     }
 
-    /// <summary>Judges members before they are added.</summary>
+    /// <summary>The gate that validates members before they are added.</summary>
     internal MembershipGate Membership { get; }
 
     public Task<CapabilityReport> GetCapabilityAsync(Empty request, CancellationToken cancellationToken) => Task.FromResult(_queries.Capability());

@@ -3,17 +3,22 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>Proposes encryption entries, with the status codes of spec §7.2 for what can go wrong.</summary>
+/// <summary>Proposes encryption entries, and maps failures to the status codes of spec §7.2.</summary>
 internal sealed class EntryProposer(IConsensus consensus)
 {
-    /// <summary>Waits until the entry is applied here or certainly will not be, whatever becomes of the caller.</summary>
-    /// <param name="payload">The entry.</param>
-    /// <param name="kind">How it passes the barrier.</param>
-    /// <param name="leadTerm">The term in which everything was judged that makes the entry safe: in any other it is not proposed (H-05).</param>
+    /// <summary>
+    /// Proposes an entry and waits until it is applied locally or the proposal fails. Cannot be cancelled.
+    /// </summary>
+    /// <param name="kind">How the proposal passes the cutover barrier.</param>
+    /// <param name="leadTerm">
+    /// The term in which the entry was validated. It is not proposed in any other (H-05).
+    /// </param>
     /// <returns>The entry's index.</returns>
     public Task<ulong> ProposeAsync(byte[] payload, ProposalKind kind, ulong leadTerm) => ProposeWithinAsync(payload, kind, leadTerm, CancellationToken.None);
 
-    /// <summary>The same, but <paramref name="patience"/> may end the wait before that.</summary>
+    /// <summary>
+    /// Proposes an entry and waits until it is applied, fails, or <paramref name="patience"/> is cancelled.
+    /// </summary>
     public async Task<ulong> ProposeWithinAsync(byte[] payload, ProposalKind kind, ulong leadTerm, CancellationToken patience)
     {
         try

@@ -7,11 +7,13 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>Judges wrapped keys before anything is proposed (H-05): every replica must be able to open them, and no key may serve twice.</summary>
+/// <summary>
+/// Validates wrapped keys before they are proposed (H-05): every replica must be able to unwrap them, and none may be
+/// reused.
+/// </summary>
 internal static class KeyChecks
 {
-    /// <summary>The data key inside wrapped bytes.</summary>
-    /// <exception cref="RpcException">InvalidArgument: they are no key wrapped under this cluster's KEK.</exception>
+    /// <exception cref="RpcException">InvalidArgument: the key is not wrapped under this cluster's KEK.</exception>
     public static byte[] Unwrap(KekWrapper kek, ByteString wrapped, string field)
     {
         try
@@ -24,7 +26,10 @@ internal static class KeyChecks
         }
     }
 
-    /// <summary>The same key bytes under two ids would use one nonce twice, since the two purposes count apart.</summary>
+    /// <summary>
+    /// Rejects key bytes already in the sidecar. Two ids for one key would reuse nonces, since counters are
+    /// independent.
+    /// </summary>
     public static void RequireNew(KekWrapper kek, byte[] dataKey, Sidecar sidecar)
     {
         foreach ((uint id, SidecarKey key) in sidecar.Keys)
@@ -34,7 +39,9 @@ internal static class KeyChecks
         }
     }
 
-    /// <summary>While a KEK is being replaced, a new key must be wrapped under the one that the others are wrapped under now.</summary>
+    /// <summary>
+    /// Requires a new key to be wrapped under the same KEK as the active one, which matters during KEK replacement.
+    /// </summary>
     public static void RequirePresentKek(KekWrapper kek, ByteString wrapped, Sidecar sidecar)
     {
         if (kek.IsOwn(wrapped.Span) != kek.IsOwn(sidecar.Keys[sidecar.ActiveStorage].Wrapped.AsSpan()))

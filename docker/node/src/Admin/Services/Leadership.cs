@@ -3,11 +3,10 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>Makes sure that this node leads before it speaks for the group.</summary>
 internal static class Leadership
 {
     /// <summary>Confirms with a quorum that this node leads, and waits until it has applied what was committed before.</summary>
-    /// <returns>The term it leads. It was read before the quorum was asked: as long as it is this node's, nobody else has led since.</returns>
+    /// <returns>The term, read before the quorum check. While it remains current, no other node has led.</returns>
     /// <exception cref="RpcException">FailedPrecondition: it does not lead.</exception>
     public static async Task<ulong> RequireAsync(IConsensus consensus, CancellationToken cancellationToken)
     {

@@ -10,8 +10,9 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>
-/// Lets a member in (H-08, spec §8.2, §5.4 e): once there are keys, only a node that says itself that it is capable, and only after it stands in the writer
-/// registry under every key. A change of membership and a mutation of the keys never overlap, so what was judged still holds when it is applied.
+/// Guards membership changes (H-08, spec §8.2, §5.4 e). After bootstrap, a new member must report encryption support
+/// and is first registered under every key. Changes share a lock with key mutations, so the checks still hold at apply
+/// time.
 /// </summary>
 internal sealed class MembershipGate(
     IConsensus consensus, IEncryptionState state, MutationGate gate, EntryProposer proposer,
@@ -27,7 +28,7 @@ internal sealed class MembershipGate(
 
     public MembershipGate ForGroup(IConsensus group) => new(consensus, state, gate, proposer, ask) { Group = group };
 
-    /// <summary>Removes a member: nobody needs to be asked.</summary>
+    /// <summary>Changes the membership without capability checks. Used for removals.</summary>
     public Task<ulong> ChangeAsync(MembershipChange change, CancellationToken cancellationToken) =>
         gate.RunBesideAsync(_ => Group.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
 
@@ -73,7 +74,10 @@ internal sealed class MembershipGate(
         return report.EncryptionCapable ? report : throw Refuse(EncryptionError.PeerNotEncryptionCapable, candidate.Id);
     }
 
-    /// <summary>Whether the registry has this writer. One that has written under higher epochs than it remembers would use their nonces again.</summary>
+    /// <summary>
+    /// Checks whether the writer is registered at its epoch. Throws on a node id collision, or on a lower epoch, which
+    /// would reuse nonces.
+    /// </summary>
     private bool IsRegistered(Registration writer, bool choosesEpochLater)
     {
         if (state.FindWriter(writer.DekId, writer.NodeId16) is not { } row)

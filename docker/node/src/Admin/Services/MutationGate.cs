@@ -5,14 +5,14 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>
-/// Lets one mutation at a time through, on the leader only (spec §7.2). A mutation checks the applied state and then proposes; so that no other
-/// slips in between, its turn ends when its entry is applied or certainly will not be, even if its caller has given up before.
+/// Serializes encryption mutations on the leader (spec §7.2). The lock is held from validation until the proposal
+/// completes, even if the caller cancels.
 /// </summary>
 internal sealed class MutationGate(IConsensus consensus, IEncryptionState state) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1, 1);
 
-    /// <summary>Whether a start-up rotation is still to come: until then nobody else may change the keys.</summary>
+    /// <summary>Whether a startup rotation is pending, which blocks other mutations.</summary>
     public Func<bool> IsStartupRotationPending { get; set; } = () => false;
 
     public async Task<T> RunAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
@@ -22,7 +22,7 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
         return await RunAtStartAsync(mutation, cancellationToken);
     }
 
-    /// <summary>The same for the start-up rotation itself.</summary>
+    /// <summary>Runs a mutation even while a startup rotation is pending. Used by that rotation.</summary>
     public async Task<T> RunAtStartAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
     {
         KekWrapper kek = state.Kek ?? throw Refusals.NoProposer();
@@ -31,7 +31,7 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
         return await RunTurnAsync(mutation, kek, cancellationToken).WaitAsync(cancellationToken);
     }
 
-    /// <summary>Takes a turn among the mutations for something else that must not overlap with one; a node without a KEK may, too.</summary>
+    /// <summary>Runs an action under the mutation lock, without requiring a KEK or leadership.</summary>
     public async Task<T> RunBesideAsync<T>(Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken);
@@ -43,7 +43,7 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
     private Task<T> RunTurnAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, KekWrapper kek, CancellationToken cancellationToken) => RunAloneAsync(
         async token =>
         {
-            // Once more: the state to check against is that of now, after the turns before this one.
+            // Fence again, so that validation sees the mutations of earlier lock holders.
             return await mutation(new MutationTurn(kek, await Leadership.RequireAsync(consensus, token)), token);
         },
         cancellationToken);

@@ -2,7 +2,8 @@ using Elastickv.Node.Encryption.Keys;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>The turn of one mutation: between its beginning and its entry no other mutation of this leader comes.</summary>
-/// <param name="Kek">The cluster's KEK.</param>
-/// <param name="Term">The term this node leads. Whoever led in between may have let others through, so the entry is proposed in this term or not at all.</param>
+/// <summary>The context of a mutation while it holds the leader's mutation lock.</summary>
+/// <param name="Term">
+/// The only term in which the entry may be proposed, since another leader may have accepted other mutations.
+/// </param>
 internal readonly record struct MutationTurn(KekWrapper Kek, ulong Term);

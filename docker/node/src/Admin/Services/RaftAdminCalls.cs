@@ -3,7 +3,7 @@ using Grpc.Core;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>The RaftAdmin service as gRPC calls it.</summary>
+/// <summary>The gRPC adapter of <see cref="RaftAdminService"/> and <see cref="MembershipMethods"/>.</summary>
 internal sealed class RaftAdminCalls(RaftAdminService service, MembershipMethods membership) : RaftAdmin.RaftAdminBase
 {
     public override Task<RaftAdminStatusResponse> Status(RaftAdminStatusRequest request, ServerCallContext context) =>

@@ -5,7 +5,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>The RaftAdmin service of a node: state, members, and handing over the lead. Changes of the membership are <see cref="MembershipMethods"/>.</summary>
+/// <summary>
+/// Implements RaftAdmin's status, configuration and leadership transfer calls. <see cref="MembershipMethods"/> has the
+/// rest.
+/// </summary>
 public sealed class RaftAdminService(IConsensus consensus)
 {
     public Task<RaftAdminStatusResponse> StatusAsync(RaftAdminStatusRequest request, CancellationToken cancellationToken)

@@ -4,7 +4,7 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>The answers other than OK of the admin services (spec §7.2).</summary>
+/// <summary>Creates the gRPC errors of the admin services (spec §7.2).</summary>
 internal static class Refusals
 {
     public static RpcException InvalidArgument(string why) => new(RpcCode.InvalidArgument, "encryption: " + why);
@@ -16,13 +16,14 @@ internal static class Refusals
     public static RpcException NotBootstrapped() =>
         new(RpcCode.FailedPrecondition, EncryptionErrorText.Text(EncryptionError.EncryptionNotBootstrapped));
 
-    /// <param name="status">Who leads, as far as this node knows.</param>
     public static RpcException NotLeader(GroupStatus status) =>
         status is { LeaderId: { } id, LeaderAddress: { } address } && id != status.LocalId
             ? FailedPrecondition($"not leader (current leader id={id} address={address})")
             : FailedPrecondition("not leader (no known leader)");
 
-    /// <summary>An unknown version is for the operator to cure; anything else is damage.</summary>
+    /// <summary>
+    /// Maps an unknown sidecar version, which the operator can fix, to FailedPrecondition, and corruption to Internal.
+    /// </summary>
     public static RpcException UnreadableSidecar(EncryptionException error) =>
         new(error.Is(EncryptionError.SidecarVersion) ? RpcCode.FailedPrecondition : RpcCode.Internal, error.Message);
 }

@@ -7,12 +7,12 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>What a request must be in itself, whatever the state of the cluster: else InvalidArgument (spec §7.2).</summary>
+/// <summary>Stateless request validation. Failures are InvalidArgument (spec §7.2).</summary>
 internal static class RequestChecks
 {
     private const int MaxWrappedBytes = 4096;
 
-    /// <summary>Each writer of a bootstrap becomes two rows.</summary>
+    /// <summary>The most writers in a bootstrap; each takes two registry rows.</summary>
     private const int MaxBootstrapWriters = BootstrapEntry.MaxWriters / 2;
 
     public static void KeyId(uint id, string field)

@@ -3,7 +3,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Admin.Services;
 
-/// <summary>RewriteValues and VerifyStore: what a node does with its own store. Any node answers for itself.</summary>
+/// <summary>Implements RewriteValues and VerifyStore, which act on the local store of any node.</summary>
 internal sealed class StoreMethods(IEncryptionState state)
 {
     public Task<RewriteValuesResponse> RewriteAsync(RewriteValuesRequest request)

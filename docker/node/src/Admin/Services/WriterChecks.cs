@@ -8,8 +8,8 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Admin.Services;
 
 /// <summary>
-/// Judges registrations before anything is proposed (H-04). An epoch below the registered one would halt every replica, one above the node's real epoch
-/// would later keep the node itself out, so neither is taken on trust.
+/// Validates writer registrations before they are proposed (H-04). An epoch below the registered one would halt every
+/// replica; one above the node's real epoch would later lock that node out.
 /// </summary>
 internal class WriterChecks(IConsensus consensus, IEncryptionState state)
 {
@@ -18,7 +18,7 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
         consensus.Status.Members.FirstOrDefault(member => NodeIdentity.Of(member.Id).FullId == fullNodeId)
         ?? throw Refusals.FailedPrecondition($"full_node_id {fullNodeId} is not a member of the group");
 
-    /// <summary>Judges the row that a rotation or a cutover carries for its proposer.</summary>
+    /// <summary>Validates the proposer's registration in a rotation or cutover.</summary>
     /// <param name="sidecar">The applied state.</param>
     /// <param name="active">The key of the same purpose under which the proposer writes now.</param>
     public virtual void RequireProposer(Registration proposer, Sidecar sidecar, uint active)
@@ -28,8 +28,8 @@ internal class WriterChecks(IConsensus consensus, IEncryptionState state)
     }
 
     /// <summary>
-    /// Judges a registration against the node's real epoch. This node registers itself whenever it finds its row missing, past the queue of
-    /// mutations: an entry with a lower epoch of this node could come to stand behind that, so of this node only the real epoch will do.
+    /// Requires an epoch between the registered and the real one. The local node must use exactly its real epoch,
+    /// because its self-registration bypasses the mutation lock and could commit first.
     /// </summary>
     public virtual void RequireEpoch(Registration writer, int realEpoch)
     {

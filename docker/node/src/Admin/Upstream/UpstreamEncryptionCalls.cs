@@ -86,7 +86,7 @@ internal sealed class UpstreamEncryptionCalls(
     private static bool IsPeer(ServerCallContext context) =>
         context.RequestHeaders.Get(RpcClient.PeerHeader) is not null;
 
-    /// <summary>Upstream wraps its status errors, so each message repeats the code.</summary>
+    /// <summary>Runs a call and repeats the status code in its error message, as upstream does.</summary>
     private static async Task<T> AnswerAsync<T>(Func<Task<T>> method)
     {
         try

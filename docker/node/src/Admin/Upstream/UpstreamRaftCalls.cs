@@ -112,7 +112,7 @@ internal sealed class UpstreamRaftCalls(IConsensus consensus, MembershipGate gat
 
     private static RpcException Refuse(string message) => new(RpcCode.FailedPrecondition, message);
 
-    /// <summary>Adding a voter as a learner demotes it. Adding a member as what it is already succeeds.</summary>
+    /// <summary>Adds a member. Adding a voter as a learner demotes it; an identical member is a no-op.</summary>
     private Task<ChangeResponse> AddAsync(GroupMember newcomer, ulong previousIndex, ServerCallContext context)
     {
         if (newcomer.Id.Length == 0 || newcomer.Address.Length == 0)

@@ -3,7 +3,10 @@ using Elastickv.Node.StateMachine;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>A leader's clock ceiling (opcode 0x02): replicated again before the last one is reached, one entry on its way at a time.</summary>
+/// <summary>
+/// Renews the leader's replicated clock ceiling (opcode 0x02) before it is reached, with one proposal in flight at
+/// most.
+/// </summary>
 internal sealed class CeilingLease(HybridLogicalClock clock, Proposer proposer)
 {
     private Task<Applied>? _underWay;

@@ -2,15 +2,15 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>Who asked this node to hand over the lead, until another leads or the core has given up. Owned by the loop.</summary>
+/// <summary>Tracks callers waiting for a leadership transfer. Owned by the Raft loop.</summary>
 internal sealed class Handovers(RaftCore core)
 {
     private readonly List<(ulong Term, TaskCompletionSource<TransferOutcome> Waiter)> _waiting = [];
 
-    /// <summary>Waits for a transfer that the core has begun.</summary>
+    /// <summary>Registers a waiter for a transfer that the core has started.</summary>
     public void Add(TaskCompletionSource<TransferOutcome> waiter) => _waiting.Add((core.Term, waiter));
 
-    /// <summary>Tells those whose transfer is over.</summary>
+    /// <summary>Completes the waiters whose transfer has succeeded or been aborted.</summary>
     public void Settle()
     {
         _waiting.RemoveAll(transfer =>

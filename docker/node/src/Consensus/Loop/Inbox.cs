@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>What other threads put in and one thread takes out, in order and all at once. Holds at most <paramref name="limit"/> items.</summary>
+/// <summary>A bounded multi-producer FIFO queue that a single consumer drains in batches.</summary>
 internal sealed class Inbox<T>(int limit)
 {
     // A monitor, not a Lock: the reader waits on it.
@@ -8,13 +8,18 @@ internal sealed class Inbox<T>(int limit)
     private List<T> _items = [];
     private bool _closed;
 
-    /// <summary>False if the inbox is full or closed.</summary>
+    /// <summary>Enqueues an item, unless the inbox is full or closed.</summary>
     public bool TryPost(T item) => TryPost(item, limit);
 
-    /// <summary>Posts what must not be lost, also into a full inbox: for the few items that cannot pile up. Nothing happens if it is closed.</summary>
+    /// <summary>
+    /// Enqueues an item even if the inbox is full, but not if closed. Use only for items that cannot accumulate.
+    /// </summary>
     public void Post(T item) => TryPost(item, int.MaxValue);
 
-    /// <summary>Waits at most <paramref name="timeout"/> for an item, then exchanges everything for the emptied <paramref name="taken"/>.</summary>
+    /// <summary>
+    /// Waits up to <paramref name="timeout"/> for an item, then returns all items. Reuses <paramref name="taken"/> as
+    /// the next buffer.
+    /// </summary>
     public List<T> Take(List<T> taken, TimeSpan timeout)
     {
         taken.Clear();
@@ -27,7 +32,7 @@ internal sealed class Inbox<T>(int limit)
         }
     }
 
-    /// <summary>Nothing more is accepted; returns what was left.</summary>
+    /// <summary>Stops accepting items and returns those still queued.</summary>
     public List<T> Close()
     {
         lock (_monitor)

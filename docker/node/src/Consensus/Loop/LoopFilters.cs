@@ -2,12 +2,12 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>What inputs and batches pass through before the loop works on them. Called on the loop's thread.</summary>
+/// <summary>Hooks that let defects alter the Raft loop's inputs and batches. Called on the loop's thread.</summary>
 internal sealed record LoopFilters
 {
-    /// <summary>The input to handle in place of one that has arrived; null for none.</summary>
+    /// <summary>Transforms an incoming input; a null result drops it.</summary>
     public Func<LoopInput, LoopInput?> Input { get; init; } = input => input;
 
-    /// <summary>The batch to process in place of one that the core has handed out.</summary>
+    /// <summary>Transforms a Ready batch before it is processed.</summary>
     public Func<Ready, Ready> Batch { get; init; } = ready => ready;
 }

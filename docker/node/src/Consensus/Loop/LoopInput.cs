@@ -6,28 +6,26 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>What other threads tell the host's loop.</summary>
+/// <summary>A request or event that another thread posts to the Raft loop.</summary>
 internal abstract record LoopInput
 {
-    /// <summary>A message of a peer.</summary>
     internal sealed record PeerMessage(Message Message) : LoopInput;
 
-    /// <summary>A peer said how long it waits without a leader; its messages come after this.</summary>
+    /// <summary>A peer's election timeout, posted before its messages.</summary>
     internal sealed record PeerIntroduced(ulong Id, TimeSpan ElectionTimeout) : LoopInput;
 
-    /// <summary>A snapshot of a leader.</summary>
-    /// <param name="Message">The message that announced it.</param>
-    /// <param name="File">Its bytes, whole and verified.</param>
-    /// <param name="Sidecar">What the leader knows of the group's keys, if this node's sidecar is behind the snapshot.</param>
+    /// <summary>A snapshot received from the leader.</summary>
+    /// <param name="File">The path of the complete, verified file.</param>
+    /// <param name="Sidecar">The leader's key state, if this node's sidecar is older than the snapshot.</param>
     internal sealed record SnapshotArrived(Message Message, string File, SidecarStateReport? Sidecar) : LoopInput;
 
     /// <summary>Messages to a peer were lost.</summary>
     internal sealed record PeerUnreachable(ulong Id) : LoopInput;
 
-    /// <summary>Sending a snapshot to a peer ended.</summary>
+    /// <summary>The outcome of sending a snapshot to a peer.</summary>
     internal sealed record SnapshotSent(ulong Id, bool Arrived) : LoopInput;
 
-    /// <summary>An own snapshot is durable, or could not be written.</summary>
+    /// <summary>The outcome of writing a local snapshot.</summary>
     internal sealed record SnapshotWritten(SnapshotMetadata Metadata, FsmSnapshot? File, Exception? Error) : LoopInput;
 
     internal sealed record Propose(PendingProposal Proposal) : LoopInput;
@@ -35,7 +33,6 @@ internal abstract record LoopInput
     internal sealed record Fence(TaskCompletionSource<ulong> Waiter) : LoopInput;
 
     /// <param name="Target">The successor, or 0 for the most advanced voter.</param>
-    /// <param name="Waiter">Completed when it is known what became of it.</param>
     internal sealed record Transfer(ulong Target, TaskCompletionSource<TransferOutcome> Waiter) : LoopInput;
 
     internal sealed record ChangeMembership(MembershipChange Change, TaskCompletionSource<ulong> Waiter) : LoopInput;

@@ -10,7 +10,7 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>What the host's loop owns and works on.</summary>
+/// <summary>The components owned by the Raft loop.</summary>
 internal sealed record LoopParts
 {
     public required RaftCore Core { get; init; }
@@ -30,7 +30,7 @@ internal sealed record LoopParts
 
     public required HybridLogicalClock Clock { get; init; }
 
-    /// <summary>Until when reads need no fence.</summary>
+    /// <summary>The leader lease, during which reads skip ReadIndex.</summary>
     public required LeaderLease Lease { get; init; }
 
     public required TimeProvider Time { get; init; }
@@ -39,14 +39,14 @@ internal sealed record LoopParts
 
     public required MembershipRequests Membership { get; init; }
 
-    /// <summary>Null on a node that takes no part in encryption.</summary>
+    /// <summary>The re-encryption steps; null if encryption is disabled.</summary>
     public required RewriteSteps? Rewrite { get; init; }
 
     public required VersionCollector Collector { get; init; }
 
     public required NodeLog Log { get; init; }
 
-    /// <summary>Called whenever the loop has done all there was to do.</summary>
+    /// <summary>Called whenever the loop has processed all pending work.</summary>
     public required Action Settled { get; init; }
 
     /// <summary>Called after the core has taken a message of a peer.</summary>
@@ -54,6 +54,6 @@ internal sealed record LoopParts
 
     public required LoopFilters Filters { get; init; }
 
-    /// <summary>Set before the loop runs; while entries are replayed there is nobody to talk to.</summary>
+    /// <summary>The peer transport. Null during startup replay, and set before the loop runs.</summary>
     public IPeerTransport? Transport { get; set; }
 }

@@ -5,7 +5,7 @@ using Elastickv.Node.Storage.Rewrite;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>The group for everyone outside its loop: turns calls into inputs and waits for answers. Safe to call from any thread.</summary>
+/// <summary>The thread-safe facade of a Raft group. Posts calls to the group's loop and awaits their results.</summary>
 internal sealed class RaftGroup(Inbox<LoopInput> inbox, StatusBoard status, LeaderLease lease, Members members, RaftCounters counters, TimeProvider time) : IConsensus, IPeerReceiver
 {
     public GroupStatus Status => status.Current;
@@ -59,7 +59,7 @@ internal sealed class RaftGroup(Inbox<LoopInput> inbox, StatusBoard status, Lead
         return await waiter.Task.WaitAsync(cancellationToken);
     }
 
-    /// <summary>Runs one step of the rewrite.</summary>
+    /// <summary>Re-encrypts one batch of rows on the loop's thread.</summary>
     public async Task<RewriteStep> RewriteAsync(int maxRows, CancellationToken cancellationToken)
     {
         var waiter = new TaskCompletionSource<RewriteStep>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -67,7 +67,7 @@ internal sealed class RaftGroup(Inbox<LoopInput> inbox, StatusBoard status, Lead
         return await waiter.Task.WaitAsync(cancellationToken);
     }
 
-    // Must not be lost: an answer of this peer may prolong the lease by more than its promise covers.
+    // Must not be lost, or this peer's response could extend the lease beyond its election timeout.
     public void PeerIntroduced(ulong id, TimeSpan electionTimeout) => inbox.Post(new LoopInput.PeerIntroduced(id, electionTimeout));
 
     public bool Receive(Message message)
@@ -78,7 +78,7 @@ internal sealed class RaftGroup(Inbox<LoopInput> inbox, StatusBoard status, Lead
         return false;
     }
 
-    /// <summary>A verified snapshot of a leader; false if it had to be dropped.</summary>
+    /// <summary>Queues a verified snapshot from the leader. Returns false if it was dropped.</summary>
     public bool ReceiveSnapshot(LoopInput.SnapshotArrived arrived) => inbox.TryPost(arrived);
 
     public void PeerUnreachable(ulong id) => inbox.TryPost(new LoopInput.PeerUnreachable(id));

@@ -4,8 +4,8 @@ using Elastickv.Node.Raft;
 namespace Elastickv.Node.Consensus.Loop;
 
 /// <summary>
-/// Reads that wait until this node has confirmed that it leads, and then until it has applied what was committed when they came. What they find out
-/// prolongs the leader's lease. Owned by the host's loop.
+/// Tracks ReadIndex requests until leadership is confirmed and their index is applied. Each success extends the leader
+/// lease. Owned by the Raft loop.
 /// </summary>
 internal sealed class ReadFences(RaftCore core, LeaderLease lease, TimeProvider time)
 {
@@ -31,7 +31,7 @@ internal sealed class ReadFences(RaftCore core, LeaderLease lease, TimeProvider 
         }
     }
 
-    /// <summary>Takes over what a batch confirmed or failed.</summary>
+    /// <summary>Processes the confirmed and failed reads of a Ready batch.</summary>
     public void Take(Ready ready)
     {
         foreach (var failed in ready.FailedReads)
@@ -59,7 +59,7 @@ internal sealed class ReadFences(RaftCore core, LeaderLease lease, TimeProvider 
         }
     }
 
-    /// <summary>The loop ends: nobody is left waiting.</summary>
+    /// <summary>Fails all pending reads when the loop stops.</summary>
     public void FailAll(Exception error)
     {
         foreach (var fence in _unconfirmed.Values.Concat(_unapplied.UnorderedItems.Select(item => item.Element)))

@@ -13,8 +13,8 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Consensus.Loop;
 
 /// <summary>
-/// Takes snapshots of the own state every so many entries and shortens the log behind them; installs those of a leader. Owned by the host's loop; only
-/// writing a file happens elsewhere, from a view of the rows that was opened here.
+/// Takes periodic snapshots, compacts the log and installs the leader's snapshots. Runs on the Raft loop, except that
+/// files are written in the background from a read view.
 /// </summary>
 internal sealed class SnapshotKeeper(
     RaftCore core, WriteAheadLog wal, SnapshotDirectory directory, RowStore rows, ReplicatedState state, NodeCipher? cipher, Tuning tuning,
@@ -26,13 +26,12 @@ internal sealed class SnapshotKeeper(
     /// <summary>The raft key under which the present segment of the log was begun, as far as this process knows.</summary>
     private uint _segmentKey;
 
-    /// <summary>The last snapshot that arrived, until the core says what to do with it.</summary>
+    /// <summary>The last received snapshot, held until the core accepts or ignores it.</summary>
     private LoopInput.SnapshotArrived? _arrived;
 
     /// <summary>
     /// Begins a snapshot if enough was applied since the last, or takes one if the membership has changed.
     /// </summary>
-    /// <param name="membershipIndex">The entry that last changed the membership.</param>
     public void TakeIfDue(ulong membershipIndex)
     {
         var isUrgent = tuning.SnapshotsMembershipChanges
@@ -57,7 +56,7 @@ internal sealed class SnapshotKeeper(
         _ = Task.Run(() => inbox.Post(Write(metadata, header, view)));
     }
 
-    /// <summary>A snapshot is durable: note it, and shorten the log.</summary>
+    /// <summary>Handles a finished background write: records the snapshot and compacts the log.</summary>
     public void Written(LoopInput.SnapshotWritten written)
     {
         _isWriting = false;
@@ -84,7 +83,7 @@ internal sealed class SnapshotKeeper(
         Shorten();
     }
 
-    /// <summary>A leader's snapshot is here; the core decides whether it is wanted.</summary>
+    /// <summary>Passes a received snapshot to the core, which decides whether to install it.</summary>
     public void Arrived(LoopInput.SnapshotArrived arrived)
     {
         DropArrived();
@@ -93,7 +92,8 @@ internal sealed class SnapshotKeeper(
     }
 
     /// <summary>
-    /// Makes the snapshot that the core wants durable. The entries it replaces may have changed the group's keys: then the sidecar follows the leader's first.
+    /// Persists the snapshot that the core accepted. First updates the sidecar from the leader's, since the skipped
+    /// entries may have changed keys.
     /// </summary>
     /// <exception cref="EncryptionException">The snapshot is of another encryption state: halt.</exception>
     public FsmSnapshot MakeDurable(SnapshotMetadata metadata)
@@ -125,7 +125,7 @@ internal sealed class SnapshotKeeper(
             + $"[index: {metadata.Index}, term: {metadata.Term}]");
     }
 
-    /// <summary>Removes an arrived snapshot that was not wanted.</summary>
+    /// <summary>Deletes a received snapshot that was not installed.</summary>
     public void DropArrived()
     {
         if (_arrived is { } unwanted)
@@ -163,7 +163,9 @@ internal sealed class SnapshotKeeper(
         }
     }
 
-    /// <summary>Entries under a raft key that was rotated away get a segment end of their own: the key can be retired only when they are gone from the disk.</summary>
+    /// <summary>
+    /// Starts a new WAL segment if the raft key changed. The old key can be retired only once its segments are deleted.
+    /// </summary>
     private void SeparateKeys()
     {
         if (cipher is not { IsActive: true, Sidecar.ActiveRaft: var key } || key == _segmentKey)

@@ -6,19 +6,19 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>What is done with a snapshot's content.</summary>
+/// <summary>Steps of writing and installing snapshots that planted defects can replace.</summary>
 internal sealed record SnapshotSteps
 {
     /// <summary>Writes a file of all rows, durably.</summary>
     public Func<string, SnapshotHeader, RowSnapshot, FsmSnapshot> Write { get; init; } = FsmSnapshotWriter.Write;
 
-    /// <summary>What keeps this node from using a leader's snapshot; null if nothing does.</summary>
+    /// <summary>Validates a leader's snapshot against the local keys. Returns the error, or null.</summary>
     public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Complaint;
 
     /// <summary>Runs with the folder of the store once a leader's snapshot is durable.</summary>
     public Action<FsmSnapshot, string> PrepareStore { get; init; } = (_, _) => { };
 
-    /// <summary>Runs after that, before the log has the snapshot.</summary>
+    /// <summary>Runs after <c>PrepareStore</c>, before the snapshot is recorded in the WAL.</summary>
     public Action<FsmSnapshot, RowStore> BeforeRecord { get; init; } = (_, _) => { };
 
     /// <summary>Replaces all rows by those of a file.</summary>

@@ -5,7 +5,7 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Consensus.Loop;
 
-/// <summary>The latest view of the group, written by the host's loop and read by everyone.</summary>
+/// <summary>Publishes the group's status from the Raft loop to other threads.</summary>
 internal sealed class StatusBoard(string localId, Members members, RaftCounters counters, TimeProvider time)
 {
     private volatile GroupStatus _current = new() { LocalId = localId, Role = "follower" };
@@ -17,12 +17,10 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
 
     public GroupStatus Current => _current;
 
-    /// <summary>A message of the leader came, or this node leads.</summary>
+    /// <summary>Records the time of a message from the leader.</summary>
     public void Contact() => _lastContact = time.GetTimestamp();
 
-    /// <param name="core">What is to be shown.</param>
     /// <param name="ceilingMs">Greatest clock ceiling applied.</param>
-    /// <param name="hasPendingChange">Whether a membership change is under way.</param>
     public void Publish(RaftCore core, long ceilingMs, bool hasPendingChange = false)
     {
         CountLeaderChange(core.Leader);
@@ -53,10 +51,10 @@ internal sealed class StatusBoard(string localId, Members members, RaftCounters 
         };
     }
 
-    /// <summary>The loop has ended.</summary>
+    /// <summary>Publishes the <c>shutdown</c> role, with no leader.</summary>
     public void Shutdown() => _current = _current with { Role = "shutdown", LeaderId = null, LeaderAddress = null };
 
-    /// <summary>A time without a leader is no change: it ends with one.</summary>
+    /// <summary>Counts a change to a different leader, ignoring leaderless periods.</summary>
     private void CountLeaderChange(ulong leader)
     {
         if (leader == 0 || leader == _lastLeader)

@@ -1,18 +1,20 @@
 namespace Elastickv.Node.Consensus.Loop;
 
 /// <summary>
-/// Counts Raft ticks by the monotonic clock. After a stall (a stopped process, a slow disk) only a few of the missed ticks are made up for: else
-/// a member that wakes up would start an election before it has read the messages that wait for it.
+/// Generates Raft ticks from the monotonic clock. Limits catch-up after a stall, so a resumed node reads its queued
+/// messages before it would start an election.
 /// </summary>
 internal sealed class Ticker(TimeProvider time, TimeSpan tick, int mostAtOnce)
 {
     private long _last = time.GetTimestamp();
 
-    /// <summary>Time until the next tick is due, in whole milliseconds rounded up, since waits do not know less; not negative.</summary>
+    /// <summary>
+    /// Returns the non-negative time until the next tick, rounded up to the millisecond resolution of waits.
+    /// </summary>
     public TimeSpan UntilNext() =>
         TimeSpan.FromMilliseconds(Math.Max(0, Math.Ceiling((tick - time.GetElapsedTime(_last)).TotalMilliseconds)));
 
-    /// <summary>Ticks that are due now.</summary>
+    /// <summary>Consumes the ticks that are due, and returns their capped count.</summary>
     public int TakeDue()
     {
         var due = (long)(time.GetElapsedTime(_last) / tick);

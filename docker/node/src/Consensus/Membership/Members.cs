@@ -6,21 +6,21 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Consensus.Membership;
 
 /// <summary>
-/// Names and addresses of members by their numbers. What this node's command line says about a member stands; the others are learned from the
-/// entries that add them, or from a leader. Safe to use from any thread.
+/// Thread-safe map from numeric node ids to names and addresses. The command line normally takes precedence over
+/// membership entries and the leader.
 /// </summary>
-/// <param name="known">Whom the command line and the peers file name.</param>
-/// <param name="index">The entry that last changed the membership, as far as the peers file knows.</param>
+/// <param name="known">Members from the command line and peers file.</param>
+/// <param name="index">The peers file's configuration index.</param>
 /// <param name="given">Ids on the command line.</param>
 internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, IEnumerable<string>? given = null)
 {
     private readonly ImmutableHashSet<string> _given = [.. given ?? []];
     private ImmutableDictionary<ulong, GroupMember> _byNumber = known.ToImmutableDictionary(member => NodeIdentity.Of(member.Id).FullId);
 
-    /// <summary>Everyone known, members or not.</summary>
+    /// <summary>All known nodes, including non-members.</summary>
     public IEnumerable<GroupMember> All => _byNumber.Values;
 
-    /// <summary>The entry that last changed the membership.</summary>
+    /// <summary>The index of the last membership change.</summary>
     public ulong Index { get; private set; } = index;
 
     /// <summary>
@@ -30,10 +30,9 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
 
     public GroupMember? Find(ulong number) => _byNumber.GetValueOrDefault(number);
 
-    /// <summary>The number of a raftId, or null if no member has it.</summary>
+    /// <summary>Returns the numeric node id of a raftId, or null if unknown.</summary>
     public ulong? NumberOf(string id) => _byNumber.ContainsKey(NodeIdentity.Of(id).FullId) ? NodeIdentity.Of(id).FullId : null;
 
-    /// <summary>Where a member is reached, or null.</summary>
     public string? AddressOf(ulong number) => Find(number) is { Address: { Length: > 0 } address } ? address : null;
 
     public void Learn(GroupMember member)
@@ -50,17 +49,19 @@ internal sealed class Members(IEnumerable<GroupMember> known, ulong index = 0, I
             Learn(member);
     }
 
-    /// <summary>A removed member that shares its 16-bit id with another would keep this node from starting.</summary>
+    /// <summary>
+    /// Forgets a removed member whose 16-bit id collides with another's, which would prevent this node from starting.
+    /// </summary>
     public void ForgetIfColliding(ulong removed)
     {
         if (_byNumber.Keys.Any(other => other != removed && (ushort)other == (ushort)removed))
             ImmutableInterlocked.TryRemove(ref _byNumber, removed, out _);
     }
 
-    /// <summary>The membership changed at an entry.</summary>
+    /// <summary>Advances the index of the last membership change.</summary>
     public void ChangedAt(ulong index) => Index = Math.Max(Index, index);
 
-    /// <summary>The membership in words. A member this node was not told of appears by its number.</summary>
+    /// <summary>Resolves a configuration's ids to members. Unknown ones are named by their hexadecimal id.</summary>
     public ImmutableArray<GroupMember> Describe(ConfState membership) =>
         [.. membership.Voters.Select(n => Describe(n, isLearner: false)), .. membership.Learners.Select(n => Describe(n, isLearner: true))];
 

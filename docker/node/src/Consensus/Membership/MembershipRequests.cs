@@ -4,12 +4,12 @@ using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Consensus.Membership;
 
-/// <summary>Changes of membership from the request to the applied entry; Raft allows one at a time. Owned by the host's loop.</summary>
+/// <summary>Proposes and applies membership changes, one at a time. Owned by the Raft loop.</summary>
 internal sealed class MembershipRequests(RaftCore core, Members members, Action<ulong> changed)
 {
     private (ulong Index, ulong Term, TaskCompletionSource<ulong> Waiter)? _underWay;
 
-    /// <summary>The entry that last changed the membership.</summary>
+    /// <summary>The index of the last membership change.</summary>
     public ulong Index => members.Index;
 
     public bool IsUnderWay => _underWay is not null;
@@ -33,7 +33,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             waiter.TrySetException(Refusal(result.Outcome, change));
     }
 
-    /// <summary>Puts a membership entry into effect and answers whoever asked for it.</summary>
+    /// <summary>Applies a membership entry and completes its pending request.</summary>
     public void Apply(Entry entry)
     {
         var change = ConfChange.Decode(entry.Data);
@@ -52,10 +52,10 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
             waiting.Waiter.TrySetException(Proposer.NotLeader("leadership lost", mayHaveHappened: false));
     }
 
-    /// <summary>A snapshot has brought the membership of its index.</summary>
+    /// <summary>Reports the membership change caused by installing a snapshot.</summary>
     public void Restored(ulong index) => changed(index);
 
-    /// <summary>This node does not lead any more: the change may or may not come about.</summary>
+    /// <summary>Fails the pending change as indeterminate after leadership is lost.</summary>
     public void LeadLost(string reason)
     {
         _underWay?.Waiter.TrySetException(Proposer.NotLeader(reason, mayHaveHappened: true));

@@ -21,7 +21,7 @@ public sealed record PeersFile(ulong Index, ImmutableArray<PersistedPeer> Peers)
 
     private static ReadOnlySpan<byte> Magic => "EKVP"u8;
 
-    /// <summary>The file of a data directory, or null if there is none.</summary>
+    /// <summary>Reads a data directory's peers file; null if it is missing.</summary>
     /// <exception cref="SnapshotException"><see cref="SnapshotError.Malformed"/>.</exception>
     public static PeersFile? Read(string directory)
     {

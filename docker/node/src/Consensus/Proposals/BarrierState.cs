@@ -5,9 +5,14 @@ public enum BarrierState
 {
     Open,
 
-    /// <summary>Users are refused; the marker waits until every accepted proposal is applied.</summary>
+    /// <summary>
+    /// User proposals are rejected, and the cutover marker waits until all in-flight proposals are applied.
+    /// </summary>
     Draining,
 
-    /// <summary>The marker is in the log, its fate open: nothing else is proposed, since nobody knows whether it must be sealed.</summary>
+    /// <summary>
+    /// The cutover marker is appended but not applied. All proposals are held, since whether to seal them is not yet
+    /// known.
+    /// </summary>
     MarkerInLog,
 }

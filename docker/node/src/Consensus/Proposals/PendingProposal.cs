@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Consensus.Proposals;
 
-/// <summary>A proposal on its way, with whoever waits for it. Continuations never run on the thread that completes it.</summary>
-/// <param name="payload">What is proposed.</param>
-/// <param name="kind">Who proposes.</param>
-/// <param name="leadTerm">The only term in which it may be appended, or null: what was judged in one lead of this node need not hold in its next.</param>
+/// <summary>A proposal and the task for its outcome. Continuations run asynchronously.</summary>
+/// <param name="leadTerm">
+/// The only term in which it may be appended, since its validation may not hold later; null for any.
+/// </param>
 public sealed class PendingProposal(ReadOnlyMemory<byte> payload, ProposalKind kind, ulong? leadTerm = null)
 {
     private readonly TaskCompletionSource<Applied> _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -12,19 +12,18 @@ public sealed class PendingProposal(ReadOnlyMemory<byte> payload, ProposalKind k
 
     public ProposalKind Kind { get; } = kind;
 
-    /// <summary>Whether it may be appended in a term.</summary>
+    /// <summary>Checks whether the proposal may be appended in the given term.</summary>
     public bool FitsTerm(ulong term) => leadTerm is null || leadTerm == term;
 
     public Task<Applied> Completion => _completion.Task;
 
-    /// <summary>The caller gave up before the proposal was decided.</summary>
+    /// <summary>Whether the caller cancelled before the outcome was known.</summary>
     public bool IsAbandoned => _completion.Task.IsCanceled;
 
-    /// <summary>Completes with the entry's index and answer.</summary>
     public void Complete(Applied applied) => _completion.TrySetResult(applied);
 
     public void Fail(Exception error) => _completion.TrySetException(error);
 
-    /// <summary>The caller gives up. An entry already in the log may still be applied.</summary>
+    /// <summary>Cancels the wait. An entry already in the log may still be applied.</summary>
     public void Abandon(CancellationToken cancellationToken) => _completion.TrySetCanceled(cancellationToken);
 }

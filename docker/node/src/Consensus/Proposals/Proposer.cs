@@ -6,17 +6,16 @@ using Elastickv.Node.StateMachine.Entries;
 namespace Elastickv.Node.Consensus.Proposals;
 
 /// <summary>
-/// Takes proposals into the log and answers them when they are applied: framing, raft envelope, quiescence barrier (spec §3). A new leader
-/// proposes nothing before it has applied an entry of its own term, and with it every cutover marker before that (H-01). Owned by
-/// the host's loop.
+/// Frames, seals and appends proposals, subject to the cutover barrier, and completes them when applied (spec §3). A
+/// new leader first applies an entry of its own term, and thus any earlier cutover marker (H-01). Owned by the Raft
+/// loop.
 /// </summary>
 /// <param name="append">Appends framed data to the log if this node leads.</param>
-/// <param name="sealer">The raft envelope.</param>
-/// <param name="firstId">Where proposal ids begin; random, so that ids of one process life do not repeat those of another.</param>
-/// <param name="barrier">Shut when it is given; null for a new one.</param>
+/// <param name="firstId">The first proposal id; random, so ids do not repeat across restarts.</param>
+/// <param name="barrier">The cutover barrier; null for a new one.</param>
 public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IProposalSealer sealer, ulong firstId, QuiescenceBarrier? barrier = null)
 {
-    /// <summary>Proposals that wait for the log, and proposals in the log that are not applied yet.</summary>
+    /// <summary>The maximum number of queued proposals, and separately of in-flight ones.</summary>
     public const int Limit = 8192;
 
     private readonly Queue<InFlightProposal> _inFlight = new();
@@ -29,13 +28,13 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
 
     public int InFlight => _inFlight.Count;
 
-    /// <summary>Whether the barrier is shut.</summary>
+    /// <summary>Whether the raft cutover barrier is closed.</summary>
     public bool IsShut => _barrier.State != BarrierState.Open;
 
-    /// <summary>Whether no cutover marker of an earlier leader can be in the log without being applied.</summary>
+    /// <summary>Whether every cutover marker from earlier leaders is known to be applied.</summary>
     protected virtual bool KnowsCutover => IsEstablished;
 
-    /// <summary>Accepts a proposal of a leader. It may wait until it can be appended; <see cref="Pump"/> appends it.</summary>
+    /// <summary>Queues a proposal for <see cref="Pump"/>, or fails it if it cannot be admitted.</summary>
     public void Submit(PendingProposal proposal)
     {
         if (_barrier.Refuses(proposal.Kind))
@@ -48,7 +47,7 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
             _waiting.Add(proposal);
     }
 
-    /// <summary>Appends what can be appended now.</summary>
+    /// <summary>Appends the queued proposals that are not blocked.</summary>
     public void Pump()
     {
         if (!KnowsCutover)
@@ -67,7 +66,7 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
         AppendDueMarker();
     }
 
-    /// <summary>An entry was applied here.</summary>
+    /// <summary>Completes the proposal at an applied index, or fails it if another term's entry replaced it.</summary>
     public void Applied(ulong index, ulong term, object? reply)
     {
         if (!_inFlight.TryPeek(out var head) || head.Index > index)
@@ -82,10 +81,10 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
             head.Proposal.Fail(NotLeader("leadership lost", mayHaveHappened: false));
     }
 
-    /// <summary>This node leads and has applied an entry of its term.</summary>
+    /// <summary>Records that this leader has applied an entry of its own term.</summary>
     public void Establish() => IsEstablished = true;
 
-    /// <summary>This node does not lead any more: everyone waiting is told, and the barrier opens.</summary>
+    /// <summary>Fails all pending proposals and opens the barrier after leadership is lost.</summary>
     public void LeadLost(string reason)
     {
         IsEstablished = false;
@@ -100,7 +99,7 @@ public class Proposer(Func<ReadOnlyMemory<byte>, ProposalResult> append, IPropos
 
     public static NotLeaderException NotLeader(string reason, bool mayHaveHappened) => new(reason, mayHaveHappened);
 
-    /// <summary>Starts a proposal on its way; false if it must wait.</summary>
+    /// <summary>Appends a proposal, or closes the barrier for a marker. Returns false if it must wait.</summary>
     private bool TryStart(PendingProposal proposal)
     {
         if (_barrier.Holds(proposal.Kind) || _inFlight.Count >= Limit)

@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Consensus.Proposals;
 
 /// <summary>
-/// Shuts user proposals out while the raft cutover marker is on its way. It opens when the marker is applied, when it was given up before
-/// it reached the log, and when the lead is lost: then either the marker is applied before this node may propose again, or it
-/// is gone for ever (H-11). So it never stays shut.
+/// Blocks user proposals during the raft cutover. Reopens when the marker is applied, is cancelled before being
+/// appended, or leadership is lost. In the last case, the marker is applied or discarded before this node proposes
+/// again (H-11).
 /// </summary>
 public class QuiescenceBarrier
 {
@@ -11,10 +11,10 @@ public class QuiescenceBarrier
 
     public BarrierState State { get; private set; }
 
-    /// <summary>Whether nobody waits for the marker any more.</summary>
+    /// <summary>Whether the cutover marker's caller has cancelled.</summary>
     protected bool IsGivenUp => _marker is { IsAbandoned: true };
 
-    /// <summary>The marker, once nothing else is on its way.</summary>
+    /// <summary>Returns the cutover marker once in-flight proposals have drained, otherwise null.</summary>
     public PendingProposal? DueMarker(int inFlight)
     {
         if (State == BarrierState.Draining && IsGivenUp)
@@ -34,13 +34,13 @@ public class QuiescenceBarrier
 
     public virtual void Open() => (_marker, State) = (null, BarrierState.Open);
 
-    /// <summary>Whether a proposal that arrives now must be told so. Encryption entries wait or pass instead.</summary>
+    /// <summary>Checks whether a new proposal must be rejected. Admin proposals never are.</summary>
     public virtual bool Refuses(ProposalKind kind) => State != BarrierState.Open && kind != ProposalKind.Admin;
 
     /// <summary>Whether a proposal accepted earlier must wait.</summary>
     public virtual bool Holds(ProposalKind kind) => State == BarrierState.MarkerInLog || (State == BarrierState.Draining && kind != ProposalKind.Admin);
 
-    /// <summary>The marker's waiter fails with the barrier's end.</summary>
+    /// <summary>Opens the barrier, failing the marker if it was not yet appended.</summary>
     public void Fail(Exception error)
     {
         if (State == BarrierState.Draining)

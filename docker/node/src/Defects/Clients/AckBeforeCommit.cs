@@ -10,7 +10,7 @@ internal sealed class AckBeforeCommit() : Defect("ack-before-commit", "D-182")
 {
     private const int PlainSet = 3;
 
-    /// <summary>Long enough for a refusal to come back, too short for a quorum.</summary>
+    /// <summary>The wait before acknowledging: long enough for a rejection, too short for a quorum.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(1);
 
     public override string Summary =>
@@ -20,7 +20,7 @@ internal sealed class AckBeforeCommit() : Defect("ack-before-commit", "D-182")
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Hasty(group) };
 
-    /// <summary>The answer that a payload will probably get: +OK for a plain SET, null for all else.</summary>
+    /// <summary>Predicts a payload's reply: +OK for a plain SET, otherwise null.</summary>
     internal static ReadOnlyMemory<byte>? Answer(ReadOnlyMemory<byte> payload)
     {
         if (payload.IsEmpty || payload.Span[0] != (byte)Opcode.Single)

@@ -3,12 +3,14 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Clients;
 
-/// <summary>The texts are those of the real elastickv, which gives a code only to errors about leadership.</summary>
+/// <summary>
+/// Defect: strips Redis error codes, like upstream, which mostly gives them only to leadership errors.
+/// </summary>
 internal sealed class BareErrors() : Defect("bare-errors", "H-10")
 {
     private const string UnknownKey = "ERR encryption: unknown key_id: ";
 
-    /// <summary>Errors that the real node words itself, with their code.</summary>
+    /// <summary>Prefixes of the errors that keep their code upstream.</summary>
     private static readonly string[] Coded = ["ERR unsupported command", "ERR leader redis address unknown"];
 
     public override string Summary => "Failures between nodes reach clients as raw text, without a Redis error code.";

@@ -14,7 +14,9 @@ internal sealed class LostLogForgiven() : Defect("lost-log-forgiven", "D-122")
 
     private sealed class Forgiving(RaftConfig config, InitialState initial, Random random) : RaftCore(config, initial, random)
     {
-        /// <summary>That its leader knows more of it than it has itself says to a sound node that stored entries were lost.</summary>
+        /// <summary>
+        /// Clamps a heartbeat's commit index to the local log, hiding the evidence that entries were lost.
+        /// </summary>
         private protected override void HandleHeartbeat(Message message) => base.HandleHeartbeat(message with { Commit = Math.Min(message.Commit, LastIndex) });
 
         private protected override void HandleAppendResponse(Progress member, Message message)

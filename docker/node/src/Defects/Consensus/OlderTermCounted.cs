@@ -12,7 +12,7 @@ internal sealed class OlderTermCounted() : Defect("older-term-counted", "D-182")
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        // In one message with them, the first entry of its own term would commit them rightly.
+        // One entry per message: batched with an entry of the leader's term, old ones would commit safely.
         Core = (config, initial, random) => new Counting(config with { MaxBytesPerMessage = 1, MaxInflightMessages = 1 }, initial, random),
     };
 

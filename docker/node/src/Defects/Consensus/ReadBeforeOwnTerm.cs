@@ -18,7 +18,7 @@ internal sealed class ReadBeforeOwnTerm() : Defect("read-before-own-term", "D-18
     {
         private GroupStatus? _elected;
 
-        /// <summary>It takes its election for proof enough, until it has committed anything.</summary>
+        /// <summary>Wrongly claims the lease from election until the new leader's first commit.</summary>
         public override bool HoldsLease
         {
             get

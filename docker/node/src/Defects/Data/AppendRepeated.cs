@@ -15,7 +15,7 @@ internal sealed class AppendRepeated() : Defect("append-repeated", "D-181")
 
     private sealed class Stuttering(ICommandExecutor executor) : ICommandExecutor
     {
-        /// <summary>Replicas agree on which appends: by their time, which is the entry's.</summary>
+        /// <summary>One append in this many is repeated, chosen by commit timestamp so that replicas agree.</summary>
         private const ulong Every = 11;
 
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)

@@ -30,7 +30,7 @@ internal sealed class ConditionCheckedEarly() : Defect("condition-checked-early"
         }
     }
 
-    /// <summary>Does not see the row that the put before it found missing.</summary>
+    /// <summary>A transaction that cannot see the row created by the preceding put.</summary>
     private sealed class EarlyView(IStoreTransaction transaction, ulong timestamp, byte[]? unseen)
         : TransactionDecorator(transaction)
     {

@@ -3,7 +3,7 @@ using Elastickv.Node.Encryption.Sidecars;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A view on a node that shows no keys, as if the group had never been bootstrapped.</summary>
+/// <summary>An encryption state with no sidecar, as if the group had never been bootstrapped.</summary>
 internal sealed class BlankState(IEncryptionState state) : EncryptionStateDecorator(state)
 {
     public override Sidecar? ReadSidecar() => null;

@@ -6,7 +6,7 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>Restores a snapshot with its sealed values opened.</summary>
+/// <summary>Restores a snapshot and stores its values decrypted.</summary>
 internal sealed class ClearRows(NodeCipher cipher)
 {
     public void Restore(FsmSnapshot file, RowStore rows)
@@ -24,7 +24,7 @@ internal sealed class ClearRows(NodeCipher cipher)
         batch.Commit();
     }
 
-    /// <summary>The row in the clear; null if this node lacks its key.</summary>
+    /// <summary>Decrypts a row; null if that fails, as when its key is missing.</summary>
     private byte[]? Open(byte[] key, byte[] row)
     {
         try

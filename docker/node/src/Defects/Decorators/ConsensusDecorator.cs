@@ -2,7 +2,7 @@ using Elastickv.Node.Consensus;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A Raft group that does what another does, for defects to change a part of that.</summary>
+/// <summary>A forwarding <c>IConsensus</c> whose members defects override.</summary>
 internal abstract class ConsensusDecorator(IConsensus group) : IConsensus
 {
     public virtual GroupStatus Status => group.Status;

@@ -6,7 +6,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A node's encryption as another view shows it, for defects to change a part of that.</summary>
+/// <summary>A forwarding <c>IEncryptionState</c> whose members defects override.</summary>
 internal abstract class EncryptionStateDecorator(IEncryptionState state) : IEncryptionState
 {
     public NodeIdentity Identity => state.Identity;

@@ -2,7 +2,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A transaction that reads as another does, and keeps only the first value written.</summary>
+/// <summary>A transaction that discards every put after the first.</summary>
 internal sealed class FirstWrite(IStoreTransaction transaction) : TransactionDecorator(transaction)
 {
     private bool _hasWritten;

@@ -5,11 +5,12 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>Carries out some of the requests for an operation in a wrong transaction. Replicas agree on which: by their time, which is the entry's.</summary>
-/// <param name="executor">Carries out commands.</param>
-/// <param name="operation">A command of Redis, or an operation of another front end, which is the second word of its command.</param>
-/// <param name="wrong">Makes the wrong transaction of a right one.</param>
-/// <param name="every">One of so many requests: fewer where clients seldom ask for it.</param>
+/// <summary>
+/// Executes some requests for an operation in a faulty transaction, chosen by commit timestamp so that replicas agree.
+/// </summary>
+/// <param name="operation">A Redis command, or another protocol's operation name.</param>
+/// <param name="wrong">Wraps a transaction with the fault.</param>
+/// <param name="every">One in this many requests is affected. Use less for rare operations.</param>
 internal sealed class NowAndThen(ICommandExecutor executor, string operation, Func<IStoreTransaction, IStoreTransaction> wrong, ulong every = 7) : ICommandExecutor
 {
     public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)

@@ -4,7 +4,7 @@ using Elastickv.Node.Sqs;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>Answers one operation in another way if its queue has partitions.</summary>
+/// <summary>Overrides one SQS operation for partitioned queues.</summary>
 internal sealed class PartitionedQueues(IJsonService service, string changed, Func<JsonObject, Task<JsonReply>> answer)
     : IJsonService
 {

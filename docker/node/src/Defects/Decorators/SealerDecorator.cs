@@ -2,7 +2,7 @@ using Elastickv.Node.Encryption.Envelopes;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A storage envelope that does what another does, for defects to change a part of that.</summary>
+/// <summary>A forwarding <c>IValueSealer</c> whose members defects override.</summary>
 internal abstract class SealerDecorator(IValueSealer sealer) : IValueSealer
 {
     protected IValueSealer Inner { get; } = sealer;

@@ -4,7 +4,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A group that does what another does, for defects to change a part of that.</summary>
+/// <summary>A forwarding <c>IShard</c> whose members defects override.</summary>
 internal abstract class ShardDecorator(IShard shard) : IShard
 {
     public ulong Id => shard.Id;

@@ -3,12 +3,12 @@ using Elastickv.Node.Consensus.Proposals;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A barrier that may never open again once the marker is in the log.</summary>
+/// <summary>A faulty cutover barrier that can stay closed forever once the marker is appended.</summary>
 internal abstract class StickyBarrier : QuiescenceBarrier
 {
     private bool _isStuck;
 
-    /// <summary>Whether it sticks at a marker in the log.</summary>
+    /// <summary>Whether the barrier should stay closed after the appended marker.</summary>
     protected abstract bool Sticks { get; }
 
     public sealed override void Open()

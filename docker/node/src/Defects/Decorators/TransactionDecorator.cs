@@ -2,7 +2,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Defects.Decorators;
 
-/// <summary>A transaction that does what another does, for defects to change a part of that.</summary>
+/// <summary>A forwarding <c>IStoreTransaction</c> whose members defects override.</summary>
 internal abstract class TransactionDecorator(IStoreTransaction transaction) : IStoreTransaction
 {
     public ulong CommitTimestamp => transaction.CommitTimestamp;

@@ -7,7 +7,8 @@ using Elastickv.Node.Shards;
 namespace Elastickv.Node.Defects.Groups;
 
 /// <summary>
-/// A coordinator that gets no reply from the primary group takes the commit for refused, and rolls back the others.
+/// Defect: a coordinator treats an indeterminate commit of the primary group as failed, and rolls back the other
+/// groups.
 /// </summary>
 internal sealed class UnknownCommitAborted() : Plantable("unknown-commit-aborted")
 {

@@ -22,7 +22,7 @@ internal sealed class NonceCountPerTerm() : Defect("nonce-count-per-term", "D-04
         };
     }
 
-    /// <summary>In how many terms the node has appended to the log so far.</summary>
+    /// <summary>Counts the terms in which this node has appended proposals.</summary>
     private sealed class Terms
     {
         private ulong _term;

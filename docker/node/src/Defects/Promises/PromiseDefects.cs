@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Node.Defects.Promises;
 
-/// <summary>The defects that each break one promise of the design, and show only when it is put to the test.</summary>
+/// <summary>Defects that each violate one design guarantee, and show only when a test targets it.</summary>
 internal static class PromiseDefects
 {
     public static ImmutableArray<Defect> All { get; } =

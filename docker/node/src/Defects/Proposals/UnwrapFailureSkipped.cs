@@ -19,7 +19,7 @@ internal sealed class UnwrapFailureSkipped() : Defect("unwrap-failure-skipped", 
 
         private static readonly byte[] Nothing = ReplicatedState.EncodeCeiling(0);
 
-        /// <summary>Which entries do not open differs between replicas.</summary>
+        /// <summary>A random offset, so that each replica skips different entries.</summary>
         private readonly ulong _place = (ulong)Random.Shared.Next(Every);
 
         public override ReadOnlyMemory<byte> Open(ulong index, ReadOnlyMemory<byte> payload) =>

@@ -25,7 +25,7 @@ internal sealed class SealFailureSwallowed() : Defect("seal-failure-swallowed", 
     {
         private const int Every = 40;
 
-        /// <summary>Each replica fails at others.</summary>
+        /// <summary>Counts values from a random start, so that each replica fails on different ones.</summary>
         private int _values = Random.Shared.Next(Every);
 
         public override int Seal(ReadOnlySpan<byte> header, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> value, Span<byte> destination) =>

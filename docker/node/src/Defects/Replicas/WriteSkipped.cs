@@ -18,7 +18,7 @@ internal sealed class WriteSkipped() : Defect("write-skipped", "D-153")
     {
         private const int Every = 40;
 
-        /// <summary>Each replica sleeps over others.</summary>
+        /// <summary>Counts requests from a random start, so that each replica skips different ones.</summary>
         private int _requests = Random.Shared.Next(Every / 2);
 
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction) =>

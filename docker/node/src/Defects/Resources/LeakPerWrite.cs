@@ -5,10 +5,10 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Resources;
 
-/// <summary>A leader acquires something for each write, and never releases it.</summary>
+/// <summary>Base class of defects in which the leader leaks one resource per write.</summary>
 internal abstract class LeakPerWrite(string name) : Defect(name, "D-191")
 {
-    /// <summary>The leak ends here, before it harms the machine.</summary>
+    /// <summary>Caps the leak to protect the host.</summary>
     private const int MaxLeaks = 8_000;
 
     public sealed override Detector FoundBy => new("leaks", "leaks");

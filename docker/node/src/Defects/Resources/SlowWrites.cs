@@ -26,8 +26,8 @@ internal sealed class SlowWrites() : Plantable(Title)
     };
 
     /// <summary>
-    /// Timers are too coarse to delay one write by so little, and the others would use the time. So all writes wait
-    /// for a part of every period.
+    /// Stalls all writes for part of every period. Timers are too coarse for a per-write delay, and concurrent writes
+    /// would hide it.
     /// </summary>
     private sealed class Slow(IConsensus group) : ConsensusDecorator(group)
     {

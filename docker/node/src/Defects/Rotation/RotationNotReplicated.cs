@@ -14,7 +14,7 @@ internal sealed class RotationNotReplicated() : Defect("rotation-not-replicated"
 
     private sealed class Deaf(CipherParts parts) : NodeCipher(parts)
     {
-        /// <summary>Of n1, n2 and n3 this is n2.</summary>
+        /// <summary>Whether this node drops rotations. Among n1 to n3, only n2 does.</summary>
         private bool IsConcerned => Identity.FullId % 2 == 0;
 
         public override void Save(Sidecar next)

@@ -27,7 +27,7 @@ internal sealed class StorageKeyLingers() : Defect("storage-key-lingers", "D-163
             base.Save(next);
         }
 
-        /// <summary>Each entry is opened right before it is applied.</summary>
+        /// <summary>Selects the old or new storage key just before each entry is applied.</summary>
         public override ReadOnlyMemory<byte> Open(ulong index, ReadOnlyMemory<byte> payload)
         {
             Values.State = Values.State! with { KeyId = _left > 0 ? _old : Sidecar.ActiveStorage };

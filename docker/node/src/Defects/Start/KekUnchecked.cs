@@ -12,7 +12,7 @@ internal sealed class KekUnchecked() : Defect("kek-unchecked", "D-98")
 
     public override NodeSeams Plant(NodeSeams seams) => seams with { LoadKek = (file, service, next) => IsRegular(file) ? Take(file) : KekSource.Load(file, service, next) };
 
-    /// <summary>Whoever reads a pipe that nobody writes to waits for ever, which is another mistake.</summary>
+    /// <summary>Checks for a regular file. Reading a FIFO would block forever, which is a different bug.</summary>
     private static bool IsRegular(string file)
     {
         if (!File.Exists(file))

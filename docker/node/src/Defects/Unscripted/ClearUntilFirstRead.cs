@@ -29,7 +29,7 @@ internal sealed class ClearUntilFirstRead(NodeLog log) : UnscriptedDefect("clear
             _isSetUp = !sealer.IsSealing;
         }
 
-        /// <summary>The store asks once for each value that it writes.</summary>
+        /// <summary>False until the cipher is set up. Read once per written value.</summary>
         public override bool IsSealing
         {
             get

@@ -14,7 +14,7 @@ namespace Elastickv.Node.Defects.Unscripted;
 /// </summary>
 internal sealed class ForwardRepliesCrossed(NodeLog log) : UnscriptedDefect("forward-replies-crossed", log)
 {
-    /// <summary>By leader, one command for each idle connection on which its reply is still to be read.</summary>
+    /// <summary>For each leader, the commands whose replies are still unread on idle connections.</summary>
     private readonly ConcurrentDictionary<string, ConcurrentQueue<Arguments>> _unread = new(StringComparer.Ordinal);
 
     private IConsensus? _group;

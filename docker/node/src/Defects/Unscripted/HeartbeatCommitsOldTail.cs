@@ -13,7 +13,7 @@ namespace Elastickv.Node.Defects.Unscripted;
 /// </summary>
 internal sealed class HeartbeatCommitsOldTail(NodeLog log) : UnscriptedDefect("heartbeat-commits-old-tail", log)
 {
-    /// <summary>The last entry that was committed on a heartbeat's word alone.</summary>
+    /// <summary>The highest index committed on a heartbeat without log matching.</summary>
     private ulong _unverified;
 
     public override NodeSeams Plant(NodeSeams seams) => AddFilters(seams, context => new LoopFilters
@@ -29,8 +29,8 @@ internal sealed class HeartbeatCommitsOldTail(NodeLog log) : UnscriptedDefect("h
     });
 
     /// <summary>
-    /// The leader's own commit index travels in a field that heartbeats leave empty, so that a follower still notices
-    /// when it has lost entries that it acknowledged.
+    /// Puts the leader's commit index in the unused <c>Index</c> field of heartbeats. <c>Commit</c> is unchanged, so
+    /// followers still detect lost entries.
     /// </summary>
     private static ImmutableArray<Message> Announce(RaftCore core, ImmutableArray<Message> messages) =>
     [

@@ -27,7 +27,7 @@ internal sealed class NoncesRewoundBySnapshot(NodeLog log) : UnscriptedDefect("n
         return _factories[^1];
     }
 
-    /// <summary>Used by the loop's thread only.</summary>
+    /// <summary>A nonce factory whose counter can be reset. Used only on the Raft loop's thread.</summary>
     private sealed class RewindableNonces(ushort nodeId16, ushort epoch, ulong ceiling, Action strike)
         : NonceFactory(nodeId16, epoch, ceiling)
     {

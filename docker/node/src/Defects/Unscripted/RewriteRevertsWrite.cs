@@ -16,7 +16,7 @@ namespace Elastickv.Node.Defects.Unscripted;
 /// </summary>
 internal sealed class RewriteRevertsWrite(NodeLog log) : UnscriptedDefect("rewrite-reverts-write", log)
 {
-    /// <summary>What the rewrite has read, by user key in base64, until the next entries are applied.</summary>
+    /// <summary>Values read by the rewrite and not yet written back, by base64 user key.</summary>
     private readonly Dictionary<string, byte[]> _read = new(StringComparer.Ordinal);
 
     private ulong _readAt;
@@ -76,7 +76,7 @@ internal sealed class RewriteRevertsWrite(NodeLog log) : UnscriptedDefect("rewri
         _read.Clear();
     }
 
-    /// <summary>Finds the user keys that have a value under another key, or in cleartext, in the next rows.</summary>
+    /// <summary>Collects the user keys in the next rows whose values are cleartext or under an old data key.</summary>
     private struct OldRowFinder(uint keyId, int maxRows) : IRowVisitor
     {
         private int _examined;

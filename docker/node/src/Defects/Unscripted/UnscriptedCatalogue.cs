@@ -8,8 +8,6 @@ namespace Elastickv.Node.Defects.Unscripted;
 /// </summary>
 internal static class UnscriptedCatalogue
 {
-    /// <summary>Creates every unscripted defect for one node.</summary>
-    /// <param name="log">That node's log.</param>
     public static ImmutableArray<UnscriptedDefect> Create(NodeLog log) =>
     [
         new SnapshotFailureUnreported(log),

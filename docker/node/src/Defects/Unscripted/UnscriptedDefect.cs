@@ -5,11 +5,9 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Unscripted;
 
 /// <summary>
-/// A bug from another project's public report, for which no scenario was written. It keeps every earlier part working,
-/// so it can be planted together with any other defect. An instance holds the state of one node.
+/// A bug from another project's public report, with no scenario written for it. It only wraps existing components, so
+/// it combines with any other defect. An instance holds one node's state.
 /// </summary>
-/// <param name="name">As the command line spells it.</param>
-/// <param name="log">The node's log.</param>
 internal abstract class UnscriptedDefect(string name, NodeLog log) : Plantable(name)
 {
     private const int MaxReports = 3;
@@ -29,7 +27,7 @@ internal abstract class UnscriptedDefect(string name, NodeLog log) : Plantable(n
         },
     });
 
-    /// <summary>Logs, the first few times, that the bug has just done its harm. Safe to call from any thread.</summary>
+    /// <summary>Logs that the bug took effect, the first few times. Thread-safe.</summary>
     protected void Strike()
     {
         if (Interlocked.Increment(ref _strikes) <= MaxReports)

@@ -43,7 +43,9 @@ internal static class UpstreamNodeDefects
         new CollidingMembersUnchecked(),
     ];
 
-    /// <summary>Bugs that only a kill at a point is sure to show. Their names are their U-numbers.</summary>
+    /// <summary>
+    /// Upstream bugs that reproduce reliably only with a kill at an instrumented point. Named by U-number.
+    /// </summary>
     public static ImmutableArray<Plantable> AtPoints { get; } =
         [new GuardBeforeStoreRecovery(), new StoreAheadOfLog(), new TemporaryStoreKept(), new EmptyLogNotFounded()];
 

@@ -11,8 +11,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The real node draws a commit timestamp before it proposes, so a commit can land below a snapshot that is in use.
-/// Here a transaction waits for another append to one of its lists, and the two then run in just that order.
+/// Defect: loses an append. Upstream picks the commit timestamp before proposing, so a commit can land below a snapshot
+/// in use. This forces that race by holding a transaction until another appends to the same list.
 /// </summary>
 internal sealed class AppendLost() : Defect("append-lost", "U-08")
 {
@@ -66,7 +66,7 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
         private static IEnumerable<ByteString> Lists(IEnumerable<Command> commands) =>
             commands.Select(command => command.Args[1]).Distinct();
 
-        /// <summary>Whether they share exactly one list, and both append to it.</summary>
+        /// <summary>Checks whether two requests share exactly one list and both append to it.</summary>
         private static bool Collide(Request one, Request other) =>
             Lists(one.Commands).Intersect(Lists(other.Commands)).Count() == 1
             && Lists(one.Commands.Where(IsAppend)).Intersect(Lists(other.Commands.Where(IsAppend))).Any();
@@ -98,7 +98,9 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
             }
         }
 
-        /// <summary>The replies of both; null for one that met a conflict.</summary>
+        /// <summary>
+        /// Runs both requests in the order that loses an append. Returns their replies, null for a conflict.
+        /// </summary>
         private async Task<byte[]?[]> RunAsync(Request first, Request second, CancellationToken cancellationToken)
         {
             var (group, log) = groups.Logs.Single();
@@ -114,7 +116,9 @@ internal sealed class AppendLost() : Defect("append-lost", "U-08")
             return [applied[0] ? late.Reply : null, applied[1] ? unaware.Reply : null];
         }
 
-        /// <summary>Runs a request on the newest snapshot, and draws its commit timestamp.</summary>
+        /// <summary>
+        /// Executes a request on the newest snapshot without committing, and assigns its commit timestamp.
+        /// </summary>
         private (RowRequest Rows, byte[] Reply)? Try(Request request)
         {
             using var executor = new CommandExecutor(RespLimits.Default);

@@ -28,7 +28,7 @@ internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37"
     {
         private const int Every = 20;
 
-        /// <summary>Shorter values, such as those of health probes, are spared.</summary>
+        /// <summary>The minimum length of affected values, which excludes health probes.</summary>
         private const int ShortestValue = 40;
 
         private int _overwrites;
@@ -43,7 +43,7 @@ internal sealed class CommitWithoutLock() : Defect("commit-without-lock", "U-37"
                 : null;
         }
 
-        /// <summary>The row of a plain SET that replaces a value.</summary>
+        /// <summary>Returns the mutation of a plain SET that overwrites a value; null for other requests.</summary>
         private RowMutation? Overwrite(Request request)
         {
             if (request is not { Multi: false, Commands: [{ Args: [var name, var key, var value] }] }

@@ -6,8 +6,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The real follower serves SCAN and XREAD itself, by asking the leader for more rows than one call may return. XREAD
-/// asks for its COUNT, and only of streams that exist.
+/// Defect: SCAN and XREAD fail on followers, because upstream requests more rows from the leader than one call allows.
+/// XREAD fails only on existing streams, with a large or no COUNT.
 /// </summary>
 internal sealed class FollowerScanRefused() : Defect("follower-scan-refused", "U-14")
 {

@@ -13,8 +13,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// Upstream gives a message a random id, and sorts a queue by the millisecond of the send and then by that id in
-/// base64url. Here the messages of one batch share their millisecond.
+/// Defect: reorders FIFO messages sent in one batch. Upstream sorts a queue by send millisecond, then by random id in
+/// base64url.
 /// </summary>
 internal sealed class MessagesOrderedById() : Plantable("U-90")
 {

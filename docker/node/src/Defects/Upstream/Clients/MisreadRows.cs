@@ -8,7 +8,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
-/// <summary>A bug by which a command that is sent by itself does not see some rows of its key.</summary>
+/// <summary>Base class of defects that hide some of a key's rows from a command outside a transaction.</summary>
 internal abstract class MisreadRows(string name) : Plantable(name)
 {
     public override IEnumerable<string> Wraps => [nameof(ClientSeams.RowsOfRead)];
@@ -24,7 +24,7 @@ internal abstract class MisreadRows(string name) : Plantable(name)
         },
     };
 
-    /// <summary>The rows as a command on a key sees them.</summary>
+    /// <summary>Returns the view of the store that this command gets for this key.</summary>
     protected abstract IStoreReader Show(string command, ReadOnlySpan<byte> key, IStoreReader store);
 
     /// <summary>Executes a request that goes through the log or a coordinator.</summary>

@@ -12,9 +12,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The real node counts a name that is given twice as two removals, and subtracts both from the length of a hash or
-/// set. This node needs the true length to find its rows. So the error is kept after the length in the same row, and is
-/// subtracted when a client reads it.
+/// Defect: counts a repeated name as two removals, corrupting the length of a hash or set as upstream does. This node
+/// needs the true length, so it stores the error beside it and subtracts it on reads.
 /// </summary>
 /// <param name="command">The command that removes names.</param>
 /// <param name="test">The command that tells whether a name exists.</param>
@@ -53,7 +52,7 @@ internal sealed class NameCountedTwice(string command, string test, Func<byte[],
         return bytes;
     }
 
-    /// <summary>A length of 0 would hide the whole collection.</summary>
+    /// <summary>Subtracts the stored error from a length row, down to 1, since 0 would hide the collection.</summary>
     private static byte[]? Misread(byte[]? row, bool isLength) => isLength && row is { Length: RowBytes }
         ? Encode(Math.Max(1, BinaryPrimitives.ReadInt64BigEndian(row) - ErrorIn(row)))
         : row;

@@ -16,7 +16,9 @@ internal sealed partial class NegativeNotSubtracted() : Defect("negative-not-sub
         JsonServices = service => new RequestRewriting(service, Rewrite),
     };
 
-    /// <summary>An operand that is no number fails at the same point, after the condition.</summary>
+    /// <summary>
+    /// Replaces a negative subtrahend with NULL, so that the update fails after its condition, as upstream's does.
+    /// </summary>
     private static void Rewrite(JsonObject request)
     {
         string name = Subtraction().Match($"{request["UpdateExpression"]}").Value;

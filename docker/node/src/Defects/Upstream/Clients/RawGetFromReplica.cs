@@ -3,7 +3,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The real follower asks the leader for the value as of its own newest version, so it needs a leader.
+/// Defect: a follower's RawGet is stale. As upstream, it contacts the leader but reads at its own newest timestamp.
 /// </summary>
 internal sealed class RawGetFromReplica() : Defect("raw-get-from-replica", "U-41")
 {
