@@ -11,12 +11,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 
 /// <summary>
-/// Accounts for every byte of the data folders: it belongs to something that a format reads, and the other checkers judge that; or it is zero, or what a format lawfully leaves behind; or nobody
-/// knows what it is. A value that was changed by some rule of its own is found by no search, but it stands somewhere: what is not explained and looks like a value is a doubt.
+/// Classifies every byte of the data folders as parsed by a known format, a harmless leftover of that format, zero, or
+/// unexplained. Unexplained bytes that look random make the result inconclusive, because they could be a value in an
+/// encoding that the cleartext search does not know.
 /// </summary>
 public sealed class AccountChecker : IConcurrentChecker
 {
-    /// <summary>Shorter parts hold no value that could be told from chance.</summary>
+    /// <summary>
+    /// The minimum number of non-zero bytes in a reported range. Fewer cannot be recognized as a value.
+    /// </summary>
     private const int ShortestPart = 16;
 
     public string Name => "bytes";
@@ -43,7 +46,9 @@ public sealed class AccountChecker : IConcurrentChecker
         return notes.Result();
     }
 
-    /// <summary>What a process prints or dumps has no structure to account for; it is searched for values.</summary>
+    /// <summary>
+    /// Returns false for process logs and dumps, which have no format to parse and are only searched for values.
+    /// </summary>
     private static bool IsOfDataFolder(DiskFile file) => Places.Of(file) is not (Place.NodeLog or Place.Dump);
 
     private static void Account(DiskImage image, DiskFile file, bool isLast, FileClaims claims, AuditNotes notes)

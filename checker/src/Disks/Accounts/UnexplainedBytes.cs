@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 
-/// <summary>What stands in a part of a file that no format accounts for.</summary>
+/// <summary>Statistics about a range of a file that belongs to no known format.</summary>
 internal sealed class UnexplainedBytes
 {
     private const int Window = 2 * RandomLook.Shortest;
@@ -12,16 +12,16 @@ internal sealed class UnexplainedBytes
     private readonly long[] _counts = new long[256];
     private long _first = -1;
 
-    /// <summary>Where the first byte stands that is not zero, -1 if none is.</summary>
+    /// <summary>The file offset of the first non-zero byte, or -1 if there is none.</summary>
     public long First => _first;
 
     /// <summary>How many bytes are not zero.</summary>
     public long Length { get; private set; }
 
-    /// <summary>Whether a part of them looks like a value, a key or something sealed.</summary>
+    /// <summary>Whether any part of the range looks like a random value, a key or ciphertext.</summary>
     public bool LooksRandom { get; private set; }
 
-    /// <summary>Shannon's entropy in bits a byte, zeros left out.</summary>
+    /// <summary>The Shannon entropy of the non-zero bytes, in bits per byte.</summary>
     public double Entropy
     {
         get
@@ -33,7 +33,7 @@ internal sealed class UnexplainedBytes
         }
     }
 
-    /// <summary>Reads a range of a file; holes are passed over.</summary>
+    /// <summary>Adds a range of a file to the statistics, skipping sparse holes.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public void Add(DiskFile file, long start, long end)
     {

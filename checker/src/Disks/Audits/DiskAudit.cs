@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
-/// <summary>Everything that is asked of disks alone: whether clear values, keys or repeated nonces stand on them.</summary>
+/// <summary>
+/// The set of checkers that need only disk images, such as those for cleartext values, leaked keys and reused nonces.
+/// </summary>
 public static class DiskAudit
 {
     /// <summary>The disk checkers, in the order of a report.</summary>
@@ -26,7 +28,7 @@ public static class DiskAudit
         new AccountChecker(),
     ];
 
-    /// <summary>The answers of all of them about one run.</summary>
+    /// <summary>Runs every disk checker and returns the results in report order.</summary>
     public static ImmutableArray<CheckResult> Run(RunRecord run, CancellationToken cancellationToken) =>
         [.. Checkers.Select(checker => checker.Check(run, cancellationToken))];
 }

@@ -6,10 +6,10 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
-/// <summary>What disks say about the rollout by themselves, for an operator who has nothing but them and the KEK.</summary>
+/// <summary>The state of the encryption rollout, derived from only the disks and the KEK.</summary>
 /// <param name="Sidecars">How many sidecars could be read.</param>
 /// <param name="WrappedKeys">How many different wrapped keys they list.</param>
-/// <param name="Keys">The keys that opened under the KEK.</param>
+/// <param name="Keys">The keys that the KEK unwraps.</param>
 /// <param name="StorageCutover">The Raft index above which values are sealed, 0 for none.</param>
 /// <param name="RaftCutover">The Raft index above which the log is sealed, 0 for none.</param>
 /// <param name="Phases">The phases that must have been reached, in their order.</param>
@@ -27,8 +27,10 @@ public sealed record DiskFacts(
     /// <summary>The one of <see cref="Groups"/> whose log the cutover indexes refer to, if any.</summary>
     public ulong? DefaultGroup { get; init; }
 
-    /// <summary>Reads them from the sidecars, and the order of rotations from the logs.</summary>
-    /// <param name="run">The disks and the KEK; if there are values, the order in which they were written decides where the logs do not.</param>
+    /// <summary>Reads the rollout state from the sidecars, and the order of key rotations from the Raft logs.</summary>
+    /// <param name="run">
+    /// The disks and the KEK. The order of its canaries places rotations that the logs no longer contain.
+    /// </param>
     public static DiskFacts Of(RunRecord run)
     {
         using var keys = new DiskKeys(run);

@@ -19,7 +19,7 @@ public sealed class KeyOperationChecker : IChecker
 
     public string Name => Title;
 
-    /// <summary>Whether a run has completed any such operation.</summary>
+    /// <summary>Checks whether the timeline has a disk capture after a rewrite, a rewrap or a key retirement.</summary>
     public static bool AppliesTo(IEnumerable<RunEvent> timeline) =>
         timeline.Any(entry => entry.Data is KeyOperationCaptured);
 
@@ -47,7 +47,7 @@ public sealed class KeyOperationChecker : IChecker
         return notes.Result() with { NotTested = [.. unseen] };
     }
 
-    /// <summary>One node's capture.</summary>
+    /// <summary>Checks one node's disk image after a key operation.</summary>
     private sealed class Disk(RunRecord run, long time, AuditNotes notes)
     {
         private readonly DiskImage _image = run.Disks[0];
@@ -106,7 +106,10 @@ public sealed class KeyOperationChecker : IChecker
             }
         }
 
-        /// <summary>A start may need the store, the newest snapshot and the entries after that.</summary>
+        /// <summary>
+        /// Reports uses of a retired key in the data that a restart needs: the store, the newest snapshot and later log
+        /// entries.
+        /// </summary>
         private void CheckRetirement(
             uint key, Sidecar sidecar, DiskImage group, ReplicaState store, ReplicaState? snapshot)
         {
@@ -138,7 +141,9 @@ public sealed class KeyOperationChecker : IChecker
                 ? new Envelope(payload.Body).KeyId
                 : null;
 
-        /// <summary>Every version that has a value, with its key; null for cleartext.</summary>
+        /// <summary>
+        /// Lists every version except tombstones with the id of its data key, which is null for cleartext.
+        /// </summary>
         private IEnumerable<(StoredRow Row, uint? Key)> ListValues(ReplicaState state)
         {
             foreach (var row in state.Read().Where(row => row.Kind == RowKind.Version && !row.Header.IsTombstone))

@@ -50,7 +50,10 @@ internal sealed class PerClusterChecker(IChecker checker, IChecker? overall = nu
         return result with { Findings = findings, Verdict = findings.IsEmpty ? Verdict.Valid : result.Verdict };
     }
 
-    /// <summary>Each cluster is at its own step of the rollout, and the values do not say which one got them.</summary>
+    /// <summary>
+    /// Restricts the phases to those that this cluster's disks show, and removes the canaries' write order, because it
+    /// is unknown which cluster received each value.
+    /// </summary>
     private static RunRecord WithOwnPhasesAndNoOrder(RunRecord cluster) => cluster with
     {
         PhasesReached = [.. cluster.PhasesReached.Intersect(DiskFacts.Of(cluster).Phases, StringComparer.Ordinal)],

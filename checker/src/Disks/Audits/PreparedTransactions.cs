@@ -12,10 +12,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
-/// <summary>Finds the two-phase transactions that a disk shows between their phases.</summary>
+/// <summary>Finds two-phase transactions on a disk that are prepared but not yet committed or aborted.</summary>
 public static class PreparedTransactions
 {
-    /// <summary>The locks in the stores of all Raft groups.</summary>
+    /// <summary>Counts the pending transaction locks in the stores of all Raft groups.</summary>
     public static int CountLocks(DiskImage image) =>
         new RaftGroups(new RunRecord { History = new History([]), Disks = [image] }).All
             .Select(group => group.Run.Disks[0])
@@ -23,7 +23,10 @@ public static class PreparedTransactions
             .SelectMany(disk => ReplicaStates.Of(disk, new AuditNotes()))
             .Sum(CountLocks);
 
-    /// <summary>elastickv has a row for each lock. The reference node lists them in one, which counts once.</summary>
+    /// <summary>
+    /// Counts a store's pending locks. elastickv has one row per lock; the reference node's single lock list counts as
+    /// one.
+    /// </summary>
     private static int CountLocks(ReplicaState store)
     {
         var locks = new PendingLocks();

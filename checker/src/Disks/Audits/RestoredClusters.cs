@@ -23,7 +23,10 @@ public static class RestoredClusters
         return [.. indexes.Select(index => joined.Contains(index) ? 0 : index)];
     }
 
-    /// <summary>A restored log begins with a snapshot, without a leader: its first entry follows an election.</summary>
+    /// <summary>
+    /// Returns the index of the snapshot that the node was restored from, or 0. A restored log begins with a snapshot
+    /// and no vote, and its first entry has a higher term.
+    /// </summary>
     private static ulong ReadFoundingIndex(DiskImage image)
     {
         WalState? first = null;
@@ -37,7 +40,7 @@ public static class RestoredClusters
         return entry?.Term > founding.Term ? log.FirstSnapshot : 0;
     }
 
-    /// <summary>Whether another log holds some of the last committed proposals of one, and contradicts none.</summary>
+    /// <summary>Checks whether the last committed entries of two logs overlap and are equal wherever they do.</summary>
     private static bool Agree(DiskImage one, DiskImage other)
     {
         var (mine, theirs) = (ReadTail(one), ReadTail(other));

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Audits;
 
 /// <summary>
-/// The phases that disks show by themselves, in order: cutovers stand in the sidecars with their Raft index, rotations in the log. Where the log
-/// of a rotation is compacted away, the list of values tells between which phases it was.
+/// Derives the ordered list of rollout phases from the disks: cutovers from the sidecars, and rotations from the Raft
+/// log. A rotation whose entry was compacted away is placed by the order of the canaries.
 /// </summary>
 internal static class ShownPhases
 {
@@ -48,7 +48,7 @@ internal static class ShownPhases
     /// <summary>The index of the first rotation of each purpose that any log still holds.</summary>
     private static Dictionary<KeyPurpose, ulong> Rotations(RunRecord run, DiskKeys keys)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
         var first = new Dictionary<KeyPurpose, ulong>();
@@ -64,7 +64,10 @@ internal static class ShownPhases
         return first;
     }
 
-    /// <summary>Behind the phase whose values stand before this one's in the list; last if there are none.</summary>
+    /// <summary>
+    /// Returns the position at which to insert a phase: after the phase whose canaries precede its own, or else at the
+    /// end.
+    /// </summary>
     private static int PlaceByValues(RunRecord run, List<string> order, string phase)
     {
         var written = run.Canaries.Select(canary => canary.Phase).Distinct(StringComparer.Ordinal).ToList();

@@ -44,7 +44,7 @@ internal sealed class CanaryScan
 
     public ScanTally Tally { get; }
 
-    /// <summary>Of how many markers parts are found, too.</summary>
+    /// <summary>The number of markers that are also searched for partial matches.</summary>
     public int InParts => _parts.Count;
 
     /// <summary>Files that could not be read to their end, and why.</summary>
@@ -128,7 +128,9 @@ internal sealed class CanaryScan
         }
     }
 
-    /// <summary>A file whose content is its name, for what is compressed in a name.</summary>
+    /// <summary>
+    /// Creates a virtual file whose content is the file's name, so that compressed data in a name can be unpacked.
+    /// </summary>
     private static DiskFile NameOnly(DiskFile file, byte[] name) => DiskFile.Of(file.Path, name);
 
     private void Guard(DiskImage image, DiskFile file, Action read)

@@ -11,15 +11,23 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// K1 (spec §14.0): no byte of any disk shows a value that was written after the place it stands in was sealed, and no disk shows a key.
-/// Its control: values written in phase 0 must be found on every disk, or nothing was proved. What a place may hold depends on when a value was written and
-/// not on when the disk was captured; only the control is asked of the disks at the end of a run alone, for a node that was hurt early may have stored nothing yet.
+/// Checks that no disk contains a key, or a cleartext value written after encryption was enabled for that location (K1,
+/// spec §14.0).
 /// </summary>
+/// <remarks>
+/// <see cref="MarkerSet"/> lists the bytes to search for, <see cref="CanaryScan"/> searches every file and decodes
+/// nested encodings, and <see cref="PlacementRules"/> decides by a value's write phase whether a match is a leak. As a
+/// positive control, values from phase 0 must be found. That applies only to final captures, since a node that failed
+/// early may have stored nothing yet.
+/// </remarks>
 public sealed class CanaryScanChecker : IConcurrentChecker
 {
     public string Name => "canary-scan";
 
-    /// <summary>Under which name <see cref="CheckResult.Looked"/> counts the different values of a phase that were found in a place.</summary>
+    /// <summary>
+    /// Returns the <see cref="CheckResult.Looked"/> key for the number of distinct values of a phase found in a
+    /// location.
+    /// </summary>
     public static string FoundName(string phase, Place place) => $"{phase} in {Places.Describe(place)}";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -28,7 +36,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         var scan = new CanaryScan(given.Count == 0 ? run : run with { Canaries = run.Canaries.AddRange(given) });
         scan.Run(run.Disks.AddRange(run.Exports), cancellationToken);
         var writers = WrittenValues.In(run);
-        // The scan has several workers: what they find is told in an order of its own.
+        // Sort, because the parallel scan finds leaks in no fixed order.
         var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
             .ToList();
@@ -47,7 +55,10 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         Data: RolloutEnded { Result: not RolloutResult.Unsupported },
     } || happened is { Kind: RunEventKind.FaultBegin, Name: "slow-rewrite" };
 
-    /// <summary>One finding for each named sighting of a file, and one for the rest, which may be all: the verdict hangs on these.</summary>
+    /// <summary>
+    /// Creates a finding for each recorded leak in a file, plus one for all that were only counted, so that those
+    /// affect the verdict too.
+    /// </summary>
     private static IEnumerable<Finding> Leaks(FileLeaks file, CanaryScan scan, WrittenValues writers)
     {
         var first = file.First.OrderBy(sighting => sighting.Origin.Offset).ToList();
@@ -145,8 +156,8 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     }
 
     /// <summary>
-    /// What should have been found on a disk and was not. Without values to search for, or once none may be left, the wrapped keys of the sidecar
-    /// take their place.
+    /// Describes the positive control that is missing from a disk, or returns null. The control is a phase 0 value or,
+    /// if none can be expected, a wrapped key from the sidecar.
     /// </summary>
     private static string? ControlMissing(RunRecord run, DiskImage image, CanaryScan scan)
     {
@@ -161,12 +172,17 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         return hasControl && !scan.Tally.HasControl(image) ? "none of the wrapped keys of its own sidecar" : null;
     }
 
-    /// <summary>A member that joins with an empty disk after the storage cutover encrypts the old entries as it applies them, and its snapshots spread that.</summary>
+    /// <summary>
+    /// Checks whether a member joined with an empty disk after the storage cutover. It encrypts old entries as it
+    /// applies them, and its snapshots pass them on.
+    /// </summary>
     private static bool MayHaveEncryptedOldValues(ImmutableArray<RunEvent> timeline) => timeline
         .SkipWhile(happened => happened is not { Kind: RunEventKind.Phase, Name: Phase.Phase1 })
         .Any(happened => happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer });
 
-    /// <summary>What was searched, and how many different values of each phase were found in each place of any disk.</summary>
+    /// <summary>
+    /// Builds the scan statistics, including the number of distinct values found per phase and location.
+    /// </summary>
     private static ImmutableSortedDictionary<string, long> Looked(RunRecord run, CanaryScan scan)
     {
         var looked = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);

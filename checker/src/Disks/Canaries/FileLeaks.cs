@@ -4,31 +4,34 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// What stands in one file where it must not: each marker once, those that stand first in the file with their sighting. The same whatever the order in which they are found.
+/// The distinct markers leaked in one file, with details for the earliest ones. Independent of the order of discovery.
 /// </summary>
-/// <param name="image">The image that the file is in.</param>
-/// <param name="path">Its path there.</param>
-/// <param name="markers">How many markers there are; their parts are numbered behind them. Of a marker that stands in the file as a whole, parts are no news.</param>
+/// <param name="markers">
+/// The number of markers. Partial matches are numbered from here, and are ignored if the whole marker is found.
+/// </param>
 /// <param name="named">How many sightings are kept.</param>
 internal sealed class FileLeaks(DiskImage image, string path, int markers, int named)
 {
     private readonly BitArray _seen = new(2 * markers);
     private readonly FirstSightings _wholes = new(named);
 
-    /// <summary>A part takes no place of a whole, for the whole that it belongs to may still be found.</summary>
+    /// <summary>
+    /// The partial matches. Kept separately so that they never evict a full match, since their own full match may still
+    /// be found.
+    /// </summary>
     private readonly FirstSightings _parts = new(named);
 
     public DiskImage Image => image;
 
     public string Path => path;
 
-    /// <summary>How many different markers.</summary>
+    /// <summary>The number of distinct markers leaked in the file.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The numbers of those markers.</summary>
+    /// <summary>The indexes of all markers leaked in the file, fully or partially.</summary>
     public IEnumerable<int> All => Enumerable.Range(0, markers).Where(marker => _seen[marker] || _seen[Other(marker)]);
 
-    /// <summary>The first of them, by <see cref="Sighting.Rank"/>.</summary>
+    /// <summary>The earliest leaks in the file, ordered by <see cref="Sighting.Rank"/>.</summary>
     public IEnumerable<Sighting> First => _wholes.InOrder
         .Concat(_parts.InOrder.Where(part => !_seen[Other(part.Marker)]))
         .OrderBy(entry => (entry.Sighting.Rank, entry.Marker)).Select(entry => entry.Sighting).Take(named);
@@ -40,7 +43,7 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
         FirstOf(marker).Add(marker, sighting);
     }
 
-    /// <summary>The same without what an image of a later moment shows in that file, too.</summary>
+    /// <summary>Returns a copy without the leaks that a later capture of the same file also contains.</summary>
     public FileLeaks Without(FileLeaks later)
     {
         var gone = new FileLeaks(image, path, markers, named);
@@ -52,7 +55,7 @@ internal sealed class FileLeaks(DiskImage image, string path, int markers, int n
         return gone;
     }
 
-    /// <summary>The whole of a part, and the part of a whole.</summary>
+    /// <summary>Converts a marker's full-match index to its partial-match index, or the reverse.</summary>
     private int Other(int marker) => marker < markers ? marker + markers : marker - markers;
 
     private FirstSightings FirstOf(int marker) => marker < markers ? _wholes : _parts;

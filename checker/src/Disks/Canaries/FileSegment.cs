@@ -4,14 +4,15 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>A range of a file, searched as it is: its worker owns what begins in [<paramref name="Start"/>, <paramref name="End"/>).</summary>
-/// <param name="Image">The image.</param>
-/// <param name="File">The file.</param>
-/// <param name="Start">The first byte.</param>
-/// <param name="End">The byte behind the last.</param>
+/// <summary>
+/// A range of a file that one worker searches as raw bytes, for matches that begin in [<paramref name="Start"/>,
+/// <paramref name="End"/>).
+/// </summary>
 internal sealed record FileSegment(DiskImage Image, DiskFile File, long Start, long End) : ScanItem(Image, File)
 {
-    /// <summary>Large enough to keep a worker busy, small enough that two workers end together.</summary>
+    /// <summary>
+    /// The segment size in bytes: large enough to keep a worker busy, small enough to balance the load.
+    /// </summary>
     private const long Size = 32 << 20;
 
     /// <summary>The segments of a file, without its holes.</summary>
@@ -26,7 +27,10 @@ internal sealed record FileSegment(DiskImage Image, DiskFile File, long Start, l
         return [.. Widen(DataExtents.Of(stream, stream.Length), stream.Length).SelectMany(extent => Split(image, file, extent))];
     }
 
-    /// <summary>A needle that ends in zeros may reach into a hole, so extents grow by a needle's length and then may touch.</summary>
+    /// <summary>
+    /// Extends each extent by the maximum needle length and merges overlaps, because a needle's zero bytes may lie in a
+    /// sparse hole.
+    /// </summary>
     private static IEnumerable<(long Start, long End)> Widen(IEnumerable<(long Start, long End)> extents, long length)
     {
         (long Start, long End)? open = null;

@@ -1,13 +1,16 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>The markers that stand first in a file, each where it stands first. A file may hold a million of them, so one that comes too late costs one comparison.</summary>
+/// <summary>
+/// Keeps the first occurrence of the earliest markers in a file. A later one is rejected with one comparison, since a
+/// file may contain millions.
+/// </summary>
 /// <param name="named">How many are kept.</param>
 internal sealed class FirstSightings(int named)
 {
     private readonly Dictionary<int, Sighting> _sightings = [];
     private readonly SortedSet<((bool, long) Rank, int Marker)> _order = [];
 
-    /// <summary>By <see cref="Sighting.Rank"/>.</summary>
+    /// <summary>The retained occurrences, ordered by <see cref="Sighting.Rank"/>.</summary>
     public IEnumerable<(int Marker, Sighting Sighting)> InOrder => _order.Select(place => (place.Marker, _sightings[place.Marker]));
 
     public void Add(int marker, Sighting sighting)

@@ -4,14 +4,14 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Finds any eight bytes of a key that are printed as one number, whatever stands around it. Crash dumps and debuggers
-/// print memory that way in countless layouts. With 100 keys, about one number in 10^14 matches by chance.
+/// Finds any eight bytes of a key that are printed as one number, as in crash dumps and debugger output. With 100 keys,
+/// about one number in 10^14 matches by chance.
 /// </summary>
 internal sealed class KeyNumbers
 {
     private const int HexDigits = 16;
 
-    /// <summary>Leading zeros may be left out.</summary>
+    /// <summary>The fewest digits of a candidate number. Below 16 because leading zeros may be omitted.</summary>
     private const int MinDigits = 12;
 
     /// <summary>Longer runs of digits are left to the decoders.</summary>

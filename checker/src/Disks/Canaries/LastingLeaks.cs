@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>A value that stays in a file stands in every later capture of it: it is told of once, where it stood last.</summary>
+/// <summary>
+/// Deduplicates leaks across captures, so that a value that stays in a file is reported only for the last capture that
+/// has it.
+/// </summary>
 internal static class LastingLeaks
 {
     /// <summary>The leaks of all images, in the order of captures, without those that a later image of the same node shows in the same file.</summary>

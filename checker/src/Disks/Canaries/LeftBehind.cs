@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// The parts of Raft logs in which stands what a leader wrote that was cut off before it got the raft cutover: it takes values for as long as it does not know that it
-/// lost its office, in clear, and whatever phase the rest of the cluster has reached. None of it was ever committed.
+/// The byte ranges of Raft logs that hold uncommitted entries of a leader that was partitioned before the Raft cutover.
+/// Such a stale leader keeps appending cleartext, whatever phase the cluster has reached.
 /// </summary>
 internal sealed class LeftBehind
 {
@@ -31,7 +31,7 @@ internal sealed class LeftBehind
 
     private void Add(DiskImage image, DiskKeys keys, CommittedLog committed)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var watch = new CutoverWatch(keys, committed);
         DiskWalk.Entries(image, ignored, (log, entry) =>

@@ -3,18 +3,21 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Bytes that are searched for: a canary, which may stand in some places, a secret key, which may stand nowhere, or neither of both: a control,
-/// which may stand anywhere and shows that the search works.
+/// A byte sequence to search for: a canary (allowed in some locations), a secret key (allowed nowhere), or a positive
+/// control (allowed anywhere).
 /// </summary>
-/// <param name="Value">The bytes.</param>
-/// <param name="Canary">The canary, or null.</param>
-/// <param name="Secret">What the secret is, or null.</param>
+/// <param name="Secret">A description of the secret, or null.</param>
 internal readonly record struct Marker(ReadOnlyMemory<byte> Value, Canary? Canary, string? Secret)
 {
-    /// <summary>The character encoding or quoting in which the bytes are the canary's text; null if they are its value itself.</summary>
+    /// <summary>
+    /// The name of the character encoding or quoting applied to the canary, or null for its raw value.
+    /// </summary>
     public string? Spelling { get; init; }
 
-    /// <summary>Whether the spelling only quotes a few characters, so that its parts are those of the value itself.</summary>
+    /// <summary>
+    /// Whether the encoding only escapes a few characters, so that the search for parts of the raw value also covers
+    /// this marker.
+    /// </summary>
     public bool IsQuoted { get; init; }
 
     public bool IsControl => Canary is null && Secret is null;

@@ -9,12 +9,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Everything that a run is searched for: its canaries, each different value once and as of the phase in which it was written first, its KEK, every data key that any
-/// of its sidecars wraps, and as a control the wrapped keys themselves, which stand in every sidecar in base64.
+/// The byte sequences to search the disks for: the distinct canaries, the KEK, all data keys, and as a positive control
+/// the wrapped keys, which every sidecar holds in base64.
 /// </summary>
 /// <param name="Markers">Canaries first, then secrets, then controls.</param>
 /// <param name="TooShort">Canaries that were left out because a match would prove nothing.</param>
-/// <param name="TooPlain">Values that were left out because they stand on every disk, such as zeros, and that some place must not hold.</param>
+/// <param name="TooPlain">
+/// The number of values that should be checked but were omitted because they occur on any disk, such as zeros.
+/// </param>
 internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, int TooPlain)
 {
     public static MarkerSet Of(RunRecord run, PlacementRules rules)
@@ -22,7 +24,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         var values = Values(run, rules);
         List<Marker> others = [.. values.SelectMany(Spellings.Of), .. Secrets(run)];
 
-        // There may be millions: room for all of them spares copies.
+        // Preallocate, since there may be millions.
         var markers = ImmutableArray.CreateBuilder<Marker>(values.Count + others.Count);
         var tooPlain = 0;
         foreach (var canary in values)
@@ -54,7 +56,9 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
 
     private static bool IsTooShort(Canary canary) => canary.Value.Length < NeedleIndex.MinimumNeedle;
 
-    /// <summary>A value that was written again later may stand where its first write may.</summary>
+    /// <summary>
+    /// Returns the distinct canaries that are long enough to search for, each with the earliest phase that wrote it.
+    /// </summary>
     private static List<Canary> Values(RunRecord run, PlacementRules rules)
     {
         var places = new Dictionary<ReadOnlyMemory<byte>, int>(run.Canaries.Length, ByContent.Instance);
@@ -93,7 +97,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         return keks.Where(kek => TellingValue.Is(kek.Value.Span)).Concat(keys).Concat(controls);
     }
 
-    /// <summary>The sidecar, whatever it is called, and all copies by its usual name.</summary>
+    /// <summary>Lists the node's sidecar and every other file with the default sidecar name.</summary>
     private static IEnumerable<DiskFile> Sidecars(DiskImage image)
     {
         var own = SidecarFile.Of(image);

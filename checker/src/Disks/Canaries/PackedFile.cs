@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
-/// <summary>Files in a packing that is not undone here: what they hold was not searched, and that is said.</summary>
+/// <summary>Detects files in unsupported compression formats, so that they can be reported as not searched.</summary>
 internal static class PackedFile
 {
     private const int HeadSize = 10;
@@ -12,7 +12,7 @@ internal static class PackedFile
         ("7z", [.. "7z"u8, 0xBC, 0xAF, 0x27, 0x1C]), ("rar", [.. "Rar!"u8, 0x1A, 0x07]), ("lzop", [0x89, .. "LZO"u8, 0x00, 0x0D, 0x0A]),
     ];
 
-    /// <summary>The name of the packing, or null if the file is in none of them.</summary>
+    /// <summary>Returns the name of the file's unsupported compression format, or null.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static string? Of(DiskFile file)
     {

@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Which canary may stand where in the clear (spec §8): the one table behind the canary scan. A place is sealed from a phase on;
-/// a canary may stand there if its write was invoked before that phase was confirmed. A write that overlapped the cutover belongs
-/// to the earlier phase and may therefore be clear or sealed. Once every old value was rewritten and compacted away, no value may stand anywhere.
+/// Defines where a canary may appear in cleartext (spec §8). Each location is encrypted from a given phase on, and may
+/// hold cleartext only of writes invoked before that phase was confirmed, including those that overlap the cutover.
+/// After all old values are rewritten and compacted away, the scan allows none.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlacementRules
@@ -29,8 +29,7 @@ public sealed class PlacementRules
     private readonly int[] _sealedAt;
     private readonly bool _outputIsInScope;
 
-    /// <param name="phasesReached">The phases in the order in which the run reached them.</param>
-    /// <param name="outputIsInScope">Whether logs and dumps of processes are judged like other files.</param>
+    /// <param name="outputIsInScope">Whether process logs and dumps are checked like other files.</param>
     public PlacementRules(ImmutableArray<string> phasesReached, bool outputIsInScope = true)
     {
         _reached = phasesReached;
@@ -47,12 +46,16 @@ public sealed class PlacementRules
     /// <summary>Position of a phase in the run, -1 when the run never reached it.</summary>
     public int Rank(string phase) => _reached.IndexOf(phase);
 
-    /// <summary>Whether a canary of the phase with this <see cref="Rank"/> may stand in clear in a place.</summary>
+    /// <summary>
+    /// Checks whether a canary from the phase with this <see cref="Rank"/> may appear in cleartext in a location.
+    /// </summary>
     public bool Allows(int rank, Place place) => rank < _sealedAt[(int)place] || (!_outputIsInScope && place is (Place.NodeLog or Place.Dump));
 
-    /// <summary>Whether it may stand in clear in all places.</summary>
+    /// <summary>
+    /// Checks whether a canary from the phase with this <c>Rank</c> may appear in cleartext in every location.
+    /// </summary>
     public bool AllowsEverywhere(int rank) => Array.TrueForAll(_sealedAt, sealedAt => rank < sealedAt);
 
-    /// <summary>The phase from which on a place must hold no clear value.</summary>
+    /// <summary>Returns the first phase whose values must be encrypted in a location.</summary>
     public static string SealingPhase(Place place) => SealedFrom[place];
 }

@@ -8,15 +8,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Finds out what encryption leaves readable: user data that is part of a row key, such as a set member. It searches the
-/// final disks for the markers that were written once the last envelope was on. What it finds is information, unless
-/// <see cref="RunRecord.KeysAreInScope"/>. Each write in the history has the value [part, marker].
+/// Finds user data that stays readable because it is part of a row key, such as a set member, by searching the final
+/// disks for markers written after the last cutover. Matches are violations only if
+/// <see cref="RunRecord.KeysAreInScope"/> is set. Each write in the history has the value [part, marker].
 /// </summary>
 public sealed class ReadableKeysChecker : IChecker
 {
     public const string Title = "readable-keys";
 
-    /// <summary>The early markers, which show that the scan can find any.</summary>
+    /// <summary>The label of markers written before the last cutover, which serve as the positive control.</summary>
     private const string Control = "control";
 
     public string Name => Title;
@@ -26,7 +26,7 @@ public sealed class ReadableKeysChecker : IChecker
     /// </summary>
     public static ImmutableArray<Place> Columns { get; } = [Place.Store, Place.Snapshots, Place.RaftLog];
 
-    /// <summary>What follows a part's name where <see cref="CheckResult.Looked"/> counts its markers.</summary>
+    /// <summary>The suffix of the <see cref="CheckResult.Looked"/> keys that count the markers written.</summary>
     public static string WrittenSuffix => " written";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -83,7 +83,9 @@ public sealed class ReadableKeysChecker : IChecker
         [new Finding(EvidenceKinds.ControlDark, reason) { IsDoubt = true }],
         ImmutableSortedDictionary<string, long>.Empty);
 
-    /// <summary>The acknowledged markers. Those whose write began by a moment are the <see cref="Control"/>.</summary>
+    /// <summary>
+    /// Returns the acknowledged markers, labelling those invoked up to <c>since</c> as <see cref="Control"/>.
+    /// </summary>
     private static ImmutableArray<Canary> Markers(History history, long since)
     {
         var late = history.Where(operation => operation.Type == OperationType.Invoke && operation.Time > since)

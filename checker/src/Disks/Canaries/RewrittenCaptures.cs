@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Which images were captured after every old value was rewritten and compacted away: those whose capture the timeline shows behind that phase,
-/// and the last capture if the timeline shows none.
+/// The set of captures taken after all old values were rewritten and compacted away. If the timeline does not show when
+/// that phase was reached, only the last capture counts.
 /// </summary>
 internal sealed class RewrittenCaptures
 {

@@ -7,16 +7,18 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// What a scan has seen so far: which canaries stand in which place of which image, and what stands where it must not.
-/// Shared by the workers. Its size depends on the markers and the images, not on the disks.
+/// Collects the matches of all scan workers: the canaries found in each location of each image, and the leaks. Its
+/// memory use does not grow with disk size.
 /// </summary>
 internal sealed class ScanTally(
     IReadOnlyList<Marker> markers, int[] ranks, PlacementRules rules, RewrittenCaptures rewritten, LeftBehind leftBehind, BitArray visible)
 {
-    /// <summary>Of the values that stand in one file where they must not, so many are named; the rest are counted.</summary>
+    /// <summary>
+    /// The default number of leaks per file that are reported individually. The rest are only counted.
+    /// </summary>
     public const int NamedInAFile = 20;
 
-    /// <summary>In so many files are values named.</summary>
+    /// <summary>The maximum number of files whose leaks are reported individually.</summary>
     private const int MaximumFiles = 1_000;
 
     private readonly Lock _lock = new();
@@ -25,23 +27,23 @@ internal sealed class ScanTally(
     private readonly SortedDictionary<int, Sighting> _unclear = [];
     private long _bytes;
 
-    /// <summary>How many values of a file are named.</summary>
+    /// <summary>The number of leaks per file that are reported individually.</summary>
     public int Named { get; init; } = NamedInAFile;
 
     public long Bytes => Interlocked.Read(ref _bytes);
 
-    /// <summary>What stands in each file where it must not.</summary>
     public IReadOnlyCollection<FileLeaks> Leaks => _leaks.Values;
 
-    /// <summary>The first sighting of each value that stands where it must not, and of which the same bytes may stand there for another reason.</summary>
+    /// <summary>
+    /// The first occurrence of each apparent leak whose bytes could have a harmless source, such as a key name.
+    /// </summary>
     public IReadOnlyCollection<Sighting> Unclear => _unclear.Values;
 
     public void CountBytes(long bytes) => Interlocked.Add(ref _bytes, bytes);
 
-    /// <summary>Records a match.</summary>
-    /// <param name="origin">Where its marker, or what it is encoded in, begins.</param>
-    /// <param name="match">The match.</param>
-    /// <param name="layer">What the marker is encoded in; null when it stands in the file as it is.</param>
+    /// <summary>Records a full match, and a leak if the marker is not allowed at that location.</summary>
+    /// <param name="origin">The start of the marker or of its enclosing encoding.</param>
+    /// <param name="layer">The enclosing encoding, or null for raw bytes.</param>
     public void Add(Origin origin, Match match, Layer? layer)
     {
         lock (_lock)
@@ -60,7 +62,7 @@ internal sealed class ScanTally(
         }
     }
 
-    /// <summary>Records a part of a marker; it counts only where the marker must not stand.</summary>
+    /// <summary>Records a partial match as a leak, unless the marker is allowed at that location.</summary>
     public void Add(Origin origin, PartMatch part, Layer? layer)
     {
         var rank = ranks[part.Value];
@@ -70,13 +72,13 @@ internal sealed class ScanTally(
             LeaksOf(origin).Add(markers.Count + part.Value, new Sighting(origin, markers[part.Value], Reversed: false, layer) { Part = (part.Start, part.Length) });
     }
 
-    /// <summary>How many different canaries of a phase stand in a place of any image.</summary>
+    /// <summary>Counts the distinct canaries of a phase found in a location, across all images.</summary>
     public int Count(Place place, string phase) => CountWhere(seen => seen.Place == place, marker => IsOf(marker, phase));
 
-    /// <summary>How many different canaries of a phase stand anywhere in an image.</summary>
+    /// <summary>Counts the distinct canaries of a phase found anywhere in an image.</summary>
     public int Count(DiskImage image, string phase) => CountWhere(seen => IsOf(seen, image), marker => IsOf(marker, phase));
 
-    /// <summary>Whether any control stands in an image.</summary>
+    /// <summary>Checks whether a positive control was found in an image.</summary>
     public bool HasControl(DiskImage image) => CountWhere(seen => IsOf(seen, image), marker => marker.IsControl) > 0;
 
     private FileLeaks LeaksOf(Origin origin)

@@ -7,17 +7,18 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 internal sealed class SegmentScanner(ScanTally tally, LayerScanner layers)
 {
     /// <summary>
-    /// What is carried from one piece to the next: the longest needle in any encoding, also in one inside another (a <c>\u</c> escape takes six
-    /// bytes for one).
+    /// The number of bytes that consecutive buffers share. It covers the longest needle in nested encodings (a
+    /// <c>\u</c> escape takes six bytes for one).
     /// </summary>
     public const int Overlap = 4096;
 
-    /// <summary>Small enough for a processor's own cache, because a piece is gone over several times.</summary>
+    /// <summary>
+    /// The read buffer size in bytes. It fits in a core's cache, because each buffer is scanned several times.
+    /// </summary>
     public const int BufferSize = 1 << 18;
 
     private readonly byte[] _buffer = new byte[BufferSize];
 
-    /// <summary>Searches one segment.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public void Scan(FileSegment segment, CancellationToken cancellationToken)
     {

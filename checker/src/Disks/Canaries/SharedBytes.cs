@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Keeps a value of an early phase, which may be visible, from passing for a leak of a later value. A later value that
-/// lies within an earlier one may stand wherever that may. One that only shares its needle gets a needle that differs.
+/// Prevents false leaks when a later value shares bytes with an earlier one that may be in cleartext. A value contained
+/// in the earlier one inherits its phase; one that shares only its search needle gets a new needle.
 /// </summary>
 internal sealed class SharedBytes
 {
@@ -40,7 +40,9 @@ internal sealed class SharedBytes
     private static int RankOf(Marker marker, PlacementRules rules) =>
         marker.Canary is { } canary ? rules.Rank(canary.Phase) : marker.IsControl ? -1 : int.MaxValue;
 
-    /// <summary>Returns whether a needle was moved.</summary>
+    /// <summary>
+    /// Chooses new needles for canaries whose needle occurs in an earlier value. Returns whether any changed.
+    /// </summary>
     private bool MoveNeedles()
     {
         var latest = Ranks.Where(rank => rank < int.MaxValue).DefaultIfEmpty().Max();

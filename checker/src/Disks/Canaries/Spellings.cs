@@ -7,9 +7,8 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// The forms of a text value that no decoder undoes, and that are searched for as markers of their own. Text beyond
-/// ASCII may be stored in Latin-1 or UTF-16, or quoted outside a run that the decoders see. A form may write nothing but
-/// its spaces differently.
+/// Creates extra markers for encodings of a text value that the scan's decoders miss: non-ASCII text in Latin-1, in
+/// UTF-16 or quoted, and URL form encoding that changes only spaces.
 /// </summary>
 internal static class Spellings
 {
@@ -27,7 +26,7 @@ internal static class Spellings
             .Replace("\n", "\\n", StringComparison.Ordinal)),
     ];
 
-    /// <summary>The value once more for each form; none for most values.</summary>
+    /// <summary>Returns a marker for each alternative encoding of a canary. Most values have none.</summary>
     public static IEnumerable<Marker> Of(Canary canary)
     {
         var value = canary.Value.Span;
@@ -51,7 +50,7 @@ internal static class Spellings
         ]);
     }
 
-    /// <summary>None if the value's own needle would match it as well.</summary>
+    /// <summary>Returns a marker for the quoted text, or none if the raw value's needle already matches it.</summary>
     private static Marker[] Quoted(Canary canary, string name, string text)
     {
         var bytes = Encoding.UTF8.GetBytes(text);

@@ -7,17 +7,19 @@ using Elastickv.Jepsen.Checker.Formats.Sqlite;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// A file whose format hides values from a search of its bytes: a table, also one inside a snapshot, compresses blocks, a Pebble log cuts records
-/// into chunks, a database scatters large rows over pages. It is searched once more, as its format reads it.
+/// A file that is also searched in parsed form, because its format can hide values: SSTables (also in snapshots)
+/// compress blocks, Pebble logs split records, and SQLite spreads rows over pages.
 /// </summary>
 internal sealed record StructuredFile(DiskImage Image, DiskFile File) : ScanItem(Image, File)
 {
-    /// <summary>Whether a file has such a format.</summary>
+    /// <summary>Checks whether a file is a snapshot, a Pebble log, an SSTable or a SQLite database.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static bool Is(DiskFile file) =>
         file.Length > 0 && (IsSnapshot(file) || RowSources.IsPebbleLog(file) || TableFile.IsTable(file) || SqlitePages.IsDatabase(file));
 
-    /// <summary>What the format hides: bytes, where their part begins in the file, and how they are hidden.</summary>
+    /// <summary>
+    /// Lists the decompressed or reassembled contents, each with its file offset and a description of its container.
+    /// </summary>
     public IEnumerable<(long Offset, ReadOnlyMemory<byte> Content, string Hidden)> Views(List<(long Offset, string Reason)> damage)
     {
         if (IsSnapshot(File))

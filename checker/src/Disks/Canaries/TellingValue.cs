@@ -1,18 +1,22 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Whether finding a value somewhere tells that it was written there. Zeros, a repeated word or a table of all letters stand on every disk. Information is estimated from
-/// how often bytes and differences of neighbours occur (Shannon 1948), times the number of different triples, which repetitions do not add to.
+/// Decides whether a value is distinctive enough to search for, unlike zeros, a repeated word or an alphabet. Its
+/// information is estimated as the entropy (Shannon 1948) of its bytes or their differences, times the number of
+/// distinct trigrams.
 /// </summary>
 internal static class TellingValue
 {
-    /// <summary>In bits. Sixteen random bytes have 64 by this estimate, sixteen random decimal digits some 45, a text of that length some 50.</summary>
+    /// <summary>
+    /// The minimum estimated information in bits. Sixteen random bytes have 64, sixteen random digits about 45, and
+    /// text of that length about 50.
+    /// </summary>
     private const double Enough = 32;
 
-    /// <summary>Of longer values the beginning decides.</summary>
+    /// <summary>The number of leading bytes of a value that are examined.</summary>
     private const int Looked = 64;
 
-    /// <summary>n log n for every count, because there may be millions of values.</summary>
+    /// <summary>Precomputed n log2 n for every count, because there may be millions of values.</summary>
     private static readonly double[] Weights = [0, .. Enumerable.Range(1, Looked).Select(count => count * Math.Log2(count))];
 
     public static bool Is(ReadOnlySpan<byte> value)
@@ -24,7 +28,7 @@ internal static class TellingValue
         return Math.Min(Entropy(value), Entropy(differences[1..value.Length])) * (Triples(value) + 2) >= Enough;
     }
 
-    /// <summary>Bits a byte.</summary>
+    /// <summary>Returns the Shannon entropy in bits per byte.</summary>
     private static double Entropy(ReadOnlySpan<byte> bytes)
     {
         Span<int> counts = stackalloc int[256];

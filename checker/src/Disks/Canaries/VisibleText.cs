@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// What may stand on a disk in the clear whatever its phase (spec §2.8): users' keys, node names, and the words of a
-/// sidecar or a store's files. A value that is the same as one of them proves nothing where it is found.
+/// Text that may always be on disk in cleartext (spec §2.8): user keys, node names, and fixed strings of the file
+/// formats. Finding a value that occurs in this text proves no leak.
 /// </summary>
 internal static class VisibleText
 {
@@ -27,7 +27,7 @@ internal static class VisibleText
         "rocksdb.property.collectors", "rocksdb.range_del", "rocksdb.raw.key.size", "rocksdb.raw.value.size",
     ];
 
-    /// <summary>Which needles stand in such text.</summary>
+    /// <summary>Returns a bit per needle, set if the needle occurs in text that is never encrypted.</summary>
     public static BitArray Find(NeedleIndex index, int needles, RunRecord run)
     {
         var visible = new BitArray(needles);
@@ -43,7 +43,9 @@ internal static class VisibleText
         return visible;
     }
 
-    /// <summary>A key is also visible with the prefix under which the store keeps a string.</summary>
+    /// <summary>
+    /// Lists the text that is never encrypted: user keys with their storage prefix, format strings and node names.
+    /// </summary>
     private static IEnumerable<byte[]> Texts(RunRecord run)
     {
         foreach (var key in run.Canaries.Select(canary => canary.Key).Distinct(StringComparer.Ordinal))

@@ -7,14 +7,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
 /// <summary>
-/// Decides what it means that a store differs from the requests in its log, when that log also has entries which are
-/// not decoded. An unlisted one may have written anything, and a listed one only what its line says.
+/// Decides whether undecoded Raft entries can explain a difference between a store and its log. An entry type missing
+/// from the format inventory may write any row; a listed one only its declared prefixes.
 /// </summary>
 internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
 {
     private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
 
-    /// <summary>Ends the message about a difference that stands, if a project's lines may be why.</summary>
+    /// <summary>
+    /// Returns a message suffix citing the user-supplied inventory lines that a differing row may contradict, or an
+    /// empty string.
+    /// </summary>
     public string Cite(string row)
     {
         var lines = log.Undecoded.Values.Select(one => one.Line).Append(RowKey.Parse(row).Layout?.Line)
@@ -22,7 +25,10 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
         return string.Join(" or ", lines) is [_, ..] cited ? $"; this contradicts {cited}" : "";
     }
 
-    /// <summary>Whether such an entry may have written or removed a row of a state.</summary>
+    /// <summary>
+    /// Checks whether an undecoded Raft entry may have written or removed a row, and if so records that the row is
+    /// unverified.
+    /// </summary>
     /// <param name="state">The state. A store need not note the index of every entry.</param>
     /// <param name="row">The row's printable key.</param>
     public bool Explain(ReplicaState state, string row)

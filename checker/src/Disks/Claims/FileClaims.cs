@@ -5,9 +5,10 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
-/// <summary>Names the files and stores that the inventory lacks, and checks a project's lines about files.</summary>
+/// <summary>
+/// Reports files and stores missing from the format inventory, and checks listed files against their size limits.
+/// </summary>
 /// <param name="isRun">Whether only the nodes wrote to the disks. People leave files on those of an audit.</param>
-/// <param name="notes">Takes what is found.</param>
 internal sealed class FileClaims(bool isRun, AuditNotes notes)
 {
     public void FindStores(DiskImage image)
@@ -20,8 +21,8 @@ internal sealed class FileClaims(bool isRun, AuditNotes notes)
         }
     }
 
-    /// <summary>Checks a file that no format reads.</summary>
-    /// <returns>Whether that settles it, so that its bytes need no other explanation.</returns>
+    /// <summary>Checks a file of unknown format against the format inventory.</summary>
+    /// <returns>Whether the file is dealt with, so its bytes need no other explanation.</returns>
     public bool TryCheck(DiskImage image, DiskFile file)
     {
         var path = $"{ListedPaths.FolderOf(file)}/{file.Name}";

@@ -7,10 +7,15 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
-/// <summary>Nothing says that a row with an unlisted prefix comes from the log, or that replicas share it.</summary>
+/// <summary>
+/// Handles differing rows whose key prefix is not in the format inventory, since they may be node-local rather than
+/// replicated.
+/// </summary>
 internal static class LocalRows
 {
-    /// <summary>Suggests calling such a row local; false for any other row.</summary>
+    /// <summary>
+    /// Reports a row with an unlisted prefix, suggesting that it be declared node-local. Returns false for other rows.
+    /// </summary>
     public static bool TrySuggest(ReplicaState state, StoredRow row, AuditNotes notes)
     {
         if (!row.IsUnlisted)

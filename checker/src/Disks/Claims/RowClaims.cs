@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
-/// <summary>Names the rows that the inventory lacks, and checks a project's lines about rows.</summary>
+/// <summary>
+/// Reports row prefixes missing from the format inventory, and checks rows against user-supplied inventory lines.
+/// </summary>
 internal sealed class RowClaims(AuditNotes notes)
 {
     private const int MostPrefixes = 100;
@@ -17,7 +19,10 @@ internal sealed class RowClaims(AuditNotes notes)
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
     private RowLayout? _last;
 
-    /// <summary>Takes a row with its plain value, which is empty for a tombstone.</summary>
+    /// <summary>
+    /// Checks a row against the format inventory, or samples it if its prefix is unlisted. <c>plain</c> is empty for a
+    /// tombstone.
+    /// </summary>
     public void Take(RowSource source, StoredRow row, ReadOnlySpan<byte> plain)
     {
         var isVersion = row.Kind == RowKind.Version;

@@ -8,12 +8,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Checks the rows of the stores that a project has listed. They have no place in a log, so the timestamps in the
-/// node's main stores tell when encryption began.
+/// Checks the rows of additional stores declared in the format inventory. They have no Raft index, so the cutover is
+/// inferred from timestamps in the node's main stores.
 /// </summary>
 internal static class AddedStores
 {
-    /// <summary>No hybrid timestamp is smaller.</summary>
+    /// <summary>The lower bound of a plausible hybrid logical clock timestamp.</summary>
     private const ulong SmallestTimestamp = 1UL << 40;
 
     public static void Check(DiskImage image, Lazy<RowAuditor> rows, AuditNotes notes)

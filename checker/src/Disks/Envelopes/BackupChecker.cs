@@ -52,7 +52,7 @@ internal sealed class BackupChecker : IChecker
         return notes.Result();
     }
 
-    /// <summary>A backup has no place in any log, so the auditor gets none.</summary>
+    /// <summary>Creates a row auditor without Raft log data, because a backup has no known log position.</summary>
     private static RowAuditor CreateAuditor(RunRecord run, DiskKeys keys, AuditNotes notes)
     {
         var written = WrittenValues.In(run);

@@ -9,10 +9,13 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Tells rows that were sealed too early from those of a node that was behind: it got the keys with a snapshot from before the entry that brought them into use, and seals with them what it
-/// applies next. Such a node seals everything from there on, until it gets another snapshot, and another node, which was not behind, has the same version as it should be.
-/// If the node that was behind leads later, its snapshots copy those rows to the others, with their nonces.
+/// Recognizes rows that appear to be encrypted too early only because their node was catching up: it received the keys
+/// with a snapshot from before their activation, and used them for the entries that followed.
 /// </summary>
+/// <remarks>
+/// Such a node encrypts everything until its next snapshot install, while another node has the same version in the
+/// expected form. If it later leads, its snapshots copy those rows, nonces included.
+/// </remarks>
 internal sealed class CatchingUp
 {
     private const string Several = "";
@@ -21,13 +24,13 @@ internal sealed class CatchingUp
     private readonly Dictionary<UInt128, string> _inTime = [];
     private readonly Dictionary<(ulong CommitTimestamp, Nonce Nonce), string> _early = [];
 
-    /// <param name="run">The disks.</param>
-    /// <param name="writes">Where versions were written.</param>
-    /// <param name="since">From which index on a version is to be stored as this row is: 0 for one in clear.</param>
+    /// <param name="since">
+    /// Returns the Raft index from which a row's form of encryption is expected: 0 for cleartext.
+    /// </param>
     /// <param name="mayBeReplayed">Whether a row may have been applied again, and sealed only then.</param>
     public static CatchingUp Of(RunRecord run, LogWrites writes, Func<StoredRow, ulong> since, Func<StoredRow, bool> mayBeReplayed)
     {
-        // What cannot be read here is reported when the rows are judged.
+        // The row checks report unreadable data.
         var ignored = new AuditNotes();
         var rows = new CatchingUp();
         foreach (var image in run.Disks)
@@ -48,11 +51,10 @@ internal sealed class CatchingUp
         return rows;
     }
 
-    /// <summary>Whether a version that a node sealed before its time was sealed while the node was catching up.</summary>
-    /// <param name="source">Where the row is: another file of the node may hold what a later snapshot brought, in which all is as it should be.</param>
-    /// <param name="row">The version.</param>
+    /// <summary>Checks whether a prematurely encrypted row was written by a node that was catching up.</summary>
+    /// <param name="source">The row's file. Other files may come from a later snapshot.</param>
     /// <param name="index">The index at which it was written.</param>
-    /// <param name="since">From which index on it is to be stored as it is.</param>
+    /// <param name="since">The index from which the row's form of encryption is expected.</param>
     public bool Explains(RowSource source, StoredRow row, ulong index, ulong since) =>
         _inTime.TryGetValue(RowDigest.OfKey(row), out var node)
         && (node != source.Image.Node || _early.GetValueOrDefault(Identify(row)) is Several)

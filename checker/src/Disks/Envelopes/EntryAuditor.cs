@@ -13,19 +13,18 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Judges the entries of the Raft log by spec §3: in clear up to the cutover, sealed above it, bound to their purpose, not nested.
-/// What a leader that was cut off before it got the cutover has left above that index can never be committed and is not judged.
+/// Checks Raft log entries against spec §3: cleartext up to the cutover, then encrypted exactly once with a Raft key. A
+/// stale leader's entries that missed the cutover can never commit and are skipped.
 /// </summary>
 internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotations rotations, NodeDuties duties, Origins origins, RetiredKeys retired, RotationEffect effect, AuditNotes notes)
 {
-    /// <summary>Counts the entries that are not decoded and may write rows.</summary>
+    /// <summary>The name of the counter of undecoded log entries that may write rows.</summary>
     public const string Undecoded = "undecoded-entries";
 
     /// <summary>The keys whose values are in entries of an unknown format.</summary>
     private readonly HashSet<string> _hidden = new(StringComparer.Ordinal);
 
-    /// <summary>Judges the whole log of an image.</summary>
-    /// <returns>The log, with what was seen of it.</returns>
+    /// <summary>Checks every entry in an image's Raft log and returns the fully read log.</summary>
     public WalLog Judge(DiskImage image)
     {
         var watch = new CutoverWatch(keys, committed);
@@ -51,7 +50,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
         if (payload.Framing != RaftPayload.Proposal)
         {
-            // Contexts of reads are never appended, and those of changed configurations stand in entries of another type.
+            // Read contexts are never appended, and configuration changes have another entry type.
             Found(image, entry, EnvelopeKinds.FramingIllegal,
                 $"has framing {payload.Framing}, which is not valid for a log entry");
             return;
@@ -120,7 +119,10 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         JudgePlain(image, entry, envelope, key, plain);
     }
 
-    /// <summary>Bytes that are no command and hold no value are damage, such as a torn record, and not a leak.</summary>
+    /// <summary>
+    /// Reports an entry above the cutover that has no envelope: as corrupt if it holds neither a command nor a known
+    /// value, otherwise as cleartext.
+    /// </summary>
     private void JudgeUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
     {
         if (EntryFormat.Find(body).Kind == EntryKind.Unlisted && origins.In(body).Count == 0)

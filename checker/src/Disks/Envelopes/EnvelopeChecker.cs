@@ -16,9 +16,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// K2 (spec §14.0): every row and every log entry is in clear or sealed as its place demands, and every envelope opens under the key and
-/// binding that the specification gives, independently of the node. Its control: once a phase seals something, sealed things must be found.
+/// Checks that every row and Raft entry is encrypted exactly when its log position requires it, and decrypts each
+/// envelope with the specified key and AAD (K2, spec §14.0).
 /// </summary>
+/// <remarks>
+/// <see cref="RowAuditor"/> and <see cref="EntryAuditor"/> check the envelopes. <see cref="PlacedRows"/> compares rows
+/// with the cutover and rotations by Raft index; <see cref="LateRowRules"/> uses snapshots where the index is unknown.
+/// As a positive control, encrypted data must be found after each cutover.
+/// </remarks>
 public sealed class EnvelopeChecker : IChecker
 {
     /// <summary>The name under which Raft logs without the envelope are listed as not tested, and can be waived.</summary>
@@ -26,10 +31,14 @@ public sealed class EnvelopeChecker : IChecker
 
     public string Name => "envelopes";
 
-    /// <summary>Under which name <see cref="CheckResult.Looked"/> counts the rows that were opened under a key.</summary>
+    /// <summary>
+    /// Returns the <see cref="CheckResult.Looked"/> key for the number of rows decrypted with a data key.
+    /// </summary>
     public static string OpenedRows(uint keyId) => $"opened-rows-key-{keyId}";
 
-    /// <summary>Under which name <see cref="CheckResult.Looked"/> counts the log entries that were opened under a key.</summary>
+    /// <summary>
+    /// Returns the <see cref="CheckResult.Looked"/> key for the number of log entries decrypted with a data key.
+    /// </summary>
     public static string OpenedEntries(uint keyId) => $"opened-entries-key-{keyId}";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -67,7 +76,10 @@ public sealed class EnvelopeChecker : IChecker
 
     private static long LiveRows(AuditNotes notes) => notes.Counted("clear-rows") + notes.Counted("sealed-rows");
 
-    /// <summary>A member that has replaced another may be captured during the run before it has got any data.</summary>
+    /// <summary>
+    /// Checks whether a disk may be empty because its node joined as a replacement and was captured before the final
+    /// recovery.
+    /// </summary>
     private static bool MayBeEmpty(RunRecord run, NodeDuties duties, DiskImage image) =>
         !duties.IsAfterHealing(image) && run.Timeline.Any(happened =>
             happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer } && happened.Nodes.Contains(image.Node));
@@ -177,10 +189,13 @@ public sealed class EnvelopeChecker : IChecker
         return meta;
     }
 
-    /// <summary>A node that rewrites old values seals what was written in clear, and keeps a row about how far it is.</summary>
+    /// <summary>
+    /// Checks whether a rewrite of old values has started, according to the run's phases or a rewrite cursor on any
+    /// disk.
+    /// </summary>
     private static bool IsRewritten(RunRecord run)
     {
-        // What cannot be read here is reported when the rows are judged.
+        // The row checks report unreadable data.
         var ignored = new AuditNotes();
         var isRewritten = run.PhasesReached.Contains(Phase.Rewritten);
         foreach (var image in run.Disks.TakeWhile(_ => !isRewritten))
@@ -195,7 +210,7 @@ public sealed class EnvelopeChecker : IChecker
         Func<string, KeyLocation> locate,
         CancellationToken cancellationToken)
     {
-        // What cannot be read was reported when the rows were judged.
+        // The row checks already reported unreadable data.
         var ignored = new AuditNotes();
         var before = new AnsweredBefore(run, keys);
         foreach (var state in run.Disks.SelectMany(image => ReplicaStates.Of(image, ignored)))
@@ -205,7 +220,10 @@ public sealed class EnvelopeChecker : IChecker
         }
     }
 
-    /// <summary>Only a string is a row by itself that can be compared: where clients wrote none, there is nothing to miss.</summary>
+    /// <summary>
+    /// Reports missing positive controls: no value was compared although clients wrote strings, or nothing was
+    /// decrypted after a cutover.
+    /// </summary>
     private static void Control(RunRecord run, RaftGroups groups, List<RaftGroup> unencrypted, AuditNotes notes)
     {
         if (run.Canaries.Any(canary => !CanaryType.IsPart(canary.Type)) && notes.Counted("rows") > 0 && notes.Counted("values-compared") == 0)

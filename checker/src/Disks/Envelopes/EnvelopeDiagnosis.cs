@@ -4,10 +4,12 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
-/// <summary>Says what is wrong with an envelope that does not open: whether it opens when bound to something else, or under another key.</summary>
+/// <summary>Explains why an envelope fails to decrypt, by trying other associated data (AAD) and other keys.</summary>
 internal static class EnvelopeDiagnosis
 {
-    /// <summary>Tries what a storage envelope may have been bound to by mistake.</summary>
+    /// <summary>
+    /// Diagnoses a storage envelope that fails to decrypt, by trying likely wrong AADs and the other keys.
+    /// </summary>
     public static (string Why, string Variant) OfStorage(KeyRing ring, KnownKey key, Envelope envelope, StoredRow row)
     {
         var header = row.Value.Span[..RowHeader.Size];
@@ -28,7 +30,9 @@ internal static class EnvelopeDiagnosis
             ?? ("it was modified, or belongs to another row", "changed");
     }
 
-    /// <summary>Tries what a raft envelope may have been bound to by mistake.</summary>
+    /// <summary>
+    /// Diagnoses a Raft envelope that fails to decrypt, by trying likely wrong AADs and the other keys.
+    /// </summary>
     public static (string Why, string Variant) OfRaft(KeyRing ring, KnownKey key, Envelope envelope)
     {
         var tries = new (string Says, string Variant, byte[] Bound)[]

@@ -4,22 +4,30 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Proves from one log that entries under a replaced raft key were not merely in flight. Proposals that were sealed before
-/// the rotation took effect wait side by side: none depends on another, and they are appended within a few commits.
+/// Detects entries under a replaced Raft key that cannot have been in flight during the rotation. In-flight proposals
+/// do not depend on each other and are appended within a few commit rounds.
 /// </summary>
 internal sealed class LateRounds
 {
-    /// <summary>The longest chain of dependent transactions that is excused, for a proposer may apply before its leader.</summary>
+    /// <summary>
+    /// The longest tolerated chain of dependent transactions under the old key. Not zero, because a proposer may apply
+    /// entries before its leader.
+    /// </summary>
     private const int MostDependent = 2;
 
-    /// <summary>How many times the log may commit all such entries and get another before they are no backlog any more.</summary>
+    /// <summary>
+    /// The number of commit rounds after a rotation in which entries under the old key still count as backlog.
+    /// </summary>
     private const int MostRounds = 32;
 
     private readonly Dictionary<ulong, int> _depths = [];
     private ulong _roundBegin;
     private int _rounds;
 
-    /// <summary>Takes the next entry above the rotation under the old key; says why it cannot have been in flight, or null.</summary>
+    /// <summary>
+    /// Processes the next entry that uses the old key after a rotation. Returns why it cannot have been in flight, or
+    /// null.
+    /// </summary>
     public string? Take(WalLog log, WalEntry entry, ReadOnlyMemory<byte> plain)
     {
         // A transaction starts at the last version that its node has applied.

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
-/// <summary>What is demanded of rows that a source holds more than earlier snapshots of its node: sealed after the cutover, under the new key after a rotation.</summary>
+/// <summary>
+/// Checks rows that a node's earlier snapshot lacks: they must be encrypted if that snapshot follows the cutover, and
+/// use the new key if it follows a rotation.
+/// </summary>
 internal sealed class LateRowRules(RowSource source, LateRows late, DiskKeys keys, Rotations rotations, RowAuditor rows)
 {
     private readonly Lazy<RowSource?> _afterCutover = new(() => late.FindBaseline(keys.StorageCutover, source));

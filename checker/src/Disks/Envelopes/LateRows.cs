@@ -7,12 +7,14 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Rows that were written after some index. A commit timestamp says nothing about the place in the log, but a row that a node's earliest snapshot at
-/// or above the index does not hold yet was certainly applied above it.
+/// Identifies rows applied after a Raft index, by their absence from the node's first snapshot at or above it. Commit
+/// timestamps cannot be used, since they do not follow log order.
 /// </summary>
 internal sealed class LateRows(DiskImage image)
 {
-    /// <summary>Larger stores are not compared: the set would take too much memory.</summary>
+    /// <summary>
+    /// The maximum number of rows in a baseline snapshot. Larger ones are skipped to limit memory use.
+    /// </summary>
     public const int MaximumRows = 4_000_000;
 
     private readonly Dictionary<RowSource, HashSet<UInt128>?> _held = [];
@@ -42,7 +44,7 @@ internal sealed class LateRows(DiskImage image)
 
     private static (ulong? Applied, HashSet<(UInt128 Key, ulong Sequence)> Rows) ReadLive(DiskImage image)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var rows = PebbleState.Of(image, new AuditNotes()) ?? [];
         return (new RowSurvey(rows).Meta.AppliedIndex, [.. rows.Select(row => (RowDigest.OfKey(row), row.Sequence))]);
     }

@@ -14,8 +14,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Parts of a node's data folder (spec §12.5) that every node has and a disk lacks: what is not there cannot be judged, and must not pass for sound. A copy of single
-/// files, which has none of the folder's marks, is taken for what it is.
+/// Reports required parts of a node's data folder (spec §12.5) that a disk image lacks, making the result inconclusive.
+/// Images with none of the folder's marker files are treated as loose files and skipped.
 /// </summary>
 internal sealed class MissingParts(
     DiskKeys keys,
@@ -24,13 +24,14 @@ internal sealed class MissingParts(
     AuditNotes notes,
     LogWrites? writes = null)
 {
-    /// <summary>What a node at rest may have committed and not noted as applied yet.</summary>
+    /// <summary>
+    /// The number of entries by which an idle node's recorded applied index may trail its commit index.
+    /// </summary>
     private const ulong InFlight = 64;
 
-    /// <param name="image">A disk.</param>
     /// <param name="log">Its Raft log, read to its end.</param>
     /// <param name="applied">The highest index that its store notes as applied, 0 if it has none.</param>
-    /// <param name="snapshot">The same of its snapshots.</param>
+    /// <param name="snapshot">The highest applied index in its snapshots.</param>
     public void Judge(DiskImage image, WalLog log, ulong applied, ulong snapshot)
     {
         if (!FolderMarks.HasAny(image))
@@ -75,8 +76,8 @@ internal sealed class MissingParts(
     }
 
     /// <summary>
-    /// The index of a leader's snapshot that the node stored and restored just before it was stopped: its log does
-    /// not tell of it yet, and never had the entries. 0 if there is none.
+    /// Returns the index of a snapshot that the node installed just before it stopped and that its WAL does not record
+    /// yet, or 0.
     /// </summary>
     private static ulong Received(DiskImage image, WalLog log, ulong applied) => image.Files.Select(SnapshotFile.IndexOf).OfType<ulong>()
         .Where(index => applied > log.Committed && log.NewestSnapshot > 0 && index > log.NewestSnapshot)

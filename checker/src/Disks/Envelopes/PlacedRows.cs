@@ -12,15 +12,18 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Judges rows by the index at which they were applied: above the storage cutover no live row is clear, at or below it none is sealed, unless old values were rewritten, and above a
-/// rotation none is sealed under a key from before it. The log tells the index of a version, or what a Pebble store noted as applied before and after it wrote the row bounds it.
+/// Checks each row's encryption against the Raft index that wrote it: cleartext up to the storage cutover (unless
+/// rewritten), encrypted above it, and under the new key above a rotation. The index comes from the log, or is bounded
+/// by the applied indexes in Pebble.
 /// </summary>
 internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes, Rotations rotations, Lazy<KnownWriters> writers, bool isRewritten, RowAuditor rows)
 {
     private readonly Dictionary<DiskImage, StoreOrder> _orders = new(ReferenceEqualityComparer.Instance);
     private CatchingUp? _catchingUp;
 
-    /// <summary>Judges a row; false when its place is not known well enough.</summary>
+    /// <summary>
+    /// Checks a row against the cutover and rotations. Returns false if its Raft index is too uncertain to decide.
+    /// </summary>
     public bool TryJudge(RowSource source, StoredRow row)
     {
         if (row.Kind != RowKind.Version || row.Header.IsTombstone)
@@ -31,7 +34,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         var index = indexes?.First == indexes?.Last ? indexes?.First : null;
         var order = row.Sequence == 0 ? null : OrderOf(source.Image);
 
-        // A version from below may have been written again.
+        // An older version may have been rewritten later.
         var from = Math.Max(indexes?.First ?? 0, order?.AppliedBefore(row.Sequence) ?? 0);
         string When() => from == index ? $"at index {from}"
             : from == indexes?.First ? $"at index {from} or later"
@@ -56,7 +59,10 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         return true;
     }
 
-    /// <summary>Whether a row was sealed when nothing was, or under a key that nobody had yet.</summary>
+    /// <summary>
+    /// Reports a row encrypted before the cutover or before its key was introduced, unless a rewrite, replay or
+    /// catch-up explains it.
+    /// </summary>
     private void JudgeEarly(RowSource source, StoredRow row, KnownKey? key, ulong until)
     {
         if (isRewritten || until == ulong.MaxValue)
@@ -78,7 +84,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
                     + $"row was written by index {until}");
     }
 
-    /// <summary>From which index on a version is to be stored as it is here: 0 for one that is in clear.</summary>
+    /// <summary>Returns the Raft index from which a row's key is expected to be in use, or 0 for cleartext.</summary>
     private ulong Since(StoredRow row)
     {
         if (!row.Header.IsSealed || !Envelope.Fits(row.Body))
@@ -94,8 +100,8 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     }
 
     /// <summary>
-    /// A node that starts again applies entries again that its store had lost, and seals what it sealed not before, for its sidecar tells it to. Then it is in a later epoch than when the
-    /// key came, or has registered under a rotated key only in this one; in its very first it replays nothing.
+    /// Checks whether a row may have been encrypted while its node replayed older entries after a restart. Its nonce
+    /// then has a later epoch than the one in which the node received the key.
     /// </summary>
     private bool MayBeReplayed(StoredRow row)
     {

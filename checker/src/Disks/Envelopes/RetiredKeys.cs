@@ -9,15 +9,18 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
-/// <summary>
-/// Whether something was sealed under a key though that key's rotation was finished (D-56, D-163). A row is sealed when it is applied, which is after
-/// every rotation below it. A proposal is sealed before its place in the log is known, so one that overtook the rotation, or one of a leader
-/// that had not applied it yet, is no violation: only what was certainly sealed after the rotation took effect at that node. A leader that
-/// was cut off never learns of a rotation in a later term, nor that its own was committed; what it goes on to propose lies in its log for good.
-/// </summary>
+/// <summary>Detects data encrypted with a key after that key was rotated out (D-56, D-163).</summary>
+/// <remarks>
+/// Rows are encrypted when applied, so they must respect every earlier rotation. Proposals are encrypted before their
+/// index is known, so only those provably made after the proposer applied the rotation count. A partitioned leader may
+/// never learn that a rotation committed, so its lost entries are ignored.
+/// </remarks>
 internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotations)
 {
-    /// <summary>A proposal that took its key right before a rotation may take its count right after one that took the new key: so many may be at work at once.</summary>
+    /// <summary>
+    /// The assumed maximum of concurrent proposals. This many may pick the old key before a rotation but draw their
+    /// nonce after the new key's first use.
+    /// </summary>
     internal const ulong InFlight = 256;
 
     /// <summary>The storage keys in the order in which they became active, with the time at which that was confirmed.</summary>
@@ -29,7 +32,7 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
            select (happened.Time, key.Value),
     ];
 
-    /// <summary>Phases tell only of the first rotation.</summary>
+    /// <summary>Whether the storage key was rotated more than once. Phases record only the first rotation.</summary>
     private readonly bool _isRotatedAgain =
         run.Timeline.Count(happened => happened is { Kind: RunEventKind.RolloutBegin, Name: "rotate-storage" }) > 1;
 
@@ -37,19 +40,19 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     private readonly Dictionary<(string Log, ushort Node, ulong Term, ulong Rotation), long> _firstAnswer = [];
 
     /// <summary>
-    /// Whether a row holds a value that was written after the rotation, under a key from before it. Other groups than
-    /// the default one may do so: a node applies their entries independently of the rotation.
+    /// Checks whether a storage key was rotated out before a value was written. Always false outside the default group,
+    /// since other groups apply entries independently of the rotation.
     /// </summary>
     public bool SealedLate(KnownKey key, WrittenValue value) =>
         keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage
         && (_isRotatedAgain ? WasReplacedBefore(key, value) : IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key));
 
-    /// <summary>Judges the entries of one log in their order; says why an entry was sealed too late, or null.</summary>
-    /// <param name="log">Tells logs apart.</param>
+    /// <summary>
+    /// Returns why an entry's key was provably already replaced, or null. Call for each log's entries in order.
+    /// </summary>
+    /// <param name="log">Identifies the log.</param>
     /// <param name="entry">The entry, above the raft cutover.</param>
-    /// <param name="key">The key that it is sealed under.</param>
-    /// <param name="nonce">Its nonce.</param>
-    /// <param name="carried">The values that it carries.</param>
+    /// <param name="carried">The client values in the entry.</param>
     public string? Judge(string log, WalEntry entry, KnownKey key, Nonce nonce, IReadOnlyList<WrittenValue> carried)
     {
         if (rotations.IsLost(entry))
@@ -74,8 +77,8 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
             return $"although its writer had already used key {rotation.Key}, which replaced it at index "
                 + $"{rotation.Index}";
 
-        // A leader answers once it has applied: what is invoked after its answer to something above the rotation is sealed with the rotation applied. Another
-        // node's proposal may reach it sealed.
+        // A leader responds only after applying. So a write invoked after its response to an entry above the rotation
+        // must use the new key, unless another node encrypted it.
         var applied = _firstAnswer.TryGetValue((log, nonce.Node, entry.Term, rotations.Below(KeyPurpose.Raft, entry.Index)), out var answer) && carried.Any(value => value.Invoked > answer);
         return applied ? $"although it was written after key {rotation.Key} had replaced that key at index {rotation.Index}" : null;
     }
@@ -89,7 +92,10 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
             && value.Invoked is { } index && run.History.FindFrom(index)?.Time > _storageKeys[next].Time;
     }
 
-    /// <summary>If the logs lack the rotations of several keys, nothing tells which of them was the first.</summary>
+    /// <summary>
+    /// Checks whether a key is known to predate the first rotation. Returns false if the logs lack too many rotations
+    /// to decide.
+    /// </summary>
     private bool IsBeforeRotation(KnownKey key)
     {
         var ids = keys.Ring.Keys.Where(other => other.Purpose == key.Purpose).ToImmutableArray();

@@ -9,9 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Whether the last rotation of the raft key took effect. A leader applies a rotation soon after its own hard state says that it is committed; what it seals from then on, beyond the
-/// proposals that were at work, is sealed under the new key. <see cref="LateRounds"/> tells those apart. Too few
-/// entries for that, and none under the new key, are inconclusive.
+/// Checks that entries use the new Raft key after its last rotation, apart from proposals already in flight (see
+/// <see cref="LateRounds"/>). A few entries under the old key and none under the new one are inconclusive.
 /// </summary>
 internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNotes notes)
 {
@@ -21,7 +20,7 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
     private long _old;
     private long _new;
 
-    /// <summary>Takes a sealed entry that opened, in the order of a log.</summary>
+    /// <summary>Checks the next decrypted entry of a log for late use of the replaced key.</summary>
     public void Take(DiskImage image, WalLog log, WalEntry entry, KnownKey key, Nonce nonce, ReadOnlyMemory<byte> plain = default)
     {
         var last = rotations.Last(KeyPurpose.Raft);
@@ -57,7 +56,9 @@ internal sealed class RotationEffect(DiskKeys keys, Rotations rotations, AuditNo
                     + $"key {rotation.Key} had replaced it at index {rotation.Index}");
     }
 
-    /// <summary>To be called once all logs were read.</summary>
+    /// <summary>
+    /// Reports an inconclusive result if only old keys were used after the rotation. Call after all logs are read.
+    /// </summary>
     public void Close()
     {
         if (_old > 0)

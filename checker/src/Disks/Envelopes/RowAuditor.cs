@@ -13,10 +13,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
-/// <summary>Judges one row after the other by spec §2: flags, envelope, key, binding, nesting, and whether it holds what a client wrote.</summary>
+/// <summary>
+/// Checks stored rows against spec §2: flags, envelope format, key, AAD, double encryption, and whether the value is
+/// one that a client wrote.
+/// </summary>
 internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues written, Origins origins, RetiredKeys retired, LogWrites writes, AuditNotes notes)
 {
-    /// <summary>Its owner closes it, after the rows of all groups.</summary>
+    /// <summary>Checks rows against the format inventory. The caller must close it after the last Raft group.</summary>
     public RowClaims Claims { get; init; } = new(notes);
 
     public void Judge(RowSource source, StoredRow row)
@@ -92,7 +95,10 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
                 $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
     }
 
-    /// <summary>Tells a new flag from a flipped bit: an envelope authenticates its own flags and its row's.</summary>
+    /// <summary>
+    /// Checks whether a row with unknown flags is otherwise intact, to distinguish a new flag from a flipped bit. An
+    /// envelope authenticates all flags.
+    /// </summary>
     private bool IsAsWritten(StoredRow row) => (row.Header.Flags & RowHeader.KnownBits) switch
     {
         RowHeader.SealedLive => Envelope.Fits(row.Body) && new Envelope(row.Body) is var envelope
@@ -175,7 +181,9 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
             || keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out _);
     }
 
-    /// <summary>The value that a client wrote and the row holds.</summary>
+    /// <summary>
+    /// Returns the client write that a string row holds, or null. Reports a value that no client wrote to the key.
+    /// </summary>
     private WrittenValue? CompareWithWritten(RowSource source, StoredRow row, ReadOnlySpan<byte> plain)
     {
         Claims.Take(source, row, plain);
@@ -202,7 +210,7 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     public void FoundRetired(RowSource source, StoredRow row, KnownKey key, string why) =>
         Found(source, row, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
 
-    /// <summary>Reports a row.</summary>
+    /// <summary>Reports a violation with the row's key, location and originating operations.</summary>
     public void Found(RowSource source, StoredRow row, string kind, string what, string? variant = null)
     {
         var key = row.Kind == RowKind.Version ? row.UserKey : row.Key;

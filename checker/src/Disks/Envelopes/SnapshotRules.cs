@@ -9,12 +9,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 
 /// <summary>
-/// Judges a snapshot's header and name (spec §11): a node that restores it takes the raft cutover from there. One above the cutover carries it. One below carries none, or the same: its
-/// node had rebuilt its sidecar from a peer that was past the cutover. Its name, what its store notes as applied, and the token of the Raft snapshot fit together.
+/// Checks that a snapshot's header, file name, applied index and Raft token agree (spec §11). A snapshot at or above
+/// the Raft cutover must record that cutover; an earlier one may, if its node rebuilt the sidecar from a peer.
 /// </summary>
 internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
 {
-    /// <summary>Judges a snapshot whose rows were read.</summary>
+    /// <summary>Checks a snapshot's cutover and applied index. Its rows must have been read first.</summary>
     public void Judge(SnapshotRows source, StoreMeta meta)
     {
         notes.Count("snapshot-headers");

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Groups;
 /// </summary>
 internal static class ClusterDisks
 {
-    /// <summary>The run once for each cluster, with that cluster's disks.</summary>
+    /// <summary>Returns one copy of the run per cluster, restricted to that cluster's disks.</summary>
     public static List<RunRecord> Split(RunRecord run)
     {
         var clusters = run.Disks.Where(image => !IsBackup(image))

@@ -30,13 +30,18 @@ internal sealed class RaftGroups
         DefaultRun = chosen?.Run ?? Reduce(run, _ => false);
     }
 
-    /// <summary>At least one group, in the order of their ids.</summary>
+    /// <summary>The Raft groups, ordered by id. Never empty.</summary>
     public ImmutableArray<RaftGroup> All { get; }
 
-    /// <summary>The default group's share of the disks; only the sidecars if that group was not copied.</summary>
+    /// <summary>
+    /// The run restricted to the default Raft group's files, or to the sidecars if that group was not captured.
+    /// </summary>
     public RunRecord DefaultRun { get; }
 
-    /// <summary>Checks each group with the keys as they apply to it. With several, findings name their group.</summary>
+    /// <summary>
+    /// Runs a check for each Raft group with that group's keys and cutovers. If there are several, findings name their
+    /// group.
+    /// </summary>
     public void CheckEach(AuditNotes notes, Action<RaftGroup, DiskKeys> check)
     {
         foreach (var group in All)
@@ -59,8 +64,8 @@ internal sealed class RaftGroups
     }
 
     /// <summary>
-    /// The default group has the lowest id other than 0, which is reserved for timestamps. A copy may lack the lowest
-    /// group, so an id above 1 counts only if that group holds the writer registry.
+    /// Finds the default Raft group: the lowest id except 0, which is reserved for timestamps. An id above 1 qualifies
+    /// only if it holds the writer registry, since the copy may be incomplete.
     /// </summary>
     private static RaftGroup? FindDefault(List<RaftGroup> groups) =>
         groups.Find(group => group.Id > 0) is { } lowest && (lowest.Id == 1 || HasRegistry(lowest))

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
-/// <summary>What the sidecars of a run say: the keys that each node knows, the keys that any node knows, and the cutovers.</summary>
+/// <summary>The data keys and cutover indexes from all sidecars of a run.</summary>
 internal sealed class DiskKeys : IDisposable
 {
     private readonly Dictionary<DiskImage, Sidecar> _sidecars = new(ReferenceEqualityComparer.Instance);
@@ -55,33 +55,36 @@ internal sealed class DiskKeys : IDisposable
     public ulong RaftCutover { get; private set; }
 
     /// <summary>
-    /// Whether a node lists a key; a node whose sidecar cannot be read is not blamed for that here. Nor is one before the last capture: it may have stored what it had not
-    /// applied yet, or its sidecar may be an older one that was put back.
+    /// Checks whether a node's sidecar lists a key. Also true if the sidecar is unreadable, or before the last capture,
+    /// when it may lag or have been rolled back.
     /// </summary>
     public bool IsListed(DiskImage image, uint keyId) =>
         !_moments.IsLast(image) || !_sidecars.TryGetValue(image, out var sidecar) || sidecar.Keys.ContainsKey(keyId);
 
-    /// <summary>The highest epoch under a key that any sidecar of a node shows, or showed before it was taken away.</summary>
+    /// <summary>
+    /// Returns a node's highest nonce epoch for a key in any of its sidecars, including deleted ones, or null.
+    /// </summary>
     public ushort? EpochOf(ushort node, uint keyId) => _sidecars
         .Where(entry => IdentityOf(entry.Key).Short == node && entry.Value.Keys.ContainsKey(keyId))
         .Select(entry => (ushort)entry.Value.Keys[keyId].LocalEpoch)
         .Concat(_lost.Where(lost => lost.KeyId == keyId && FullNodeId.Short(FullNodeId.Of(lost.RaftId)) == node).Select(lost => lost.Epoch))
         .Max(epoch => (ushort?)epoch);
 
-    /// <summary>Whether any sidecar of the last capture seals under a key.</summary>
+    /// <summary>Checks whether any sidecar of the last capture lists the key as active.</summary>
     public bool IsActive(uint keyId) => _sidecars.Any(entry => _moments.IsLast(entry.Key) && (entry.Value.ActiveStorage == keyId || entry.Value.ActiveRaft == keyId));
 
     /// <summary>
-    /// Whether it may be for want of evidence that a key is not in <see cref="Ring"/>: the sidecars are not all there, or one lists it and it does not open, which is judged elsewhere.
+    /// Checks whether a key missing from <see cref="Ring"/> may still exist, because a sidecar is missing or the key
+    /// could not be unwrapped.
     /// </summary>
     public bool MayExist(uint keyId) => !HasSidecars || _sidecars.Values.Any(sidecar => sidecar.Keys.ContainsKey(keyId));
 
     /// <summary>
-    /// Whether there are the sidecars to say something about keys and cutovers. A node that was not at rest may have none, and it may have been the only one that knew the last of them.
+    /// Whether enough sidecars are readable to know all keys and cutovers. False if a node that was not quiescent lacks
+    /// one, since only it may have known the latest.
     /// </summary>
     public bool HasSidecars => _sidecars.Count > 0 && !_isOneMissing;
 
-    /// <summary>Which node a disk is of.</summary>
     public NodeIdentity IdentityOf(DiskImage image) => _identities.Value[image];
 
     public Sidecar? SidecarOf(DiskImage image) => _sidecars.GetValueOrDefault(image);

@@ -40,7 +40,7 @@ public sealed class KeyRing : IDisposable
 
     public IReadOnlyCollection<KnownKey> Keys => _keys.Values;
 
-    /// <summary>Equal for two rings that hold the same keys.</summary>
+    /// <summary>A string that is equal for key rings with the same keys, for use as a cache key.</summary>
     internal string Identity =>
         string.Join(' ', _keys.Values.Concat(_others).Select(key => $"{key.Id}:{key.Purpose}:{key.Fingerprint}"));
 

@@ -5,9 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
 /// <summary>A data key that could be unwrapped.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Purpose">What it protects.</param>
-/// <param name="Fingerprint">Tells keys apart by their bytes, whatever their ids.</param>
+/// <param name="Fingerprint">A hash of the key material.</param>
 /// <param name="Cipher">AES-256-GCM under it; used by one thread at a time.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record KnownKey(uint Id, KeyPurpose Purpose, UInt128 Fingerprint, AesGcm Cipher);

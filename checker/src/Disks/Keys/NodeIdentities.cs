@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
 /// <summary>
-/// Which member each disk is of. A data directory is named after its raft id (spec §12.5), but a copy may be called anything: then that name counts
-/// which the disk's own list of members, or any writer registry, knows.
+/// Determines the Raft id of each disk's node. Data folders are named after it (spec §12.5), but copies may be renamed,
+/// so names are checked against the disk's member list or the writer registries.
 /// </summary>
 internal sealed class NodeIdentities
 {
@@ -51,7 +51,10 @@ internal sealed class NodeIdentities
             $"'{image.Node}' or '{folder}' (the name of its folder)", peers);
     }
 
-    /// <summary>No folder tells: the disk begins inside it. The name on the command line is believed if anything knows it.</summary>
+    /// <summary>
+    /// Identifies a disk that has no node folder by its command-line name, unless the member list or registry
+    /// contradicts that.
+    /// </summary>
     private NodeIdentity OnlyNamed(DiskImage image)
     {
         var peers = RaftPeers.Of(image);
@@ -85,7 +88,7 @@ internal sealed class NodeIdentities
 
     private static HashSet<ulong> Registered(RunRecord run)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var registered = new HashSet<ulong>();
         foreach (var image in run.Disks)

@@ -2,12 +2,12 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 namespace Elastickv.Jepsen.Checker.Disks.Keys;
 
-/// <summary>Which member of the cluster a disk is of.</summary>
+/// <summary>The cluster member that a disk belongs to.</summary>
 /// <param name="RaftId">Its raft id, or the best guess.</param>
-/// <param name="Doubt">Why that is not certain, or is not what the disk is called; null when all is well.</param>
+/// <param name="Doubt">Why the id is uncertain or differs from the disk's name, or null.</param>
 /// <param name="IsKnown">Whether it may be relied on.</param>
 internal sealed record NodeIdentity(string RaftId, string? Doubt = null, bool IsKnown = true)
 {
-    /// <summary>What stands in its nonces and registry keys.</summary>
+    /// <summary>The 16-bit node id used in nonces and registry keys.</summary>
     public ushort Short => FullNodeId.Short(FullNodeId.Of(RaftId));
 }

@@ -15,7 +15,9 @@ internal sealed class LeftoverChecker : IChecker
 {
     public const string Title = "leftovers";
 
-    /// <summary>Begins the count of a temporary file that is no copy of data. It is shown, but is no violation.</summary>
+    /// <summary>
+    /// The prefix of the counters for leftover temporary files that are not copies of data and so are not violations.
+    /// </summary>
     public const string Scratch = "left behind: ";
 
     public string Name => Title;
@@ -53,7 +55,10 @@ internal sealed class LeftoverChecker : IChecker
         where kill is not null || (files.Key!.Kind == TemporaryPath.Store && HasRestartedAndCaughtUp(events))
         select new Leftover(disk with { Files = [.. files], Beside = [] }, files.Key!, kill);
 
-    /// <summary>The sidecar's folder is not listed at a kill, but no node writes there at the end of a run.</summary>
+    /// <summary>
+    /// Finds the kill that left a temporary path, or null. A temporary sidecar is attributed to the last kill, since
+    /// its folder is not listed at kills and is not written at the end of a run.
+    /// </summary>
     private static RunEvent? FindKill(List<RunEvent> events, TemporaryPath left)
     {
         var recovered = events.FindLast(entry => entry.Data is NodeStarted { Result: StartResult.Ready })?.Time;
@@ -64,7 +69,10 @@ internal sealed class LeftoverChecker : IChecker
                 .Any(path => left.Path.EndsWith($"/{path}", StringComparison.Ordinal)));
     }
 
-    /// <summary>Only a snapshot install needs a second store, and a node that has caught up installs none.</summary>
+    /// <summary>
+    /// Checks whether a node restarted and then caught up, so that no snapshot install can still need a temporary
+    /// store.
+    /// </summary>
     private static bool HasRestartedAndCaughtUp(List<RunEvent> events) =>
         events.Exists(
             entry => entry is { Name: not StartReason.First, Data: NodeStarted { Result: StartResult.Ready } })

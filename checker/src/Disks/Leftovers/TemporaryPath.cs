@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Disks.Leftovers;
 
-/// <summary>A file or folder beside a node's store, snapshots or sidecar that is none of them.</summary>
+/// <summary>The path of a temporary copy of a node's store, snapshot or sidecar.</summary>
 /// <param name="Path">The file, or the outermost such folder.</param>
 /// <param name="Kind">What it is a temporary copy of.</param>
 internal sealed record TemporaryPath(string Path, string Kind)
@@ -27,8 +27,8 @@ internal sealed record TemporaryPath(string Path, string Kind)
     }
 
     /// <summary>
-    /// The name of any other temporary file, without its random digits; otherwise null. The log and the store keep
-    /// such files while they run.
+    /// Returns the name of a <c>.tmp</c> file with its digits masked. Returns null for other files, those that
+    /// <c>Find</c> matches, and the working files of the WAL and store.
     /// </summary>
     public static string? FindScratch(string file) => file.Split('/') is [.., not ("wal" or StoreFolder), var name]
         && name.Contains(".tmp", StringComparison.Ordinal) && !name.Contains(" (deleted", StringComparison.Ordinal)

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// The account of what one Raft group committed, and of what each of its nodes applied. An entry is committed if a log
-/// records that, or if a node that holds it has applied it. It is lost if a leader that was cut off left it behind.
+/// Reconstructs from the disks which entries a Raft group committed and how far each node applied them. An entry is
+/// committed if a WAL records that or a node applied it, and lost if another leader superseded it.
 /// </summary>
 internal sealed class CommittedLog
 {
@@ -34,7 +34,7 @@ internal sealed class CommittedLog
     /// <summary>The index up to which a node certainly knew the log to be committed.</summary>
     public ulong KnownTo(DiskImage image) => Math.Max(AppliedBy(image), ProgressOf(image).RecordedCommit);
 
-    /// <summary>Whether an entry is certainly part of the one log that all nodes share.</summary>
+    /// <summary>Checks whether any disk proves that the entry was committed.</summary>
     public bool IsCommitted(WalEntry entry) => _committed.Contains(entry.Index, entry.Term);
 
     /// <summary>Whether another entry was committed in its place, or a later leader began at or below it.</summary>
@@ -54,8 +54,8 @@ internal sealed class CommittedLog
     }
 
     /// <summary>
-    /// A store that came with a snapshot says nothing about the log that it replaces. Nor does a node make a lost entry
-    /// committed by applying it: that is a bug for the checkers to find.
+    /// Marks the entries that a replica applied as committed. Ignores an applied index that came from a snapshot, or
+    /// that covers a lost entry, which is a bug for the checkers to find.
     /// </summary>
     private void AddApplied(ReplicaProgress replica)
     {

@@ -5,18 +5,18 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// Goes through one log and says of each entry whether its proposer had the raft cutover below it: what the log held when the entry was written, its
-/// proposer's log held too. A leader that was cut off before it got the cutover goes on in clear, above that index as well, and none of it can be committed.
+/// Tracks whether a Raft log contained the cutover entry when each later entry was appended. A partitioned leader that
+/// missed it keeps appending cleartext above that index, none of which can commit.
 /// </summary>
-/// <param name="keys">Which index the cutover has.</param>
-/// <param name="committed">What is known of the log that all nodes share.</param>
 internal sealed class CutoverWatch(DiskKeys keys, CommittedLog committed)
 {
-    /// <summary>Null while the log shows only what is above the cutover.</summary>
+    /// <summary>Whether the log contains the cutover entry, or null if unknown.</summary>
     private bool? _holds;
     private ulong _last;
 
-    /// <summary>Whether an entry stands above the cutover in a log that held it; to be asked about every entry, in their order.</summary>
+    /// <summary>
+    /// Checks whether an entry follows the cutover entry, and so must be encrypted. Call for every entry in order.
+    /// </summary>
     public bool IsAbove(WalLog log, WalEntry entry)
     {
         var cutover = keys.RaftCutover;
@@ -30,7 +30,10 @@ internal sealed class CutoverWatch(DiskKeys keys, CommittedLog committed)
         return cutover != 0 && entry.Index > cutover && (_holds ?? !committed.IsLost(entry));
     }
 
-    /// <summary>Whether an entry is what a leader left behind that had not got the cutover; to be asked about every entry, in their order.</summary>
+    /// <summary>
+    /// Checks whether an entry is an uncommitted one from a stale leader that missed the cutover. Call for every entry
+    /// in order.
+    /// </summary>
     public bool IsLeftBehind(WalLog log, WalEntry entry)
     {
         var isAbove = IsAbove(log, entry);

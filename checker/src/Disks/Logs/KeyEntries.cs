@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>The few entries of one log that concern encryption. Finding them takes decrypting the whole log.</summary>
+/// <summary>
+/// The encryption control entries of one Raft log. Cached, because finding them requires decrypting the whole log.
+/// </summary>
 internal sealed class KeyEntries
 {
     // What cannot be read here is reported by the checker of envelopes.
@@ -19,7 +21,7 @@ internal sealed class KeyEntries
             FirstUnknown = Math.Min(FirstUnknown, entry.Index);
     });
 
-    /// <summary>In the order in which they were written, committed or not.</summary>
+    /// <summary>The encryption control entries in write order, committed or not.</summary>
     public List<WalEntry> All { get; } = [];
 
     /// <summary>The lowest index of an entry in an unknown format, which may have done anything.</summary>

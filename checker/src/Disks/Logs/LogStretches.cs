@@ -2,17 +2,21 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>Which stretches of the log that all nodes share the disks still hold. A log is compacted, and an early capture may show its beginning: what came between is not known.</summary>
+/// <summary>
+/// The ranges of Raft indexes that the captured logs still contain. Compaction between captures can leave gaps.
+/// </summary>
 internal sealed class LogStretches
 {
     private readonly List<(ulong First, ulong Last)> _held = [];
     private ulong _installed;
     private bool _isBegun;
 
-    /// <summary>To be called before the first entry of each log.</summary>
+    /// <summary>Starts a new index range. Call before the first entry of each log.</summary>
     public void BeginLog() => _isBegun = false;
 
-    /// <summary>Takes the next entry of a log.</summary>
+    /// <summary>
+    /// Extends the current index range with an entry, or starts a new range after a snapshot install.
+    /// </summary>
     public void Take(WalLog log, WalEntry entry)
     {
         if (_isBegun && log.InstalledIndex == _installed)

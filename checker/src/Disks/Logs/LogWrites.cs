@@ -9,35 +9,34 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// What the committed entries of one group write: at which index each version was written, and which rows must be
-/// there. A version is a key with a timestamp, since entries far apart can share a timestamp. An index that one node's
-/// log or store shows holds for all nodes.
+/// Derives from a Raft group's committed entries which rows must exist and at which index each version was written.
+/// Versions are identified by key and timestamp, since distant entries can share a timestamp.
 /// </summary>
 internal sealed class LogWrites
 {
-    /// <summary>More versions and rows than this are not kept: what lies beyond is not judged by its place.</summary>
+    /// <summary>
+    /// The maximum number of versions and rows tracked. Further ones are not checked against their Raft index.
+    /// </summary>
     public const int Maximum = 4_000_000;
 
     private readonly Dictionary<UInt128, (ulong First, ulong Last)> _indexes = [];
 
-    /// <summary>By timestamp, the entries of commands. They name no rows, so they may have written any key.</summary>
+    /// <summary>
+    /// Maps the timestamp of each command to its Raft index. Commands list no rows, so they may have written any key.
+    /// </summary>
     private readonly Dictionary<ulong, ulong> _commands = [];
     private readonly Dictionary<UInt128, LoggedRow> _rows = [];
     private readonly HashSet<ulong> _idle = [];
 
-    /// <summary>The rows that the log tells of, by the digest of their key with its version.</summary>
+    /// <summary>The rows that the log writes, keyed by the digest of their versioned key.</summary>
     public IReadOnlyDictionary<UInt128, LoggedRow> Rows => _rows;
 
-    /// <summary>Whether <see cref="Maximum"/> was reached.</summary>
     public bool IsFull => _rows.Count >= Maximum || _indexes.Count + _commands.Count >= Maximum;
 
-    /// <param name="run">The disks.</param>
-    /// <param name="keys">Opens what is sealed.</param>
-    /// <param name="committed">Which entries count.</param>
-    /// <param name="versions">What is known of the log as a whole, if <see cref="Rows"/> are wanted, too.</param>
+    /// <param name="versions">The log's coverage, or null to leave <see cref="Rows"/> empty.</param>
     public static LogWrites Of(RunRecord run, DiskKeys keys, CommittedLog committed, LoggedVersions? versions)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var writes = new LogWrites();
         var requests = new SortedDictionary<ulong, List<WriteRequest>>();
@@ -70,12 +69,12 @@ internal sealed class LogWrites
     public ulong? IndexOf(StoredRow row) => IndexesOf(row) is var (first, last) && first == last ? first : null;
 
     /// <summary>
-    /// How many entries above one index and up to another need not move the applied index of a store: clock leases,
-    /// encryption entries, and requests that may have been refused.
+    /// Counts the entries in (<c>above</c>, <c>last</c>] that need not advance a store's applied index: clock leases,
+    /// encryption entries and possibly rejected requests.
     /// </summary>
     public ulong IdleBetween(ulong above, ulong last) => (ulong)_idle.Count(index => index > above && index <= last);
 
-    /// <summary>The keys are copied, so that the entry can be freed.</summary>
+    /// <summary>Copies a request's keys without its values, so that the log entry can be freed.</summary>
     private static WriteRequest WithoutValues(WriteRequest request) => request with
     {
         Rows = [.. request.Rows.Select(row => new RequestedRow(row.UserKey.ToArray(), Value: null))],
@@ -118,7 +117,8 @@ internal sealed class LogWrites
     }
 
     /// <summary>
-    /// A request writes nothing if what it read or writes has changed since it began. Only one of which the log shows that nothing did is sure to have left its rows.
+    /// Replays requests in log order to derive the expected rows. A row is certain only if the log shows no conflicting
+    /// write since its transaction began.
     /// </summary>
     private void Replay(SortedDictionary<ulong, List<WriteRequest>> requests, LoggedVersions? versions)
     {
@@ -131,7 +131,7 @@ internal sealed class LogWrites
             var isExact = !request.MayRise || request.Commit > last;
             last = Math.Max(request.Commit, last + 1);
 
-            // Commands do not name their rows, so any that came after the start may have been in the way.
+            // Commands list no rows, so any since the start may conflict.
             lastCommands = request.MayRise ? last : lastCommands;
             if (!isExact)
                 continue;
@@ -144,7 +144,7 @@ internal sealed class LogWrites
             if (!isSure)
                 _idle.Add(index);
 
-            // What the log does not hold any more may have been in the way, too.
+            // Compacted entries may conflict too.
             var isCertain = isSure && versions?.HasAll(LoggedVersions.First, index) == true;
             foreach (var row in request.Rows)
             {
@@ -153,7 +153,7 @@ internal sealed class LogWrites
                 if (versions is null)
                     continue;
 
-                // A request that is tried again is known by its rows, and writes nothing if it did the first time.
+                // A retry has the same rows, and writes nothing if the first attempt succeeded.
                 var isNew = written.Add((key, value));
                 var version = KeyOf(row.UserKey.Span, request.Commit);
                 if (IndexesOf(version, request.Commit) != (index, index) || _rows.Count >= Maximum)

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>A row that the log tells every replica to hold.</summary>
+/// <summary>A row that every replica should hold according to the Raft log.</summary>
 /// <param name="Index">The entry that writes it.</param>
 /// <param name="Name">Its key without the version, as a report shows it.</param>
 /// <param name="UserKey">Digest of its key without the version.</param>
@@ -11,12 +11,16 @@ internal sealed record LoggedRow(ulong Index, string Name, UInt128 UserKey, ulon
     /// <summary>The position of its request in the log. Requests of one entry can share a version.</summary>
     public int Request { get; init; }
 
-    /// <summary>Whether nothing can have kept its entry from writing.</summary>
+    /// <summary>
+    /// Whether the log proves that the row was written, with no possible conflict or earlier attempt.
+    /// </summary>
     public bool IsCertain { get; init; }
 
     /// <summary>Whether the log shows a reason why its request may have written nothing: a conflict, or an earlier attempt.</summary>
     public bool MayBeRefused { get; init; }
 
-    /// <summary>Whether an entry that no log holds may have made the node raise its version.</summary>
+    /// <summary>
+    /// Whether the stored version may be higher than <c>Commit</c>, because of entries that no log still holds.
+    /// </summary>
     public bool MayRise { get; init; }
 }

@@ -9,25 +9,30 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// Everything that the entries which any log still holds may have written. Where they are all there and could all be read, nothing else has written anything: a row that none of them
-/// explains came another way, though all nodes may have it.
+/// The row versions that the retained Raft entries may have written. If the log is complete and decodable, any other
+/// version bypassed Raft, even if all nodes have it.
 /// </summary>
 internal sealed class LoggedVersions
 {
-    /// <summary>Where a log begins that is held as a whole: a group is founded with a snapshot of index 1, or with a change of its configuration there.</summary>
+    /// <summary>
+    /// The first data index of an uncompacted Raft log. Index 1 is the bootstrap snapshot or configuration change.
+    /// </summary>
     public const ulong First = 2;
 
     private readonly CommittedLog _committed;
     private readonly ulong _last;
 
-    /// <summary>Of each index whether all that stands there was understood.</summary>
+    /// <summary>Maps each Raft index to whether all entries found at it were decoded.</summary>
     private readonly SortedDictionary<ulong, bool> _entries = [];
     private readonly Lazy<ulong[]> _understood;
 
-    /// <summary>Keys with their versions, of requests that tell all that they write.</summary>
+    /// <summary>The versioned keys of the rows that requests list explicitly.</summary>
     private readonly HashSet<(ulong Commit, UInt128 UserKey)> _rows = [];
 
-    /// <summary>The timestamps of all requests. A command that was overtaken gets a version just above one.</summary>
+    /// <summary>
+    /// The commit timestamps of all requests. A command applied out of timestamp order gets a version slightly above
+    /// one of these.
+    /// </summary>
     private readonly SortedSet<ulong> _open = [];
     private ulong _requests;
 
@@ -39,7 +44,7 @@ internal sealed class LoggedVersions
 
     public static LoggedVersions Of(RunRecord run, DiskKeys keys, CommittedLog committed)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var versions = new LoggedVersions(committed);
         foreach (var image in run.Disks)
@@ -59,12 +64,14 @@ internal sealed class LoggedVersions
     /// <summary>The last index that any log holds.</summary>
     public ulong Last => _entries.Keys.LastOrDefault();
 
-    /// <summary>Whether versions can only be told by a log that is held from its beginning.</summary>
+    /// <summary>
+    /// Whether the log contains commands, whose versions can be derived only from an uncompacted log.
+    /// </summary>
     public bool NeedsBeginning { get; private set; }
 
     /// <summary>
-    /// The kinds of entries that are not decoded, each with its first index and with its line, listed or suggested.
-    /// They count as understood, because <c>EntryClaims</c> answers for their rows.
+    /// The undecoded entry types, each with its format inventory line and first index. They do not count as gaps,
+    /// because <c>EntryClaims</c> handles their rows.
     /// </summary>
     public Dictionary<string, (InventoryLine Line, ulong First)> Undecoded { get; } = new(StringComparer.Ordinal);
 
@@ -80,7 +87,7 @@ internal sealed class LoggedVersions
 
     private void Take(WalEntry entry, DiskKeys keys)
     {
-        // What is above all that is known to be committed may be so nevertheless: a store that has applied it tells.
+        // An entry above the known commit index may still have been committed and applied.
         var isCommitted = _committed.IsCommitted(entry);
         if ((isCommitted && _entries.ContainsKey(entry.Index)) || _committed.IsLost(entry))
             return;

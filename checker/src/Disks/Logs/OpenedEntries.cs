@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>Reads the FSM bytes of log entries, whether they are in clear or sealed.</summary>
+/// <summary>Extracts the state machine payload of Raft entries, decrypting it if necessary.</summary>
 internal static class OpenedEntries
 {
     /// <summary>The encryption-relevant content of an entry, or null when it has none or cannot be opened.</summary>
@@ -28,7 +28,7 @@ internal static class OpenedEntries
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover || !Envelope.Fits(payload.Body))
             return null;
 
-        // The version of an envelope stands where a clear entry has its opcode. An envelope goes on with a raft key's id.
+        // An envelope's version byte overlaps a clear entry's opcode, so also require a Raft key's id.
         var envelope = new Envelope(payload.Body);
         return envelope is { Version: > 0 and var version, HasRaftVersion: false }
             && keys.Ring.Find(envelope.KeyId) is { Purpose: KeyPurpose.Raft }
@@ -36,7 +36,10 @@ internal static class OpenedEntries
             : null;
     }
 
-    /// <summary>The FSM bytes of a proposal, valid until the next envelope is opened; false when it is none or cannot be opened.</summary>
+    /// <summary>
+    /// Gets a proposal's plaintext payload, valid until the next decryption. Returns false for other entries or if
+    /// decryption fails.
+    /// </summary>
     public static bool TryPlain(WalEntry entry, DiskKeys keys, out ReadOnlySpan<byte> plain)
     {
         plain = default;

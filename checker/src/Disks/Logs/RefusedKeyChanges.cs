@@ -7,14 +7,17 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// A node may refuse a committed change of keys, if every node does and no caller was told that it succeeded. The
-/// sidecars and the timeline show that. Without a timeline the replies are not known, and every entry counts.
+/// Identifies committed key changes that every node rejected: no sidecar shows them and none was acknowledged. Without
+/// a timeline, no change counts as rejected.
 /// </summary>
 internal sealed class RefusedKeyChanges(RunRecord run, DiskKeys keys)
 {
     private readonly List<Sidecar> _sidecars = [.. run.Disks.Select(keys.SidecarOf).OfType<Sidecar>()];
 
-    /// <summary>A retired key has left the sidecars too.</summary>
+    /// <summary>
+    /// Whether rejected key changes can be detected. That needs a timeline without retirements, which also remove keys
+    /// from sidecars.
+    /// </summary>
     private readonly bool _canTell =
         run.Timeline.Any(entry => entry.Data is RolloutEnded) && !KeyRetirement.IsIn(run.Timeline);
 

@@ -7,8 +7,7 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
 /// <summary>
-/// How far one replica of one Raft group had come when it was captured. Its files are read once for all checkers, which
-/// report what cannot be read.
+/// The log terms, votes, commit index and applied index of one captured replica. Read once and shared by all checkers.
 /// </summary>
 internal sealed class ReplicaProgress
 {
@@ -29,10 +28,10 @@ internal sealed class ReplicaProgress
         Committed.Add(Terms, RecordedCommit);
     }
 
-    /// <summary>What its log holds in the end.</summary>
+    /// <summary>The terms of the entries in the replica's final log.</summary>
     public LogTerms Terms => _log.Terms;
 
-    /// <summary>The lowest index that it has ever held of each term.</summary>
+    /// <summary>The lowest index that the replica's WAL has for each term, including overwritten entries.</summary>
     public Dictionary<ulong, ulong> FirstOfTerm { get; } = [];
 
     /// <summary>The entries that its log records as committed, even if a snapshot replaced them later.</summary>
@@ -40,18 +39,25 @@ internal sealed class ReplicaProgress
 
     public HashSet<(ulong Term, ulong Candidate)> Votes { get; } = [];
 
-    /// <summary>A lower bound: a node need not write its commit index before it applies an entry.</summary>
+    /// <summary>
+    /// The commit index in the WAL. A lower bound, since a node may apply entries before persisting it.
+    /// </summary>
     public ulong RecordedCommit => _log.Committed;
 
     /// <summary>The index of its newest snapshot file, or 0.</summary>
     public ulong Snapshot => _image.Files.Max(SnapshotFile.IndexOf) ?? 0;
 
-    /// <summary>A lower bound: a store does not note an entry that writes no row.</summary>
+    /// <summary>
+    /// The replica's applied index. A lower bound, since a store does not record entries that write no row.
+    /// </summary>
     public ulong Applied => Math.Max(_stored.Value, _log.NewestSnapshot);
 
     public static ReplicaProgress Of(DiskImage image) => Derived.FromFiles(image.Files, () => new ReplicaProgress(image));
 
-    /// <summary>Only up to an entry of the current term is the log sure to match its leader's.</summary>
+    /// <summary>
+    /// Records a hard state's vote and commit index. The index is trusted only at an entry of the current term, where
+    /// the log must match the leader's.
+    /// </summary>
     private void Take(WalState state)
     {
         if (state.Vote != 0)

@@ -6,12 +6,12 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>Whether a key may have been retired, which removes it from the sidecars and its rows from the writer registry.</summary>
+/// <summary>Detects key retirements, which remove a key from the sidecars and the writer registry.</summary>
 internal static class Retirements
 {
     private static ReadOnlySpan<byte> RetireEntry => EncryptionEntry.RetirePrefix;
 
-    /// <summary>The timeline tells, or a log does: copied disks come without a timeline.</summary>
+    /// <summary>Checks whether the timeline or any Raft log contains a key retirement.</summary>
     public static bool AreIn(RunRecord run, DiskKeys keys) =>
         KeyRetirement.IsIn(run.Timeline) || run.Disks.SelectMany(image => KeyEntries.Of(image, keys).All)
             .Any(entry => OpenedEntries.TryPlain(entry, keys, out var plain) && plain.StartsWith(RetireEntry));

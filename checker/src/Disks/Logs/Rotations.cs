@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Logs;
 
-/// <summary>The rotations that any log still holds and that took place: from which index and term on which key is the one to seal under.</summary>
+/// <summary>
+/// The key rotations in the captured Raft logs, each with its index, term and new key. Lost and rejected ones are
+/// excluded.
+/// </summary>
 internal sealed class Rotations(CommittedLog committed)
 {
     private readonly Dictionary<KeyPurpose, ImmutableArray<(ulong Index, ulong Term, uint Key)>> _ofPurpose = [];
@@ -26,7 +29,7 @@ internal sealed class Rotations(CommittedLog committed)
             rotations._firstUnknown = Math.Min(rotations._firstUnknown, entries.FirstUnknown);
             foreach (var entry in entries.All)
             {
-                // Of several entries at an index that may yet be committed that of the highest term is the likeliest.
+                // Among competing entries at an index, the highest term is the most likely to commit.
                 if (!committed.IsLost(entry) && OpenedEntries.EncryptionOf(entry, keys) is { Kind: EncryptionEntryKind.Rotation } rotation
                     && !refused.Contains(rotation) && !(found.TryGetValue(entry.Index, out var known) && known.Term >= entry.Term))
                     found[entry.Index] = (entry.Term, rotation.Purpose, rotation.KeyId);
@@ -45,19 +48,17 @@ internal sealed class Rotations(CommittedLog committed)
     public (ulong Index, ulong Term, uint Key)? Last(KeyPurpose purpose) =>
         _firstUnknown == ulong.MaxValue && _ofPurpose.TryGetValue(purpose, out var rotations) ? rotations[^1] : null;
 
-    /// <summary>The rotation that brought a key, null if no log holds it.</summary>
+    /// <summary>Returns the rotation that introduced a key, or null if no log holds it.</summary>
     public (ulong Index, ulong Term, uint Key)? Of(KnownKey key) =>
         _ofPurpose.TryGetValue(key.Purpose, out var rotations) && rotations.Any(rotation => rotation.Key == key.Id) ? rotations.First(rotation => rotation.Key == key.Id) : null;
 
     /// <summary>The rotation that took a key out of use before an index; null when none did, or it is not known.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="index">An index of the log: what stands there was sealed after every rotation below it.</param>
     public (ulong Index, ulong Term, uint Key)? Retired(KnownKey key, ulong index)
     {
         if (index > _firstUnknown || !_ofPurpose.TryGetValue(key.Purpose, out var rotations))
             return null;
 
-        // If no log holds the rotation that brought the key, only its id tells which rotations came after it.
+        // Without the rotation that introduced the key, order by key id.
         var broughtAt = Of(key)?.Index;
         (ulong Index, ulong Term, uint Key)? retired = null;
         foreach (var rotation in rotations.Where(rotation => rotation.Index < index
@@ -66,7 +67,7 @@ internal sealed class Rotations(CommittedLog committed)
         return retired;
     }
 
-    /// <summary>Whether an entry is what a leader that was cut off left in its log.</summary>
+    /// <summary>Checks whether an entry was superseded by another leader and can never commit.</summary>
     public bool IsLost(WalEntry entry) => committed.IsLost(entry);
 
     /// <summary>The index of the last rotation of a purpose below an index, 0 if there is none.</summary>
@@ -82,6 +83,6 @@ internal sealed class Rotations(CommittedLog committed)
         return below;
     }
 
-    /// <summary>Whether a rotation that a log holds brought a key.</summary>
+    /// <summary>Checks whether any log holds the rotation that introduced a key.</summary>
     public bool Brought(KnownKey key) => Of(key) is not null;
 }

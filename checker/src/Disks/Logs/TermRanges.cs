@@ -14,7 +14,7 @@ internal sealed class TermRanges
     public ulong LastBefore(ulong term) =>
         _ranges.Where(range => range.Key < term).Select(range => range.Value.Last).DefaultIfEmpty().Max();
 
-    /// <summary>Adds what a log holds up to an index.</summary>
+    /// <summary>Adds a log's entries up to and including an index.</summary>
     public void Add(LogTerms log, ulong until)
     {
         foreach (var (first, last, term) in log.Runs.Where(run => run.First <= until))

@@ -14,24 +14,24 @@ internal static class Alphabets
     public static readonly SearchValues<byte> Text = SearchValues.Create(
         [(byte)'\t', (byte)'\n', (byte)'\r', .. Range(0x20, 0x7E), .. Range(0x80, 0xBF), 0xC2, 0xC3]);
 
-    /// <summary>What UTF-8 of the characters up to U+00FF consists of.</summary>
+    /// <summary>The bytes that occur in UTF-8 for characters up to U+00FF.</summary>
     public static readonly SearchValues<byte> Latin = SearchValues.Create([.. Range(0x00, 0xBF), 0xC2, 0xC3]);
 
-    /// <summary>What UTF-8 and the escapes of Go and JSON leave standing of any bytes.</summary>
+    /// <summary>The bytes that can appear unescaped in a quoted Go or JSON string.</summary>
     public static readonly SearchValues<byte> Quoted = SearchValues.Create([(byte)'\t', (byte)'\n', (byte)'\r', .. Range(0x20, 0x7E), .. Range(0x80, 0xBF), .. Range(0xC2, 0xF4)]);
 
-    /// <summary>Numbers with what stands between them in lists and dumps.</summary>
+    /// <summary>The digits and separators of number lists and hex dumps.</summary>
     public static readonly LetterSet Numbers = new(SearchValues.Create("0123456789abcdefABCDEFxX ,:;-[](){}\t\r\n"u8));
 
-    /// <summary>Base32 in small letters.</summary>
+    /// <summary>The lowercase base32 alphabet.</summary>
     public static readonly LetterSet Base32 = new(SearchValues.Create("abcdefghijklmnopqrstuvwxyz234567"u8));
 
     public static readonly LetterSet Base32Capitals = new(SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"u8));
 
-    /// <summary>Ascii85 with its short form of zeros.</summary>
+    /// <summary>The Ascii85 alphabet, including <c>z</c> for four zero bytes.</summary>
     public static readonly SearchValues<byte> Ascii85 = SearchValues.Create([.. Range('!', 'u'), (byte)'z']);
 
-    /// <summary>Signs of Ascii85 that are rare in text and in other encodings.</summary>
+    /// <summary>The Ascii85 characters that are rare in text and other encodings.</summary>
     public static readonly SearchValues<byte> RareSigns = SearchValues.Create("!#$&'()*;<>?@[]^`"u8);
 
     /// <summary>Base64 and base64url, which contain the hexadecimal digits.</summary>

@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>A bit for each two bytes that something begins with: hardly any place of a text passes while there are few entries, and the table stays in a processor's own cache.</summary>
+/// <summary>A cache-sized bit set of two-byte prefixes, used to prefilter searches for few patterns.</summary>
 internal sealed class Beginnings
 {
-    /// <summary>Of so many entries hardly any begins like two given bytes.</summary>
+    /// <summary>The maximum number of entries for which the prefix filter is selective enough.</summary>
     public const int FewEntries = 1 << 9;
 
     private readonly ulong[] _bits = new ulong[(1 << 16) / 64];

@@ -4,10 +4,12 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>Numbers by the hash of a few bytes: a small filter, which almost always says no, in front of a table with open addressing.</summary>
+/// <summary>
+/// A multimap from n-gram hashes to entry numbers: an open-addressing table with a Bloom filter in front.
+/// </summary>
 internal sealed class GramTable
 {
-    /// <summary>In a link: an index of <see cref="_shared"/> follows and not a number.</summary>
+    /// <summary>Flags a link as an index into <see cref="_shared"/> rather than an entry number.</summary>
     private const uint Shared = 1U << 31;
 
     private const int FilterBitsPerEntry = 16;
@@ -17,7 +19,7 @@ internal sealed class GramTable
     private readonly ulong[] _slots;
     private readonly int _slotShift;
 
-    /// <summary>Numbers whose hash is not theirs alone, each with the link to the next.</summary>
+    /// <summary>The linked-list nodes of entries that share a hash.</summary>
     private readonly List<(uint Number, uint Next)> _shared = [];
 
     /// <param name="entries">How many entries there will be at most.</param>
@@ -33,18 +35,22 @@ internal sealed class GramTable
 
     public ulong[] Filter => _filter;
 
-    /// <summary>Where in the filter a hash is asked for.</summary>
+    /// <summary>The right shift that turns a hash into an index into <c>Filter</c>.</summary>
     public int FilterShift => _filterShift;
 
-    /// <summary>Whether a hash may be there, by its word of the filter.</summary>
+    /// <summary>Tests a hash's first three bits in its Bloom filter word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool MayHold(ulong word, ulong hash) => (FirstBits(hash) & ~word) == 0;
 
-    /// <summary>The same, surer: where <see cref="MayHold"/> says yes and being wrong is dear.</summary>
+    /// <summary>
+    /// Tests three more Bloom filter bits, to reject false positives of <see cref="MayHold"/> before a table lookup.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool MayHoldIndeed(ulong word, ulong hash) => (SecondBits(hash) & ~word) == 0;
 
-    /// <summary>How many slots all additions looked at: hardly more than there were additions, however many of them share a hash.</summary>
+    /// <summary>
+    /// The total number of slots probed by insertions. It stays near the entry count even if many share a hash.
+    /// </summary>
     public long Steps { get; private set; }
 
     /// <summary>Adds a number, which must be less than 2^31 and not 0.</summary>
@@ -62,7 +68,7 @@ internal sealed class GramTable
         slot = ((ulong)link << 32) | (uint)hash;
     }
 
-    /// <summary>Whether a hash already has so many numbers.</summary>
+    /// <summary>Checks whether a hash has at least <c>numbers</c> entries.</summary>
     public bool IsCrowded(ulong hash, int numbers)
     {
         var count = 0;
@@ -72,10 +78,9 @@ internal sealed class GramTable
     }
 
     /// <summary>
-    /// Where the numbers of a hash begin, for <see cref="Take"/>: half of the hash stands beside them, so that the needles themselves are hardly ever
-    /// looked at in vain.
+    /// Returns the link to a hash's entries for <see cref="Take"/>, or 0 if it has none. Slots store 32 hash bits to
+    /// avoid needless comparisons.
     /// </summary>
-    /// <returns>0 when there are none.</returns>
     public uint Find(ulong hash)
     {
         var mask = (uint)_slots.Length - 1;
@@ -88,8 +93,7 @@ internal sealed class GramTable
         return 0;
     }
 
-    /// <summary>The number at a link, which is moved on to the next.</summary>
-    /// <returns>0 when there is none any more.</returns>
+    /// <summary>Returns the entry number at a link and advances the link. Returns 0 at the end.</summary>
     public uint Take(ref uint link)
     {
         if ((link & Shared) == 0)
@@ -103,7 +107,7 @@ internal sealed class GramTable
         return number;
     }
 
-    /// <summary>The slot of a hash: its own or a free one.</summary>
+    /// <summary>Finds a hash's slot, or a free one, by linear probing.</summary>
     private ref ulong Slot(ulong hash)
     {
         var at = (uint)(hash >> _slotShift);

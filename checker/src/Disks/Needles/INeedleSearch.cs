@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>One way to find some of the needles.</summary>
+/// <summary>A multi-pattern search algorithm for a subset of the byte patterns.</summary>
 internal interface INeedleSearch
 {
-    /// <summary>Finds every one of them that stands in a text, forwards or backwards.</summary>
+    /// <summary>Adds every forward or reversed occurrence of a pattern to <c>matches</c>.</summary>
     void Search(ReadOnlySpan<byte> text, List<Match> matches);
 }

@@ -7,15 +7,15 @@ using System.Runtime.Intrinsics.X86;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>The letters of an encoding, to look for runs of them in texts where most runs are short: 64 letters are looked at at once.</summary>
+/// <summary>A set of ASCII characters, with a vectorized search for long runs of them.</summary>
 internal sealed class LetterSet
 {
     private const int Block = 64;
 
-    /// <summary>By the high half of a letter: a bit of its own. Letters above 0x7F are in no set.</summary>
+    /// <summary>Maps a byte's high nibble to a distinct bit, or to 0 for non-ASCII bytes.</summary>
     private static readonly Vector512<byte> Rows = Repeat(Vector128.Create((byte)1, 2, 4, 8, 16, 32, 64, 128, 0, 0, 0, 0, 0, 0, 0, 0));
 
-    /// <summary>By the low half of a letter: the bits of all high halves with which it is in the set.</summary>
+    /// <summary>Maps a low nibble to the bits of the high nibbles that form a set member with it.</summary>
     private readonly Vector512<byte> _columns;
 
     public LetterSet(SearchValues<byte> values)
@@ -29,8 +29,7 @@ internal sealed class LetterSet
 
     public SearchValues<byte> Values { get; }
 
-    /// <summary>Where the first run of so many letters begins, or a longer one; -1 if there is none.</summary>
-    /// <param name="text">The text.</param>
+    /// <summary>Returns the start of the first run of at least <c>length</c> set members, or -1.</summary>
     /// <param name="length">At most half a block.</param>
     public int IndexOfRun(ReadOnlySpan<byte> text, int length)
     {
@@ -50,7 +49,7 @@ internal sealed class LetterSet
         return Runs(Vector512.Create<byte>(rest), length) is not 0 and var last ? position + BitOperations.TrailingZeroCount(last) : -1;
     }
 
-    /// <summary>A bit for each place of a block where so many letters stand side by side.</summary>
+    /// <summary>Returns a bit mask of the positions where <c>length</c> consecutive set members start.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong Runs(Vector512<byte> block, int length)
     {
@@ -66,7 +65,7 @@ internal sealed class LetterSet
         return runs;
     }
 
-    /// <summary>Looks up each byte, which is less than 16, in a table that stands in every quarter.</summary>
+    /// <summary>Looks up each byte (0 to 15) in a table that is repeated in every 128-bit lane.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector512<byte> Shuffle(Vector512<byte> table, Vector512<byte> bytes) => Avx512BW.IsSupported
         ? Avx512BW.Shuffle(table, bytes)

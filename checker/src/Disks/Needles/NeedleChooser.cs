@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Chooses the part of each marker that is searched for. Markers of one run begin alike (a common tag, a key), and a part that many
-/// share would make the index walk through all of them at every hit; so each needle begins where its marker stops being like the others.
+/// Chooses each marker's search pattern, skipping prefixes that many markers share, since every hit on those would be
+/// compared with all of them.
 /// </summary>
 internal static class NeedleChooser
 {
@@ -13,7 +13,9 @@ internal static class NeedleChooser
     /// <summary>A part that at most this many markers share is rare enough.</summary>
     private const int Rare = 16;
 
-    /// <summary>Parts are counted by a part of their hash: one that shares its count with another may seem common, and then the next is as good.</summary>
+    /// <summary>
+    /// The number of hash bits used to count common substrings. A collision only moves a needle further along.
+    /// </summary>
     private const int CountBits = 22;
 
     /// <summary>One needle for each marker, in the same order. Markers shorter than the minimum must have been left out.</summary>

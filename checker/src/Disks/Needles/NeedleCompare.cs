@@ -1,17 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>Whether a needle stands where a part of it was seen.</summary>
+/// <summary>Verifies a candidate match by comparing the whole search pattern.</summary>
 internal static class NeedleCompare
 {
-    /// <param name="text">The text.</param>
-    /// <param name="first">Where its first byte would stand.</param>
-    /// <param name="bytes">The needle.</param>
     public static bool StandsAt(ReadOnlySpan<byte> text, int first, ReadOnlySpan<byte> bytes) =>
         first >= 0 && first <= text.Length - bytes.Length && text.Slice(first, bytes.Length).SequenceEqual(bytes);
 
-    /// <param name="text">The text.</param>
-    /// <param name="last">Where its first byte would stand, the others before it.</param>
-    /// <param name="bytes">The needle.</param>
+    /// <param name="last">The position of the needle's first byte, which comes last in the text.</param>
     public static bool StandsBackwardsAt(ReadOnlySpan<byte> text, int last, ReadOnlySpan<byte> bytes)
     {
         if (last >= text.Length || last + 1 - bytes.Length < 0)

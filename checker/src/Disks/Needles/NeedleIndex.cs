@@ -2,30 +2,33 @@ using System.Diagnostics;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>
-/// Finds any of millions of byte strings in a text, forwards and backwards. Texts and arbitrary bytes are searched for apart: the values of a run are
-/// text, which can stand in runs of text only, of which a sealed disk has hardly any, while its keys are not. Very many arbitrary strings are searched for
-/// around peaks, all others in strides.
-/// </summary>
+/// <summary>Searches data for millions of byte patterns (needles) at once, forwards and reversed.</summary>
+/// <remarks>
+/// Text needles are indexed separately, because they can occur only in text runs, which encrypted disks rarely have.
+/// Large sets of binary needles use <see cref="PeakIndex"/>; all others use <see cref="StrideIndex"/>.
+/// </remarks>
 internal sealed class NeedleIndex
 {
     /// <summary>
-    /// Shorter strings are not searched for: they prove nothing. Whole needles are compared, so random bytes match one of 2^22 needles of 16 bytes at a given
-    /// place, in one of two directions, with a chance of 2^23 / 2^128. A terabyte has 2^40 places and, counted generously, is looked at in 2^4 views: in
-    /// expectation 2^67 / 2^128 = 2^-61, some 4·10^-19, false alarms.
+    /// The minimum pattern length in bytes, which rules out chance matches. With 2^22 patterns, 2 directions, 2^40
+    /// positions and 2^4 decodings, a terabyte yields 2^67 / 2^128 = 2^-61 expected false positives.
     /// </summary>
     public const int MinimumNeedle = 16;
 
-    /// <summary>Longer strings are found by this many of their bytes.</summary>
+    /// <summary>The maximum pattern length in bytes. Longer values are searched for by a slice.</summary>
     public const int MaximumNeedle = 64;
 
-    /// <summary>More needles than this are refused.</summary>
     public const int MaximumNeedles = 1 << 22;
 
-    /// <summary>From so many arbitrary needles on an index of strides leaves the caches.</summary>
+    /// <summary>
+    /// The number of binary patterns from which <see cref="PeakIndex"/> is used, because a <see cref="StrideIndex"/>
+    /// would exceed the CPU caches.
+    /// </summary>
     public const int ManyNeedles = 1 << 14;
 
-    /// <summary>The shorter the shortest needle of an index, the slower it is: short needles are searched for apart.</summary>
+    /// <summary>
+    /// The length below which binary patterns get their own index, since the shortest pattern limits an index's speed.
+    /// </summary>
     private const int LongNeedle = 24;
 
     private readonly Needle[] _needles;
@@ -45,23 +48,23 @@ internal sealed class NeedleIndex
         AddOthers(Array.FindAll(all, needle => !IsText(needle) && Length(needle) < LongNeedle));
     }
 
-    /// <summary>How short a run of text, UTF-8 or UTF-16 may be that holds a needle, as it is or encoded.</summary>
+    /// <summary>The minimum length of a text run that can contain a pattern, raw or encoded.</summary>
     public int ShortestRun { get; }
 
-    /// <summary>How many bytes of its marker stand before this needle.</summary>
+    /// <summary>Returns a needle's byte offset within the value that it was cut from.</summary>
     public int Offset(int needle) => _needles[needle].Offset;
 
-    /// <summary>Finds every needle that stands in a text.</summary>
+    /// <summary>Searches for both the binary and the text patterns.</summary>
     public void Search(ReadOnlySpan<byte> text, List<Match> matches)
     {
         SearchOutsideRuns(text, matches);
         SearchRun(text, matches);
     }
 
-    /// <summary>Finds those that may stand outside runs of printable text.</summary>
+    /// <summary>Searches for the binary patterns, which may occur outside printable text.</summary>
     public void SearchOutsideRuns(ReadOnlySpan<byte> text, List<Match> matches) => Search(_others, text, matches);
 
-    /// <summary>Finds the others.</summary>
+    /// <summary>Searches a text run for the printable patterns.</summary>
     public void SearchRun(ReadOnlySpan<byte> run, List<Match> matches) => Search(_texts, run, matches);
 
     private static void Search(List<INeedleSearch> searches, ReadOnlySpan<byte> text, List<Match> matches)

@@ -6,12 +6,11 @@ using System.Runtime.Intrinsics.X86;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Finds values that are not all there: cut off, or cut in two by the header of a page, chunk or block. Eight bytes of a text are looked at in every nine, and every eight bytes of each value are
-/// entered, so any sixteen that stand together are found. Each hit is widened to what the value and the text have in common.
+/// Finds fragments of values that were truncated or split by a page or block header. It indexes every 8-byte substring
+/// and probes every ninth position, so it finds any 16 contiguous bytes.
 /// </summary>
 internal sealed class PartIndex
 {
-    /// <summary>Shorter parts are not searched for.</summary>
     public const int ShortestPart = NeedleIndex.MinimumNeedle;
 
     private const int GramSize = sizeof(ulong);
@@ -21,16 +20,15 @@ internal sealed class PartIndex
     private readonly IReadOnlyList<ReadOnlyMemory<byte>> _values;
     private readonly int[] _members;
 
-    /// <summary>The number of the first entry of each member; those of one value follow each other.</summary>
+    /// <summary>The first entry number of each indexed value. A value's entries are consecutive.</summary>
     private readonly int[] _firsts;
     private readonly GramTable _table;
 
-    /// <summary>If there are few entries: how they begin.</summary>
+    /// <summary>The two-byte prefix filter, or null if there are too many entries.</summary>
     private readonly Beginnings? _beginnings;
     private readonly ulong _neverSet;
 
-    /// <param name="values">All values.</param>
-    /// <param name="members">Which of them are searched for here; none is shorter than a part.</param>
+    /// <param name="members">The indexes of the values to search for, each at least <c>ShortestPart</c> long.</param>
     public PartIndex(IReadOnlyList<ReadOnlyMemory<byte>> values, IReadOnlyCollection<int> members)
     {
         _values = values;
@@ -53,11 +51,11 @@ internal sealed class PartIndex
         }
     }
 
-    /// <summary>How many entries an index of some values has.</summary>
+    /// <summary>Counts the 8-byte substrings that an index of the given values would hold.</summary>
     public static long Entries(IReadOnlyList<ReadOnlyMemory<byte>> values, IEnumerable<int> members) =>
         members.Sum(value => (long)Math.Max(0, values[value].Length - GramSize + 1));
 
-    /// <summary>Finds the parts that stand in a text, but not values that are all there.</summary>
+    /// <summary>Finds fragments of the indexed values, ignoring complete occurrences.</summary>
     public void Search(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
         if (_beginnings is not null)
@@ -83,7 +81,7 @@ internal sealed class PartIndex
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private unsafe void SearchMany(ReadOnlySpan<byte> text, List<PartMatch> matches)
     {
-        // The filter may be larger than the caches: many places are asked for before the first is answered, so that they overlap.
+        // Prefetch in batches, since the filter may exceed the caches.
         var hashes = stackalloc ulong[Batch];
         var places = stackalloc int[Batch];
         var shift = _table.FilterShift;
@@ -120,8 +118,11 @@ internal sealed class PartIndex
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong Hash(ulong gram) => (gram ^ (gram >> 32)) * 0x9E3779B97F4A7C15;
 
-    /// <summary>Several values may have these bytes in common. Then the one counts of which most is there; if that is no one's more than another's, it tells nothing.</summary>
-    /// <returns>Where to go on.</returns>
+    /// <summary>
+    /// Extends a hash hit to the longest matching fragment, and records it if it looks random and identifies a single
+    /// value.
+    /// </summary>
+    /// <returns>The position at which to continue.</returns>
     private int Look(ReadOnlySpan<byte> text, int position, ulong hash, List<PartMatch> matches)
     {
         var longest = default(PartMatch);

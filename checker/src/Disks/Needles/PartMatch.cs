@@ -1,8 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>A part of a value found in a text.</summary>
-/// <param name="Value">Which value.</param>
+/// <param name="Value">The value's index.</param>
 /// <param name="Start">Where in the value the part begins.</param>
-/// <param name="Position">Where in the text it stands.</param>
-/// <param name="Length">How many bytes it has.</param>
+/// <param name="Position">Its offset in the text.</param>
 internal readonly record struct PartMatch(int Value, int Start, int Position, int Length);

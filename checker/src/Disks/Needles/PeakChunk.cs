@@ -12,7 +12,7 @@ internal readonly unsafe ref struct PeakChunk
     /// <summary>The most positions in one chunk.</summary>
     public const int Size = 2048;
 
-    /// <summary>The memory that it needs.</summary>
+    /// <summary>The required scratch buffer size in bytes.</summary>
     public const int Room = Size + (2 * Halo) + PeakFinder.Block;
 
     /// <summary>How far the windows of a chunk reach beyond it, both sides together.</summary>
@@ -22,7 +22,6 @@ internal readonly unsafe ref struct PeakChunk
     private readonly int _window;
 
     /// <param name="memory"><see cref="Room"/> bytes; they need not be cleared.</param>
-    /// <param name="window">The size of a window.</param>
     public PeakChunk(byte* memory, int window)
     {
         _buffer = memory + (-(nint)memory & (PeakFinder.Block - 1));

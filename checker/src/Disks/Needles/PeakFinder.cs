@@ -7,26 +7,25 @@ using System.Runtime.Intrinsics.X86;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Finds the peaks of a text: the bytes that are as large as the largest in some window that they stand in. A byte is one if it equals the smallest of the
-/// largest bytes of all windows that it stands in. Both come about by doubling: a window of two from two bytes, one of four from two of two, and so on.
+/// Finds the bytes that are the maximum of some sliding window (peaks). A byte is a peak if it equals the smallest
+/// maximum of all windows that contain it, which is computed with SIMD.
 /// </summary>
 internal sealed class PeakFinder
 {
-    /// <summary>How many bytes are looked at at once.</summary>
+    /// <summary>The number of bytes processed per vector step.</summary>
     public const int Block = 64;
 
     public const int ShortestWindow = 8;
     public const int LongestWindow = 32;
 
-    /// <summary>Each doubling or widening needs the block behind the one that it completes.</summary>
+    /// <summary>The pipeline latency in blocks: each of the ten min/max stages needs one block of lookahead.</summary>
     private const int Delay = 10;
 
     private readonly int _margin;
     private readonly int _window;
     private readonly byte _lowest;
 
-    /// <param name="margin">So many bytes at either end of a text are not looked at.</param>
-    /// <param name="window">The size of a window.</param>
+    /// <param name="margin">The number of bytes skipped at each end.</param>
     /// <param name="lowest">Smaller bytes are not looked for.</param>
     public PeakFinder(int margin, int window, byte lowest)
     {
@@ -36,9 +35,10 @@ internal sealed class PeakFinder
         _lowest = lowest;
     }
 
-    /// <summary>Finds more peaks. The first and last positions of a text are all taken for peaks.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="walk">How far the walk came; a new one begins at the beginning.</param>
+    /// <summary>
+    /// Finds the next batch of sliding-window maxima. All positions near either end of the text are included.
+    /// </summary>
+    /// <param name="walk">The scan state; <c>default</c> to start.</param>
     /// <param name="positions">Where the peaks are written, as long as there is room for a block.</param>
     /// <returns>How many there are; 0 at the end of the text.</returns>
     public unsafe int Find(ReadOnlySpan<byte> text, ref PeakWalk walk, Span<int> positions)
@@ -52,7 +52,7 @@ internal sealed class PeakFinder
         }
     }
 
-    /// <summary>For processors that cannot shift bytes across two vectors: each widening is one pass over a chunk.</summary>
+    /// <summary>Finds window maxima in several passes per chunk, for processors without AVX-512 VBMI2.</summary>
     [SkipLocalsInit]
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private unsafe int FindInChunks(byte* text, int length, ref PeakWalk walk, int* positions, int most)
@@ -87,7 +87,10 @@ internal sealed class PeakFinder
         return Vector256.Equals(own, Vector256.Max(own, Vector256.Max(Vector256.Load(smallest), lowest))).ExtractMostSignificantBits();
     }
 
-    /// <summary>Writes eight positions whether there are as many or not, because their number cannot be predicted.</summary>
+    /// <summary>
+    /// Writes the positions of the set bits and returns their count. Writes eight at a time to avoid unpredictable
+    /// branches.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe int Write(ulong bits, int position, int* target)
     {
@@ -131,7 +134,7 @@ internal sealed class PeakFinder
         var position = ((walk.Step - Delay) * Block) + _window - 1;
         for (; count < most && position + Block <= end; position += Block)
         {
-            // What is behind the last whole block counts as zeros, which only make more peaks.
+            // Treat bytes after the last whole block as zeros, which can only add peaks.
             var block = walk.Step++ * Block;
             var bytes = block + Block <= length ? Vector512.Load(text + block) : Vector512<byte>.Zero;
             var two = Vector512.Max(max1, Behind(max1, bytes, by1));
@@ -164,7 +167,9 @@ internal sealed class PeakFinder
         return count;
     }
 
-    /// <summary>What stands before the end of the first window.</summary>
+    /// <summary>
+    /// Emits every position before the end of the first window as a candidate, and returns their count.
+    /// </summary>
     private unsafe int Begin(ref PeakWalk walk, int length, int* positions)
     {
         var count = 0;
@@ -175,12 +180,12 @@ internal sealed class PeakFinder
 
     private static Vector512<byte> By(int distance) => Vector512.CreateSequence((byte)distance, (byte)1);
 
-    /// <summary>The bytes that stand in two blocks so much behind those of the first.</summary>
+    /// <summary>Extracts a shifted 64-byte window from two consecutive blocks.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector512<byte> Behind(Vector512<byte> first, Vector512<byte> second, Vector512<byte> by) =>
         Avx512Vbmi.PermuteVar64x8x2(first, by, second);
 
-    /// <summary>Writes where the peaks are, mostly without a branch: how many there are is what nothing can predict.</summary>
+    /// <summary>Writes the positions selected by a mask and returns their count, mostly without branches.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe int Write(Vector512<byte> peaks, int position, int* target)
     {

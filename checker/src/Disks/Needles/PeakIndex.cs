@@ -5,11 +5,13 @@ using System.Runtime.Intrinsics.X86;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Finds a great many needles with one entry for each. A peak is a byte that is the largest, or one of the largest, in some window; each needle is entered
-/// with its largest byte and three bytes on either side of it, and a text is probed around each of its peaks, which vector instructions find: one byte
-/// in twelve if it is random and windows have 26. So the index is a twenty-fifth of one of strides and stays in the caches. Both sides enter the
-/// hash alike, which is what finds reversed needles for free.
+/// A multi-pattern index with one entry per pattern: the hash of the seven bytes around its largest byte (peak). The
+/// text is probed only at sliding-window maxima.
 /// </summary>
+/// <remarks>
+/// With 26-byte windows, one random byte in twelve is a peak. The index is 1/25 the size of a <see cref="StrideIndex"/>
+/// and stays in cache. The hash is symmetric, so it also finds reversed patterns.
+/// </remarks>
 internal sealed class PeakIndex : INeedleSearch
 {
     /// <summary>How many bytes on either side of a peak enter its hash.</summary>
@@ -17,7 +19,7 @@ internal sealed class PeakIndex : INeedleSearch
 
     private const int Batch = 2048;
 
-    /// <summary>So many needles with the same peak make it worth looking for another.</summary>
+    /// <summary>The number of patterns sharing a hash at which another anchor byte is tried.</summary>
     private const int Crowd = 16;
 
     private const int Room = Batch + PeakFinder.Block;
@@ -28,8 +30,7 @@ internal sealed class PeakIndex : INeedleSearch
     private readonly GramTable _table;
     private readonly PeakFinder _finder;
 
-    /// <param name="needles">All needles.</param>
-    /// <param name="members">Which of them are searched for here.</param>
+    /// <param name="members">The indexes of the needles to search for.</param>
     public PeakIndex(Needle[] needles, int[] members)
     {
         _needles = needles;
@@ -54,10 +55,12 @@ internal sealed class PeakIndex : INeedleSearch
         _finder = new PeakFinder(Side, window, lowest);
     }
 
-    /// <summary>How many needles could only be entered where very many others are: all of these are compared wherever their common part stands.</summary>
+    /// <summary>
+    /// The number of patterns that had to be added to an overfull hash bucket, which slows the search.
+    /// </summary>
     public int Crowded { get; }
 
-    /// <summary>How many slots of the table were looked at to enter all needles.</summary>
+    /// <summary>The number of hash table slots probed while building the index.</summary>
     public long Steps => _table.Steps;
 
     [SkipLocalsInit]
@@ -74,7 +77,7 @@ internal sealed class PeakIndex : INeedleSearch
         }
     }
 
-    /// <summary>All are asked for before the first is answered, so that the answers overlap.</summary>
+    /// <summary>Checks a batch of candidate positions, prefetching all their filter words first.</summary>
     [SkipLocalsInit]
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private unsafe void Probe(ReadOnlySpan<byte> text, byte* start, int* positions, int count, List<Match> matches)
@@ -101,7 +104,9 @@ internal sealed class PeakIndex : INeedleSearch
         }
     }
 
-    /// <summary>The largest byte, or where too many needles have the same one, as those with a long common part do, the largest of a window where few do.</summary>
+    /// <summary>
+    /// Chooses a pattern's anchor: its largest byte or, if too many patterns share that hash, another window's maximum.
+    /// </summary>
     private int Choose(ReadOnlySpan<byte> needle, int window)
     {
         var largest = Peak(needle, Side, needle.Length - Side);
@@ -141,7 +146,9 @@ internal sealed class PeakIndex : INeedleSearch
         }
     }
 
-    /// <summary>Of a peak and the three bytes before and behind it, the same if they are mirrored; without a branch, which nothing could predict.</summary>
+    /// <summary>
+    /// Hashes the seven bytes centered on a peak. The hash is branch-free and equal for the reversed bytes.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe ulong Hash(byte* peak)
     {

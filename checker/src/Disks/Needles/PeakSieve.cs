@@ -5,8 +5,8 @@ using System.Runtime.CompilerServices;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Drops most of the peaks that no needle has, before a table is asked: one bit for each few entries, so that a million of them fit into a processor's
-/// own cache, and no branch, which nothing could predict.
+/// A branch-free bitmap filter that rejects most candidate positions before the hash table lookup. At a few bits per
+/// entry, a million entries fit in a core's cache.
 /// </summary>
 internal sealed class PeakSieve
 {
@@ -25,7 +25,9 @@ internal sealed class PeakSieve
         _shift = 32 - BitOperations.Log2(bits);
     }
 
-    /// <summary>Enters a needle by its peak, which has <see cref="PeakIndex.Side"/> bytes on either side.</summary>
+    /// <summary>
+    /// Adds a pattern by the hash of its anchor byte and the <see cref="PeakIndex.Side"/> bytes on each side.
+    /// </summary>
     public unsafe void Add(ReadOnlySpan<byte> needle, int peak)
     {
         fixed (byte* start = needle)
@@ -35,10 +37,7 @@ internal sealed class PeakSieve
         }
     }
 
-    /// <summary>Keeps the peaks that a needle may have.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="positions">Where its peaks are; those kept are moved to the front.</param>
-    /// <returns>How many are kept.</returns>
+    /// <summary>Moves the candidate positions that pass the filter to the front, and returns their count.</summary>
     public unsafe int Sift(ReadOnlySpan<byte> text, Span<int> positions)
     {
         fixed (byte* start = text)
@@ -69,11 +68,10 @@ internal sealed class PeakSieve
         return (int)(kept - positions);
     }
 
-    /// <summary>1 or 0.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe uint Holds(uint* words, uint bit) => (words[bit / WordBits] >> (int)bit) & 1;
 
-    /// <summary>The same for a peak and its mirror image.</summary>
+    /// <summary>Hashes the bytes around a peak to a bit index, which is equal for the reversed bytes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static unsafe uint Bit(byte* peak, int shift)
     {

@@ -2,7 +2,9 @@ using System.Runtime.Intrinsics;
 
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>How far a <see cref="PeakFinder"/> came in a text: what it carries from one block to the next, once for each time it doubles or widens a window.</summary>
+/// <summary>
+/// The resumable state of a <see cref="PeakFinder"/> scan: its position and the last block of each min/max stage.
+/// </summary>
 internal struct PeakWalk
 {
     /// <summary>The first position that was not looked at.</summary>

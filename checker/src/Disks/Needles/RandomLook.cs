@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Whether a few bytes look as if drawn at random, as values of tests, keys, digests and everything sealed do, also in base64 or hexadecimal; and not like words, names, times or numbers that
-/// programs write of themselves. Such bytes are not found twice by accident.
+/// A heuristic that distinguishes random bytes, also in base64 or hexadecimal, from words, names, timestamps and
+/// counters.
 /// </summary>
 internal static class RandomLook
 {
     public const int Shortest = 16;
 
-    /// <summary>Of more bytes the first decide.</summary>
+    /// <summary>The number of leading bytes that are examined.</summary>
     public const int Longest = 64;
 
     public static bool Has(ReadOnlySpan<byte> bytes)
@@ -19,7 +19,10 @@ internal static class RandomLook
         return bytes.ContainsAnyExcept(Alphabets.PlainText) ? IsRandomBytes(bytes) : IsRandomText(bytes);
     }
 
-    /// <summary>Random bytes are nearly all different, and some are above 0x7F; in records with lengths, zeros and counts they are not.</summary>
+    /// <summary>
+    /// Checks whether at least three quarters of the bytes are distinct and one is above 0x7F, which is rare in
+    /// structured records.
+    /// </summary>
     private static bool IsRandomBytes(ReadOnlySpan<byte> bytes)
     {
         Span<bool> seen = stackalloc bool[256];
@@ -34,7 +37,10 @@ internal static class RandomLook
         return different * 4 >= bytes.Length * 3 && bytes.ContainsAnyInRange((byte)0x80, byte.MaxValue);
     }
 
-    /// <summary>In random letters and digits kinds change two times of three from one to the next, or one of two in hexadecimal; in words, names and times hardly ever.</summary>
+    /// <summary>
+    /// Checks whether text switches between lowercase, uppercase and digits at a quarter of its positions or more.
+    /// Random text does so at half to two thirds.
+    /// </summary>
     private static bool IsRandomText(ReadOnlySpan<byte> text)
     {
         var changes = 0;

@@ -1,14 +1,13 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>Finds runs of some letters that are no shorter than wanted, one after the other.</summary>
+/// <summary>Enumerates the runs of an alphabet's characters that have a minimum length.</summary>
 internal ref struct RunWalk(ReadOnlySpan<byte> text, LetterSet letters, int shortest)
 {
     private readonly ReadOnlySpan<byte> _text = text;
 
-    /// <summary>Where the run begins.</summary>
     public int Start { get; private set; }
 
-    /// <summary>The place behind it.</summary>
+    /// <summary>The exclusive end of the current run.</summary>
     public int End { get; private set; }
 
     /// <summary>Goes on to the next run; false when there is none.</summary>

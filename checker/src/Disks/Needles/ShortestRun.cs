@@ -4,17 +4,16 @@ using System.Runtime.CompilerServices;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// How short the run of text, UTF-8 or UTF-16 may be that some encoding makes of a needle. Text stands for itself. What is no text is shortest in base64, or as
-/// UTF-8, where each byte from 0x80 on takes two.
+/// Computes the shortest length that a search pattern can have as text: raw, in base64, as UTF-8, or compressed.
 /// </summary>
 internal static class ShortestRun
 {
-    /// <summary>
-    /// From so many different bytes on compressed and then encoded forms are longer than the plain one in base64: their literals alone take as many bits.
-    /// </summary>
+    /// <summary>The number of distinct bytes from which compression cannot shorten a pattern's encoded form.</summary>
     private const int ManyDifferent = 24;
 
-    /// <summary>The length in bytes, at least <see cref="NeedleIndex.MinimumNeedle"/>.</summary>
+    /// <summary>
+    /// Returns a pattern's shortest encoded length in bytes, at least <see cref="NeedleIndex.MinimumNeedle"/>.
+    /// </summary>
     public static int Of(ReadOnlySpan<byte> needle)
     {
         var seen = default(Seen);
@@ -30,7 +29,7 @@ internal static class ShortestRun
         return seen.Count >= ManyDifferent ? shortest : Math.Max(NeedleIndex.MinimumNeedle, Math.Min(shortest, CompressedLength(needle)));
     }
 
-    /// <summary>As a zlib stream, which is shorter than a gzip stream.</summary>
+    /// <summary>Returns the pattern's length after zlib compression, which has less overhead than gzip.</summary>
     private static int CompressedLength(ReadOnlySpan<byte> needle)
     {
         using var compressed = new MemoryStream();

@@ -6,9 +6,9 @@ using System.Runtime.Intrinsics.X86;
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
 /// <summary>
-/// Looks at eight bytes of a text in every <see cref="Stride"/>. Each needle enters the index with the eight bytes at its first
-/// <see cref="Stride"/> offsets, so wherever it stands one of them falls on a probed position. Eight bytes and their mirror image share
-/// an entry, which is what finds reversed needles for free.
+/// A multi-pattern index that probes eight bytes at every <see cref="Stride"/>-th position. Each pattern is indexed at
+/// its first <see cref="Stride"/> offsets, so one always aligns with a probe. A symmetric hash also finds reversed
+/// patterns.
 /// </summary>
 internal sealed class StrideIndex : INeedleSearch
 {
@@ -16,23 +16,22 @@ internal sealed class StrideIndex : INeedleSearch
     private const int MaximumStride = 32;
     private const int OffsetBits = 5;
 
-    /// <summary>More entries than this would take too much memory; the stride gets shorter instead.</summary>
+    /// <summary>The target maximum of index entries. The stride is shortened to stay within it.</summary>
     private const int EntryBudget = 1 << 22;
 
-    /// <summary>So many places are asked for in the filter before the first is answered, so that they overlap: it may be larger than the caches.</summary>
+    /// <summary>The number of filter lookups prefetched together, to hide cache misses.</summary>
     private const int Batch = 32;
 
     private readonly Needle[] _needles;
     private readonly GramTable _table;
 
-    /// <summary>If there are few entries: how they begin, as they are and mirrored.</summary>
+    /// <summary>The filter of two-byte prefixes, forward and reversed, or null if there are too many entries.</summary>
     private readonly Beginnings? _beginnings;
 
-    /// <summary>Bits that are zero in every byte of every needle, in each of eight bytes: text that has one of them holds no needle.</summary>
+    /// <summary>A mask of the bits that no pattern byte has. Eight bytes with any of them set cannot match.</summary>
     private readonly ulong _neverSet;
 
-    /// <param name="needles">All needles.</param>
-    /// <param name="members">Which of them are searched for here.</param>
+    /// <param name="members">The indexes of the needles to search for.</param>
     public StrideIndex(Needle[] needles, int[] members)
     {
         _needles = needles;
@@ -47,13 +46,13 @@ internal sealed class StrideIndex : INeedleSearch
         }
     }
 
-    /// <summary>Every how many bytes a text is probed.</summary>
+    /// <summary>The distance between probed positions, in bytes.</summary>
     public int Stride { get; }
 
-    /// <summary>How many slots of the table were looked at to enter all needles.</summary>
+    /// <summary>The number of hash table slots probed while building the index.</summary>
     public long Steps => _table.Steps;
 
-    /// <summary>Every how many bytes eight bytes must be looked at to see any text as long as the shortest of these needles.</summary>
+    /// <summary>Returns the largest probe distance that cannot miss the shortest of the given patterns.</summary>
     public static int LongestStride(Needle[] needles, int[] members)
     {
         var shortest = NeedleIndex.MaximumNeedle;
@@ -72,7 +71,7 @@ internal sealed class StrideIndex : INeedleSearch
             SearchAll(text, matches);
     }
 
-    /// <summary>Most of a sealed disk is ruled out by one test before any memory is touched.</summary>
+    /// <summary>Searches with a bit mask prefilter, which rejects most ciphertext without a table lookup.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private unsafe void SearchSelected(ReadOnlySpan<byte> text, List<Match> matches)
     {
@@ -181,7 +180,7 @@ internal sealed class StrideIndex : INeedleSearch
 
     private ulong Gram(int needle, int offset) => BinaryPrimitives.ReadUInt64LittleEndian(_needles[needle].Bytes.Span[offset..]);
 
-    /// <summary>The same for eight bytes and their mirror image, without a branch, which nothing could predict.</summary>
+    /// <summary>Hashes eight bytes. The hash is branch-free and equal for the reversed bytes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong Hash(ulong gram)
     {

@@ -1,9 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Disks.Needles;
 
-/// <summary>Bits that no byte of some strings has: eight bytes of a text with one of them belong to none of those strings. Text has no byte above 0x7F, and hardly any eight random bytes are like that.</summary>
+/// <summary>
+/// Computes the bits that no byte of any pattern has, as a search prefilter. For ASCII patterns, the high bit rejects
+/// almost all random data.
+/// </summary>
 internal static class UnusedBits
 {
-    /// <summary>The bits, in each of eight bytes.</summary>
+    /// <summary>
+    /// Returns the bits that are zero in every input byte, repeated in all eight bytes of the result.
+    /// </summary>
     public static ulong Of(IEnumerable<ReadOnlyMemory<byte>> strings)
     {
         byte used = 0;

@@ -3,20 +3,25 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Write counts of one node, epoch and key in the order of the log: they rise. Proposals that are sealed at the same time may be appended
-/// in another order, so a count may fall behind by as many as can be on their way.
+/// Checks that nonce counters increase in log order for each node, epoch and key, allowing for reordered concurrent
+/// proposals.
 /// </summary>
-/// <param name="inFlight">By how many; 0 where counts are taken and written by one thread.</param>
+/// <param name="inFlight">The tolerated decrease; 0 for a single-threaded writer.</param>
 internal sealed class CounterWatch(ulong inFlight = CounterWatch.InFlight)
 {
-    /// <summary>More proposals than this are not on their way at once: on real disks counts fell by 512 at most.</summary>
+    /// <summary>
+    /// The default tolerance for nonce counters that appear out of order. The largest decrease seen on real disks was
+    /// 512.
+    /// </summary>
     public const ulong InFlight = 1_024;
 
     private readonly Dictionary<(uint KeyId, ushort Node, ushort Epoch), ulong> _highest = [];
 
     private readonly Dictionary<(uint KeyId, ushort Node), ushort> _epochs = [];
 
-    /// <summary>The epoch that a writer was in before, if this is an earlier one: a process never goes back to the epoch of one before it.</summary>
+    /// <summary>
+    /// Records a nonce's epoch. Returns the writer's highest epoch so far if this one is lower, otherwise null.
+    /// </summary>
     public ushort? WentBack(uint keyId, Nonce nonce)
     {
         var before = _epochs.GetValueOrDefault((keyId, nonce.Node));
@@ -24,7 +29,10 @@ internal sealed class CounterWatch(ulong inFlight = CounterWatch.InFlight)
         return nonce.Epoch < before ? before : null;
     }
 
-    /// <summary>The highest count so far, if this one fell too far behind it.</summary>
+    /// <summary>
+    /// Records a nonce's counter. Returns the highest counter so far if this one is lower by more than the tolerance,
+    /// otherwise null.
+    /// </summary>
     public ulong? Fell(uint keyId, Nonce nonce)
     {
         var writer = (keyId, nonce.Node, nonce.Epoch);

@@ -12,13 +12,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// K3 (spec §14.0): no nonce was used twice under one key, on any disk at any capture, except for copies of the same row; each names a
-/// registered writer and an epoch that it registered; a node seals what it applies with nonces of its own.
+/// Checks across all captures that no nonce is reused under a key (except in copies of a row), that each names a
+/// registered writer and epoch, and that nodes encrypt applied rows with their own nonces (K3, spec §14.0).
 /// </summary>
-/// <param name="most">How many nonces are kept to compare them; more leave a doubt.</param>
+/// <param name="most">The maximum number of nonces compared. Exceeding it makes the result inconclusive.</param>
 public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcurrentChecker
 {
-    /// <summary>So many rows that a node applied and did not seal itself are no accident.</summary>
+    /// <summary>
+    /// The number of rows with other nodes' nonces from which a node is reported for sharing ciphertext.
+    /// </summary>
     private const int ManyForeignRows = 20;
 
     public string Name => "nonces";
@@ -164,8 +166,9 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
     }
 
     /// <summary>
-    /// A replica seals what it applies before its registration has come through the log (spec §5.6), and when the key is rotated in between,
-    /// or the node stops, it never does. Then the node's own sidecar must have that epoch. Proposals wait for the registration.
+    /// Checks whether an unregistered epoch is legitimate: a replica may encrypt rows, but not proposals, before its
+    /// registration commits (spec §5.6), and a rotation or stop can prevent that commit. Its sidecar must have the
+    /// epoch.
     /// </summary>
     private static bool MaySealUnregistered((uint KeyId, ushort Node, ushort Epoch) writer, DiskKeys keys) =>
         keys.Ring.Find(writer.KeyId) is { Purpose: KeyPurpose.Storage } && keys.EpochOf(writer.Node, writer.KeyId) >= writer.Epoch;

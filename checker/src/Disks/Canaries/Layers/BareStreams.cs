@@ -3,14 +3,16 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Packings without a mark that can be looked for everywhere: they are tried where a file, or what was unpacked, begins.</summary>
+/// <summary>
+/// Detects compression formats that cannot be searched for at every offset. They are tried only at the start of a file
+/// or of decompressed data.
+/// </summary>
 internal static class BareStreams
 {
-    /// <summary>Longer blocks are not unpacked: those who write them cut what they pack into smaller ones.</summary>
+    /// <summary>The largest raw Snappy block to decompress, in bytes. Writers normally use smaller blocks.</summary>
     private const int MaximumBlock = 8 << 20;
 
     /// <param name="text">The beginning of a file or stream.</param>
-    /// <param name="name">The file's name.</param>
     public static List<Packing> Of(ReadOnlySpan<byte> text, string name)
     {
         var found = new List<Packing>();
@@ -27,7 +29,7 @@ internal static class BareStreams
         return found;
     }
 
-    /// <summary>A block says how long it is; it has no other beginning than a literal, and ends with its stream.</summary>
+    /// <summary>Decompresses a stream as one raw Snappy block. Returns null if it is invalid.</summary>
     public static MemoryStream? UnpackSnappy(Stream packed)
     {
         using var bytes = new MemoryStream();

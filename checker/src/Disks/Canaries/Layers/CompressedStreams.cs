@@ -6,23 +6,30 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Finds where a packed stream may begin whose packing has a mark. One look at each byte serves all of them.</summary>
+/// <summary>
+/// Finds possible starts of compressed streams by their magic numbers, for all formats in one vectorized pass.
+/// </summary>
 internal static class CompressedStreams
 {
     private const byte Zlib = 0x78;
     private const byte GzipReservedFlags = 0xE0;
 
     /// <summary>
-    /// Two neighbours of each mark that tell it from the others, by the low half of the second: the second of them. Other halves have a byte here that does not end so.
+    /// The second byte of a distinctive byte pair from each magic number, indexed by its low nibble. Unused slots hold
+    /// a byte that cannot match.
     /// </summary>
     private static readonly Vector128<byte> SecondByLowHalf =
         Vector128.Create((byte)0xFF, 0x01, 0x22, 0x03, 0xFF, 0xB5, 0x06, 0x37, 0xFF, 0x59, 0xDA, 0x8B, 0x9C, 0xFF, 0x5E, 0x00);
 
-    /// <summary>The same: the first of them.</summary>
+    /// <summary>
+    /// The first byte of each magic number's distinctive pair, indexed by the low nibble of the second.
+    /// </summary>
     private static readonly Vector128<byte> FirstByLowHalf =
         Vector128.Create((byte)0x00, Zlib, 0x04, (byte)'K', 0x00, 0x28, 0xFF, 0xFD, 0x00, (byte)'A', Zlib, 0x1F, Zlib, 0x00, Zlib, 0x00);
 
-    /// <summary>By the same half: the packing, its whole mark, and where in it the two neighbours stand.</summary>
+    /// <summary>
+    /// The format, full magic number and offset of the distinctive byte pair, indexed like <c>SecondByLowHalf</c>.
+    /// </summary>
     private static readonly (Packing? Packing, byte[] Mark, int At)[] Marks =
     [
         default, (Packing.Zlib, [Zlib, 0x01], 0), (Packing.Lz4, [0x04, 0x22, 0x4D, 0x18], 0), (Packing.Zip, [.. "PK"u8, 3, 4], 1), default, (Packing.Zstandard, [0x28, 0xB5, 0x2F, 0xFD], 0),
@@ -30,7 +37,7 @@ internal static class CompressedStreams
         (Packing.Zlib, [Zlib, 0xDA], 0), (Packing.Gzip, [0x1F, 0x8B, 0x08], 0), (Packing.Zlib, [Zlib, 0x9C], 0), default, (Packing.Zlib, [Zlib, 0x5E], 0), default,
     ];
 
-    /// <summary>Finds plausible headers, each with what it is the header of.</summary>
+    /// <summary>Adds the offset and format of every plausible compression header to <c>found</c>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Find(ReadOnlySpan<byte> text, List<(int Offset, Packing Packing)> found)
     {
@@ -60,7 +67,7 @@ internal static class CompressedStreams
     private static void Check(ReadOnlySpan<byte> text, int position, List<(int Offset, Packing Packing)> found)
     {
         var (packing, mark, at) = Marks[text[position + 1] & 0x0F];
-        // The mark of bzip2 is that of its first block, behind "BZh" and a digit.
+        // bzip2 is found by the magic of its first block, which follows "BZh" and a digit.
         var offset = position - at - (packing == Packing.Bzip2 ? 4 : 0);
         if (packing is null || offset < 0 || text.Length - offset < packing.HeaderSize || !text[(position - at)..].StartsWith(mark))
             return;

@@ -1,33 +1,35 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// The compressed streams in encoded text, such as base64, that ran out of input in one piece of a file. The piece may
-/// have cut them off, so a longer piece is decoded again for them. A stream is recognized by its first bytes.
+/// Tracks compressed streams in encoded text, such as base64, that were cut off by the end of a read buffer, so that
+/// they can be retried with a longer buffer. Streams are identified by their first bytes.
 /// </summary>
 internal sealed class CutStreams
 {
-    /// <summary>No longer piece is decoded.</summary>
+    /// <summary>The maximum buffer length for a retry, in bytes.</summary>
     public const int LongestPiece = 128 << 20;
 
-    /// <summary>A shorter stream lies within the overlap, where the next piece finds it again.</summary>
+    /// <summary>
+    /// The minimum length of a stream to retry. Shorter ones lie in the overlap with the next buffer and are found
+    /// there.
+    /// </summary>
     private const int Shortest = 256;
 
     private const int LongestHead = 4096;
 
-    /// <summary>The last bytes of a decoded view may be padding.</summary>
+    /// <summary>The number of trailing bytes ignored when identifying a stream, because they may be padding.</summary>
     private const int Padding = 16;
 
     private List<(byte[] Head, int Length)> _cut = [];
     private List<(byte[] Head, int Length)>? _retried;
 
-    /// <summary>Starts a new piece.</summary>
     public void Reset()
     {
         _cut.Clear();
         _retried = null;
     }
 
-    /// <summary>Starts a longer version of the same piece; false if no stream needs one.</summary>
+    /// <summary>Starts a retry with a longer buffer. Returns false if no stream was truncated.</summary>
     public bool Retry()
     {
         if (_cut.Count == 0)
@@ -36,7 +38,10 @@ internal sealed class CutStreams
         return true;
     }
 
-    /// <summary>Whether a stream is to be unpacked: in a longer piece, only one that was cut and has grown.</summary>
+    /// <summary>
+    /// Checks whether to decompress a stream: always on the first pass, and on a retry only if it was truncated and is
+    /// now longer.
+    /// </summary>
     public bool Wants(ReadOnlySpan<byte> packed)
     {
         foreach (var (head, length) in _retried ?? [])
@@ -48,7 +53,7 @@ internal sealed class CutStreams
         return _retried is null;
     }
 
-    /// <summary>Notes a stream whose decompressor asked for more than there was.</summary>
+    /// <summary>Records a stream whose decompressor ran out of input.</summary>
     public void Add(ReadOnlySpan<byte> packed)
     {
         if (packed.Length >= Shortest)

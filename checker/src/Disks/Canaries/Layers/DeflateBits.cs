@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>The bits of a deflate stream, lowest first; zeros behind the end.</summary>
+/// <summary>Reads the bits of a deflate stream, least significant first. Reads past the end return zeros.</summary>
 internal ref struct DeflateBits(ReadOnlySpan<byte> bytes)
 {
     private readonly ReadOnlySpan<byte> _bytes = bytes;
@@ -19,7 +19,7 @@ internal ref struct DeflateBits(ReadOnlySpan<byte> bytes)
         return value;
     }
 
-    /// <summary>The same, but they stay.</summary>
+    /// <summary>Returns the next bits, at most 16, without consuming them.</summary>
     public readonly int Peek(int count)
     {
         var at = (int)Math.Min(_position >> 3, _bytes.Length);
@@ -31,7 +31,7 @@ internal ref struct DeflateBits(ReadOnlySpan<byte> bytes)
 
     public void SkipToByte() => _position = (_position + 7) & ~7L;
 
-    /// <summary>A code of a Huffman tree begins with its highest bit.</summary>
+    /// <summary>Reads bits most significant first, the order in which Huffman codes are stored.</summary>
     public int TakeReversed(int count)
     {
         var value = 0;

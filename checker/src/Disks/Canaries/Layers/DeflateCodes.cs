@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>The codes that a dynamic block of a deflate stream brings along (RFC 1951 §3.2.7): their lengths, themselves coded, must fill the space of codes.</summary>
+/// <summary>Validates the Huffman code lengths in the header of a dynamic deflate block (RFC 1951 §3.2.7).</summary>
 internal static class DeflateCodes
 {
     private const int LengthCodes = 19;
@@ -12,7 +12,9 @@ internal static class DeflateCodes
 
     private static ReadOnlySpan<byte> Order => [16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15];
 
-    /// <summary>Whether the codes are legal, as far as there are bytes.</summary>
+    /// <summary>
+    /// Checks whether a block header describes complete Huffman codes. Truncated input counts as valid.
+    /// </summary>
     public static bool LookLegal(scoped ref DeflateBits bits)
     {
         var literals = 257 + bits.Take(5);
@@ -66,7 +68,7 @@ internal static class DeflateCodes
         return true;
     }
 
-    /// <summary>Which symbol the next seven bits begin with.</summary>
+    /// <summary>Builds the Huffman lookup table that maps the next seven bits to a symbol.</summary>
     private static void FillTable(ReadOnlySpan<byte> lengthCodes, Span<byte> symbols)
     {
         var code = 0;
@@ -86,14 +88,19 @@ internal static class DeflateCodes
         }
     }
 
-    /// <summary>One code of one bit, or none, may leave space; else the codes fill it.</summary>
+    /// <summary>
+    /// Checks whether the code lengths form a complete Huffman code. An empty code or a single one-bit code is also
+    /// accepted.
+    /// </summary>
     private static bool IsComplete(ReadOnlySpan<byte> lengths)
     {
         var left = Left(lengths);
         return left == 0 || (left > 0 && !lengths.ContainsAnyExceptInRange((byte)0, (byte)1));
     }
 
-    /// <summary>How much of the space of codes is left, in codes of the greatest length; below 0 if there are too many codes.</summary>
+    /// <summary>
+    /// Returns the unused Huffman code space, in 15-bit codes. Negative if the code is oversubscribed.
+    /// </summary>
     private static int Left(ReadOnlySpan<byte> lengths)
     {
         var left = 1 << LongestCode;

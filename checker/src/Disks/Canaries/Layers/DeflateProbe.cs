@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Looks at the beginning of what may be a deflate stream (RFC 1951). Random bytes bear a zlib header every 13 KiB; starting a decompressor for each
-/// would cost more than the whole search, and hardly any survives this look.
+/// Cheaply validates the start of a possible deflate stream (RFC 1951). Random data has a zlib header every 13 KiB, and
+/// starting a decompressor for each would cost more than the whole search.
 /// </summary>
 internal ref struct DeflateProbe
 {
@@ -21,12 +21,15 @@ internal ref struct DeflateProbe
     {
         Illegal,
 
-        /// <summary>Legal, as far as was looked.</summary>
+        /// <summary>The examined part of the block is valid.</summary>
         Plausible,
         Ended,
     }
 
-    /// <summary>Whether a stream that may hold a needle may begin here. Says yes where there are too few bytes to tell.</summary>
+    /// <summary>
+    /// Checks whether the bytes could start a deflate stream long enough to contain a search needle. Truncated input
+    /// counts as valid.
+    /// </summary>
     public static bool LooksValid(ReadOnlySpan<byte> bytes)
     {
         var probe = new DeflateProbe { _bits = new DeflateBits(bytes) };
@@ -64,7 +67,9 @@ internal ref struct DeflateProbe
         return _produced >= NeedleIndex.MinimumNeedle ? Block.Plausible : Block.Ended;
     }
 
-    /// <summary>Symbols exist and no copy reaches back further than there is text.</summary>
+    /// <summary>
+    /// Checks the start of a fixed-Huffman block for invalid symbols and out-of-range back-references.
+    /// </summary>
     private Block WithFixedCodes()
     {
         for (var i = 0; i < SymbolsToTry && !_bits.Overrun; i++)
@@ -83,7 +88,7 @@ internal ref struct DeflateProbe
         return Block.Plausible;
     }
 
-    /// <summary>Literals, of eight or nine bits, are not told apart: they are only counted.</summary>
+    /// <summary>Reads a fixed-Huffman symbol. All literals are returned as <c>AnyLiteral</c>.</summary>
     private int FixedSymbol()
     {
         var code = _bits.TakeReversed(7);
@@ -108,7 +113,7 @@ internal ref struct DeflateProbe
         return first + _bits.Take(extra);
     }
 
-    /// <summary>More than any text for a code that does not exist.</summary>
+    /// <summary>Reads a back-reference distance. Returns <c>int.MaxValue</c> for an invalid code.</summary>
     private int CopyDistance(int code)
     {
         if (code > LastDistance)

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Finds the parts of a text that may hold something encoded: runs of printable text, runs of UTF-8, and runs where every other byte is zero. A run covers
-/// whole grams of four bytes side by side, one of 43 bytes ten of them wherever it begins; the keys and numbers between sealed values hardly ever do.
+/// Finds byte runs that may hold encoded data: printable text, UTF-8 and UTF-16. A vectorized prefilter looks for
+/// consecutive 4-byte groups (grams) of such bytes; a 43-byte run always covers ten, and encrypted rows rarely do.
 /// </summary>
 internal static class EncodedRuns
 {
@@ -21,10 +21,9 @@ internal static class EncodedRuns
     private const uint HighBits = 0x80808080;
     private const uint OddBytes = 0xFF00FF00;
 
-    /// <summary>In no run.</summary>
+    /// <summary>A padding byte that belongs to no kind of run.</summary>
     private const byte Foreign = 0xFF;
 
-    /// <summary>Finds the runs that are wanted.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Find(ReadOnlySpan<byte> text, Wanted wanted, IRunVisitor visitor)
     {
@@ -39,7 +38,7 @@ internal static class EncodedRuns
                 continue;
             VisitAll(text, position, found, wanted, visitor, ref ends);
 
-            // Of text alone there may be very much.
+            // Skip the blocks that a long run has covered.
             if (ends.Done < position + (2 * Block))
                 continue;
             position = (ends.Done / Block * Block) - Block;
@@ -52,14 +51,14 @@ internal static class EncodedRuns
         VisitAll(text, position, grams.Take(Candidates(ref MemoryMarshal.GetReference(rest))), wanted, visitor, ref ends);
     }
 
-    /// <summary>The candidates of a block.</summary>
+    /// <summary>Returns a bit mask of the 4-byte groups in a 128-byte block that may belong to a text run.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Candidates(ref byte block) =>
         Candidates(Vector512.LoadUnsafe(ref block).AsUInt32()) | (Candidates(Vector512.LoadUnsafe(ref block, Block / 2).AsUInt32()) << (BlockGrams / 2));
 
     /// <summary>
-    /// Which of sixteen grams may be part of a run: those whose every other byte is zero, and those that are ASCII or UTF-8 of characters up to U+00FF and
-    /// some more, where every continuation byte stands behind a lead byte, and only those do. The first byte may continue what stands before the gram.
+    /// Returns a bit mask of the 4-byte groups that may belong to a text run: ASCII, well-formed two-byte UTF-8, or
+    /// alternating zeros. A group may start with a continuation byte.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Candidates(Vector512<uint> grams)
@@ -79,7 +78,9 @@ internal static class EncodedRuns
             Visit(text, block + ((BitOperations.TrailingZeroCount(found) - BlockGrams) * Gram), wanted, visitor, ref ends);
     }
 
-    /// <summary>Hardly any gram of a sealed disk comes here: it stays out of the loops.</summary>
+    /// <summary>
+    /// Visits the runs that cover a candidate position. Not inlined, because encrypted data rarely gets here.
+    /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Visit(ReadOnlySpan<byte> text, int position, Wanted wanted, IRunVisitor visitor, ref Ends ends)
     {
@@ -136,23 +137,20 @@ internal static class EncodedRuns
     private static bool IsWorthwhile(ReadOnlySpan<byte> text, int start, int end, Wanted wanted) =>
         end - start >= wanted.Shortest && (end > wanted.Seen || end == text.Length);
 
-    /// <param name="text">The text.</param>
-    /// <param name="zero">A zero that stands beside a value.</param>
-    /// <param name="wanted">Which runs are worth a visit.</param>
-    /// <param name="visitor">Who visits them.</param>
+    /// <param name="zero">The position of a zero byte in the run.</param>
     private static int VisitWide(ReadOnlySpan<byte> text, int zero, Wanted wanted, IRunVisitor visitor)
     {
         var first = zero;
         while (first >= 2 && text[first - 2] == 0)
             first -= 2;
 
-        // Of zeros alone there may be very many.
+        // Skip long stretches of zeros quickly.
         var zeros = text[zero..].IndexOfAnyExcept((byte)0);
         var end = zero + ((zeros < 0 ? text.Length - zero : zeros) & ~1);
         while (end < text.Length && text[end] == 0)
             end += 2;
 
-        // Values stand before the zeros (little-endian) or behind them (big-endian): the run is widened by one on either side.
+        // Widen by one byte on each side, to cover both byte orders.
         var start = Math.Max(0, first - 1);
         end = Math.Min(end, text.Length);
         if (IsWorthwhile(text, start, end, wanted))
@@ -160,12 +158,14 @@ internal static class EncodedRuns
         return end;
     }
 
-    /// <summary>Which runs are worth a visit.</summary>
-    /// <param name="Shortest">Those that are as long as the shortest needle, because no encoding makes one shorter.</param>
-    /// <param name="Seen">Those that end behind this; what ends before it was looked at with the piece before.</param>
+    /// <summary>The criteria that a run must meet to be decoded.</summary>
+    /// <param name="Shortest">The minimum run length.</param>
+    /// <param name="Seen">The end of the overlap with the previous buffer. Runs that end within it are skipped.</param>
     public readonly record struct Wanted(int Shortest, int Seen);
 
-    /// <summary>Of which grams so many that stand side by side may be part of a run, that a run of the shortest length covers as many.</summary>
+    /// <summary>
+    /// Finds sequences of <c>count</c> consecutive candidate 4-byte groups, including across block boundaries.
+    /// </summary>
     private struct Grams(int count)
     {
         private readonly int _second = Math.Min(2, count - 2);
@@ -181,12 +181,14 @@ internal static class EncodedRuns
             return new Grams(count);
         }
 
-        /// <summary>Goes on by a block.</summary>
-        /// <returns>The first of each group that ends in this block; the lower half stands for the block before.</returns>
+        /// <summary>Processes the candidate bit mask of the next block.</summary>
+        /// <returns>
+        /// The start of each sequence that ends in this block. The low 32 bits refer to the previous block.
+        /// </returns>
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public ulong Take(uint grams)
         {
-            // First those of two, then of as many more as fit twice, until a group is complete.
+            // Find sequences of two, then double the length until it is reached.
             var groups = ((ulong)grams << BlockGrams) | _last;
             _last = grams;
             groups &= groups >> 1;
@@ -195,7 +197,7 @@ internal static class EncodedRuns
             return groups & (groups >> _fourth) & _new;
         }
 
-        /// <summary>Goes on somewhere else: all that stands before it may be part of a run.</summary>
+        /// <summary>Resets the state after a jump, treating all preceding bytes as candidates.</summary>
         public void Skip() => _last = uint.MaxValue;
     }
 
@@ -207,7 +209,7 @@ internal static class EncodedRuns
         public int EvenZeros;
         public int OddZeros;
 
-        /// <summary>Before this there is no run of text or UTF-8 that was not visited.</summary>
+        /// <summary>The position before which all text and UTF-8 runs have been visited.</summary>
         public readonly int Done => Math.Min(Latin, Text);
     }
 }

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Undoes the backslash escapes of JSON, Go, C, Rust, SQL dumps and shells: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>,
-/// <c>\n</c>, <c>\"</c>. What <c>\u</c> names becomes UTF-8.
+/// Decodes the backslash escapes of JSON, Go, C, Rust, SQL dumps and shells: <c>\u00e9</c>, <c>\xe9</c>, <c>\351</c>,
+/// <c>\n</c>, <c>\"</c>. Unicode escapes become UTF-8.
 /// </summary>
 internal static class EscapedText
 {
@@ -116,7 +116,7 @@ internal static class EscapedText
         return true;
     }
 
-    /// <summary>Rust's and JavaScript's <c>\u{1f600}</c>.</summary>
+    /// <summary>Decodes a braced escape such as <c>\u{1f600}</c>, used by Rust and JavaScript.</summary>
     private static bool TryBraced(ReadOnlySpan<byte> escape, Span<byte> target, out int taken, out int written)
     {
         const int Start = 3, Longest = 10;

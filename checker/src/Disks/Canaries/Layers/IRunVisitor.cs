@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Takes the parts of a text that may hold something encoded.</summary>
+/// <summary>Receives the byte runs that <see cref="EncodedRuns"/> finds as candidates for decoding.</summary>
 internal interface IRunVisitor
 {
     /// <summary>A run of printable text.</summary>
@@ -9,6 +9,9 @@ internal interface IRunVisitor
     /// <summary>A run of UTF-8 of characters up to U+00FF, of which some are above U+007F.</summary>
     void Latin(ReadOnlySpan<byte> run, int offset);
 
-    /// <summary>A run where every other byte is zero; it begins with a byte that is not one of those, or with the text.</summary>
+    /// <summary>
+    /// Visits a run in which every other byte is zero, as in UTF-16. It includes the byte before the first zero, if
+    /// any.
+    /// </summary>
     void Wide(ReadOnlySpan<byte> run, int offset);
 }

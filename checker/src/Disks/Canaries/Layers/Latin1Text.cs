@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Turns UTF-8 of characters up to U+00FF back into the bytes that somebody took for characters.</summary>
+/// <summary>Recovers binary data that was read as Latin-1 and written as UTF-8.</summary>
 internal static class Latin1Text
 {
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)

@@ -1,17 +1,19 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>How bytes are wrapped in a file: the encoding they stand in, and what that stands in.</summary>
-/// <param name="Name">In an operator's words: <c>base64</c>, <c>a gzip stream</c>.</param>
-/// <param name="Outer">What it stands in; null for the file itself.</param>
+/// <summary>One level in a chain of nested encodings or compression formats.</summary>
+/// <param name="Name">The display name, such as <c>base64</c> or <c>a gzip stream</c>.</param>
+/// <param name="Outer">The enclosing layer, or null for the outermost.</param>
 internal sealed record Layer(string Name, Layer? Outer)
 {
-    /// <summary>Deeper layers are not searched, and make the result unknown.</summary>
+    /// <summary>The maximum nesting depth searched. Deeper nesting makes the result unknown.</summary>
     public const int MaximumDepth = 12;
 
     /// <summary>Text encodings that are nested deeper than this count against the file's budget.</summary>
     public const int FreeEncodings = 4;
 
-    /// <summary>So many layers of <see cref="HalvesRuns"/> are searched beyond the maximum depth.</summary>
+    /// <summary>
+    /// The number of quoting layers (see <see cref="HalvesRuns"/>) that do not count toward <c>MaximumDepth</c>.
+    /// </summary>
     public const int FreeHalvings = 32;
 
     /// <summary>Whether an encoding doubles a character. Any long run of that character looks deeply nested.</summary>

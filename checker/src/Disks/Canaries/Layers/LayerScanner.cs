@@ -6,8 +6,14 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Searches a text and what it stands for: every encoding in it is undone and searched in turn, to a limited depth. Used by one thread.
+/// Searches bytes for canaries and keys, then recursively decodes and searches any encoded or compressed data in them,
+/// up to a depth limit. Not thread-safe.
 /// </summary>
+/// <remarks>
+/// <see cref="EncodedRuns"/> finds text runs, which are offered to every decoder, and <see cref="CompressedStreams"/>
+/// finds compression headers. Their output is searched in the same way, within the limits of
+/// <see cref="UnpackBudget"/>.
+/// </remarks>
 internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTally tally, UnpackBudget budget) : IRunVisitor, IViewSink
 {
     private const int Levels = Layer.MaximumDepth + Layer.FreeHalvings + 1;
@@ -31,10 +37,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private bool IsAtLimit => _depth >= Layer.MaximumDepth
         && _depth - Math.Min(Layer.FreeHalvings, _names.Take(_depth).Count(Layer.HalvesRuns)) >= Layer.MaximumDepth;
 
-    /// <summary>Searches a piece of a file and what it stands for.</summary>
-    /// <param name="text">The piece.</param>
-    /// <param name="seen">How much of its beginning was already searched with the piece before.</param>
-    /// <param name="origin">Where it stands.</param>
+    /// <summary>Searches one buffer of a file, including any encoded or compressed data in it.</summary>
+    /// <param name="seen">The length of the overlap with the previous buffer.</param>
     public void ScanPiece(ReadOnlySpan<byte> text, int seen, Origin origin)
     {
         _origin = origin;
@@ -50,7 +54,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         Descend(text, seen);
     }
 
-    /// <summary>Searches bytes that do not stand in a file as they are, such as a decompressed block, and what they stand for.</summary>
+    /// <summary>
+    /// Searches bytes that were extracted from a file, such as a decompressed block, including any nested encodings.
+    /// </summary>
     public void ScanView(ReadOnlySpan<byte> view, string encoding, Origin origin)
     {
         _origin = origin;
@@ -116,8 +122,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     }
 
     /// <summary>
-    /// Applies the limits to decoded text. Encodings that stand side by side are undone in every order, which yields
-    /// the same view many times, so a deep one is searched only once.
+    /// Checks the depth and size limits before decoded text is searched. Deeply nested duplicates are skipped, because
+    /// different decoding orders often yield the same bytes.
     /// </summary>
     private bool TryEnter(ReadOnlySpan<byte> view)
     {
@@ -135,8 +141,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     }
 
     /// <summary>
-    /// Whether its bytes change too seldom to hold a value. Such text decodes to itself again and again, as the zeros
-    /// of a preallocated file do when they are read as UTF-16.
+    /// Checks whether the bytes vary too little to hold a value. Such data, like zeros read as UTF-16, decodes to
+    /// itself repeatedly.
     /// </summary>
     private static bool IsFiller(ReadOnlySpan<byte> view)
     {
@@ -152,11 +158,11 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
 
     private void ReportDepth() => budget.Leave(_origin, $"is nested more than {Layer.MaximumDepth} layers deep");
 
-    /// <param name="view">What a part of the text stands for.</param>
-    /// <param name="offset">Where that part begins.</param>
-    /// <param name="name">How it is wrapped.</param>
-    /// <param name="descend">Whether to look for what the view stands for in turn.</param>
-    /// <param name="text">If the view is a piece of something longer: the whole.</param>
+    /// <param name="view">The decoded bytes.</param>
+    /// <param name="offset">The start of the encoded input.</param>
+    /// <param name="name">The encoding's name.</param>
+    /// <param name="descend">Whether to search nested encodings too.</param>
+    /// <param name="text">The decompressed stream that the view belongs to, if any.</param>
     private void Take(ReadOnlySpan<byte> view, int offset, string name, bool descend, UnpackedText? text)
     {
         if (view.Length < NeedleIndex.MinimumNeedle)
@@ -180,7 +186,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         _runOffset = outer;
     }
 
-    /// <summary>Records what stands in the file as it is. The piece before may have had some of it: it counts once.</summary>
+    /// <summary>Records the matches in the file's raw bytes. Duplicates from the buffer overlap count once.</summary>
     private void AddPlain(int offset)
     {
         foreach (var match in _matches[0])
@@ -202,7 +208,7 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         _found.Clear();
     }
 
-    /// <summary>Records parts, and forgets them.</summary>
+    /// <summary>Moves the pending partial matches to the tally.</summary>
     private void AddParts(int offset, Layer? layer)
     {
         foreach (var part in _found)
@@ -246,7 +252,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
     private static ReadOnlySpan<byte> WithoutRepetition(ReadOnlySpan<byte> piece, int seen) =>
         Repetition.Shorten(piece, SegmentScanner.Overlap, seen + SegmentScanner.Overlap);
 
-    /// <summary>Decodes ever longer pieces from the start of this one, until every stream in its encoded text has ended.</summary>
+    /// <summary>
+    /// Decodes increasingly long buffers until no compressed stream inside encoded text is truncated.
+    /// </summary>
     private void FollowCutStreams(int length)
     {
         if (_depth == 0 && (_origin.Place == Place.FileName || _origin.Offset + length >= _origin.File.Length))
@@ -270,7 +278,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         }
     }
 
-    /// <summary>The cut streams of the nearest piece of a file or stream that the current view was decoded from.</summary>
+    /// <summary>
+    /// Returns the truncated streams of the nearest enclosing buffer of a file or decompressed stream.
+    /// </summary>
     private CutStreams CutOfPiece()
     {
         var depth = _depth;
@@ -279,7 +289,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         return _cut[depth];
     }
 
-    /// <summary>Whether an offset in the text of a file is where the file begins; a name is none.</summary>
+    /// <summary>
+    /// Checks whether a buffer offset is the start of a file's content. False while a file name is being searched.
+    /// </summary>
     private bool IsFileAt(int offset) => _origin.Offset + offset == 0 && _origin.Place != Place.FileName;
 
     private void Unpack(ReadOnlySpan<byte> text, int offset, Packing packing)
@@ -298,7 +310,10 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             budget.Leave(_origin, $"is {packing.Name} that is truncated or damaged");
     }
 
-    /// <summary>What a damaged stream of a log gives is text; what bytes give that only look like a stream is none.</summary>
+    /// <summary>
+    /// Checks whether the first 256 bytes are at least 90% printable, which distinguishes a damaged compressed log from
+    /// a false header match.
+    /// </summary>
     private static bool IsText(ReadOnlySpan<byte> plain)
     {
         const int Looked = 256;
@@ -308,8 +323,9 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
         return printable * 10 >= Math.Min(Looked, plain.Length) * 9;
     }
 
-    /// <summary>Offsets in decoded bytes say nothing; only those in the file itself are kept.</summary>
-    /// <returns>Where it was before.</returns>
+    /// <summary>
+    /// Sets the file offset reported for matches, and returns the previous one. Has no effect inside decoded data.
+    /// </summary>
     private long MoveTo(int offset)
     {
         var before = _runOffset;

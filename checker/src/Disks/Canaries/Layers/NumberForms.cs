@@ -6,10 +6,12 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Turns numbers back into bytes, in each way in which programs write bytes as numbers. A number that does not fit ends what was begun.</summary>
+/// <summary>
+/// Converts lists of decimal, hexadecimal or octal numbers back to bytes. An invalid number ends the current sequence.
+/// </summary>
 internal static class NumberForms
 {
-    /// <summary>A line of a dump shows so many bytes; what seem to be numbers behind them is the same as text.</summary>
+    /// <summary>The number of bytes on a hex dump line. Any further digits belong to its text column.</summary>
     private const int BytesOfALine = 16;
 
     private delegate int Form(ReadOnlySpan<byte> digits, NumberToken token, Span<byte> target);
@@ -66,7 +68,9 @@ internal static class NumberForms
         return 1;
     }
 
-    /// <summary>Bytes, or several together with the first in front.</summary>
+    /// <summary>
+    /// Decodes a hexadecimal number as up to eight big-endian bytes. Returns the count, or 0 if invalid.
+    /// </summary>
     private static int Hex(ReadOnlySpan<byte> digits, NumberToken token, Span<byte> target)
     {
         if (digits.Length == 1 && token.IsHex)
@@ -92,7 +96,10 @@ internal static class NumberForms
         return (int)BitOperations.RoundUpToPowerOf2((uint)digits.Length) / 2;
     }
 
-    /// <summary>Three digits are a byte, six two of them as a number of the machine.</summary>
+    /// <summary>
+    /// Decodes three octal digits as a byte, or six as a little-endian 16-bit word. Returns the byte count, or 0 if
+    /// invalid.
+    /// </summary>
     private static int Octal(ReadOnlySpan<byte> digits, NumberToken token, Span<byte> target)
     {
         var value = token.IsHex || digits.Length is not (3 or 6) ? -1 : Number(digits, 8);

@@ -3,12 +3,15 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Finds bytes that were written as numbers: lists as Go, C, Java and JSON print them (<c>[67 78]</c>, <c>0x43, 0x4e</c>, <c>43:4e</c>), and dumps (<c>hexdump -C</c>, <c>xxd</c>,
-/// <c>od</c>), whose lines begin with an offset and may end with the same as text.
+/// Decodes bytes printed as numbers, in lists (<c>[67 78]</c>, <c>0x43, 0x4e</c>, <c>43:4e</c>) and in dumps
+/// (<c>hexdump -C</c>, <c>xxd</c>, <c>od</c>).
 /// </summary>
 internal static class NumberText
 {
-    /// <summary>Half of a value of sixteen bytes, the other half being in the next line, takes no less than this. Shorter lists are dates and the like.</summary>
+    /// <summary>
+    /// The minimum length of a number list, in characters. It admits half of a 16-byte value split over two lines, and
+    /// excludes dates.
+    /// </summary>
     private const int ShortestList = 20;
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)

@@ -2,12 +2,9 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>One number in a text.</summary>
-/// <param name="Start">Where its digits begin.</param>
-/// <param name="Length">How many there are.</param>
-/// <param name="Line">The line of a dump that it stands in, from 1; 0 in a list.</param>
-/// <param name="IsHex">Whether <c>0x</c> stands before it.</param>
-/// <param name="IsNegative">Whether a minus stands before it.</param>
+/// <summary>The position and notation of a number's digits in a list or hex dump.</summary>
+/// <param name="Line">The 1-based dump line, or 0 in a list.</param>
+/// <param name="IsHex">Whether it has a <c>0x</c> prefix.</param>
 internal readonly record struct NumberToken(int Start, int Length, int Line, bool IsHex, bool IsNegative)
 {
     private const int ShortestOffset = 6;
@@ -20,7 +17,7 @@ internal readonly record struct NumberToken(int Start, int Length, int Line, boo
         return digits is >= ShortestOffset and <= LongestOffset && line[digits] is (byte)':' or (byte)' ' && digits + 1 < line.Length && line[digits + 1] is (byte)' ' or (>= (byte)'0' and <= (byte)'9') or (>= (byte)'a' and <= (byte)'f');
     }
 
-    /// <summary>Reads the numbers of a part of a text; of a line of a dump not its offset.</summary>
+    /// <summary>Tokenizes the numbers in a range of text, skipping the offset column of a dump line.</summary>
     public static void Read(ReadOnlySpan<byte> run, int start, int end, int line, List<NumberToken> tokens)
     {
         if (line > 0)

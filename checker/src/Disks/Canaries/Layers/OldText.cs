@@ -3,17 +3,17 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Undoes encodings of mail and news: uuencode, whose lines begin with their length, and Ascii85, of which five signs stand for four bytes.</summary>
+/// <summary>Decodes uuencode and Ascii85.</summary>
 internal static class OldText
 {
     private const int ShortestAscii85 = NeedleIndex.MinimumNeedle * 5 / 4;
     private const int Radix = 85;
     private const int Group = 5;
 
-    /// <summary>Stands for a whole group of zeros.</summary>
+    /// <summary>The Ascii85 abbreviation for four zero bytes.</summary>
     private const byte Zeros = (byte)'z';
 
-    /// <summary>So many signs of a run are taken for its end at most.</summary>
+    /// <summary>The maximum number of quote characters tried as the end of an Ascii85 string.</summary>
     private const int MostQuotes = 8;
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
@@ -30,7 +30,7 @@ internal static class OldText
             {
                 DecodeSigns(run, start, end, view, sink);
 
-                // A quote behind the last sign is one itself.
+                // A closing quote is itself a valid Ascii85 character.
                 var tries = MostQuotes;
                 for (var quote = start + ShortestAscii85; quote < end && tries > 0; quote++)
                 {
@@ -55,7 +55,9 @@ internal static class OldText
             sink.Take(view[..AroundZeros(run[start..end], view)], start, "Ascii85");
     }
 
-    /// <summary>A <c>z</c> stands between two groups, and so tells their alignment.</summary>
+    /// <summary>
+    /// Decodes Ascii85 that contains <c>z</c>, which occurs only between groups and so fixes their alignment.
+    /// </summary>
     private static int AroundZeros(ReadOnlySpan<byte> signs, Span<byte> view)
     {
         var length = 0;
@@ -70,7 +72,7 @@ internal static class OldText
         return length + Groups(signs, view[length..]);
     }
 
-    /// <summary>A fifth of its signs are rare elsewhere.</summary>
+    /// <summary>Checks whether text looks like Ascii85, a fifth of whose characters are rare in other text.</summary>
     private static bool IsLikely(ReadOnlySpan<byte> signs)
     {
         const int Looked = 80;
@@ -81,7 +83,7 @@ internal static class OldText
         return rare >= 2;
     }
 
-    /// <summary>The last group may be shorter: then it stands for as many bytes less.</summary>
+    /// <summary>Decodes Ascii85 groups, of which the last may be partial, and returns the byte count.</summary>
     private static int Groups(ReadOnlySpan<byte> signs, Span<byte> view)
     {
         var length = 0;

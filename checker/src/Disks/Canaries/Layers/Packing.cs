@@ -9,10 +9,12 @@ using PackedMode = SharpCompress.Compressors.CompressionMode;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>A way in which streams are packed.</summary>
-/// <param name="Name">In an operator's words.</param>
-/// <param name="HeaderSize">So many bytes are needed to tell that one begins.</param>
-/// <param name="Unpack">The plain bytes of the stream that begins here; null if there are none that do not stand here as they are. Disposing it may dispose the packed one.</param>
+/// <summary>A compression format and its decompressor.</summary>
+/// <param name="Name">The display name.</param>
+/// <param name="HeaderSize">The number of bytes needed to recognize a stream.</param>
+/// <param name="Unpack">
+/// Opens the decompressed stream, or returns null if there is nothing to decompress. The result may own its input.
+/// </param>
 internal sealed record Packing(string Name, int HeaderSize, Func<Stream, Stream?> Unpack)
 {
     public static readonly Packing Gzip = new("a gzip stream", 4, packed => new GZipStream(packed, CompressionMode.Decompress)) { IsMarked = true };
@@ -28,6 +30,6 @@ internal sealed record Packing(string Name, int HeaderSize, Func<Stream, Stream?
     public static readonly Packing Zip = new("a zip archive", ZipMember.HeaderSize, ZipMember.Unpack) { IsMarked = true };
     public static readonly Packing Brotli = new("a brotli stream", 4, packed => new BrotliStream(packed, CompressionMode.Decompress)) { IsMarked = true };
 
-    /// <summary>Whether the first bytes, or the file's name, leave no doubt that there is such a stream.</summary>
+    /// <summary>Whether a magic number or file extension identifies the format reliably.</summary>
     public bool IsMarked { get; private init; }
 }

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Decodes percent-encoded text, with plus signs as they are and as the spaces they are in forms.</summary>
+/// <summary>Decodes percent-encoded text, reading plus signs both literally and as spaces.</summary>
 internal static class PercentText
 {
     public const string Name = "percent encoding";
@@ -30,7 +30,7 @@ internal static class PercentText
         return copy;
     }
 
-    /// <summary>False when nothing in the run is encoded.</summary>
+    /// <summary>Decodes <c>%XX</c> sequences. Returns false if there are none.</summary>
     private static bool TryDecode(ReadOnlySpan<byte> run, Span<byte> view, out int length)
     {
         length = 0;

@@ -2,19 +2,16 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>
-/// Finds dumps whose offsets do not begin their lines: in a quoted message the first line follows other text, and a
-/// logger or an indented block puts something before every line.
-/// </summary>
+/// <summary>Decodes hex dumps whose lines have a prefix, such as a log header or indentation.</summary>
 internal static class PrefixedDumps
 {
     /// <summary>An offset and the first digit after it fit into this many bytes.</summary>
     private const int Head = 20;
 
-    /// <summary>No line of a dump is longer, nor is its prefix.</summary>
+    /// <summary>The maximum length of a dump line or of its prefix.</summary>
     private const int LongestLine = 512;
 
-    /// <summary>How the offsets of the first megabyte begin.</summary>
+    /// <summary>The leading digits of every dump offset in the first megabyte.</summary>
     private static ReadOnlySpan<byte> Zeros => "000"u8;
 
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
@@ -41,7 +38,7 @@ internal static class PrefixedDumps
         }
     }
 
-    /// <summary>The end of the line, or a place far enough into a long one.</summary>
+    /// <summary>Returns the end of the line, at most <c>LongestLine</c> bytes ahead.</summary>
     private static int LineEnd(ReadOnlySpan<byte> run, int from)
     {
         var line = run[from..Math.Min(run.Length, from + LongestLine)];

@@ -5,14 +5,16 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Undoes quoting that replaces a few characters: the doubled quotes of CSV, SQL and YAML, a shell's quote inside
-/// quotes, and the entities of XML and HTML. Only the text around such a place is decoded, because most of a log has none.
+/// Decodes the doubled quotes of CSV, SQL and YAML, shell quoting, and XML and HTML entities. For speed, only text near
+/// an escape is decoded.
 /// </summary>
 internal static class QuotedText
 {
     public const string Csv = "CSV quoting", Sql = "SQL quoting";
 
-    /// <summary>How far the text of a needle can reach from a quoted character, also in an inner encoding.</summary>
+    /// <summary>
+    /// The number of bytes decoded on each side of an escape: enough for a search needle in a nested encoding.
+    /// </summary>
     private const int Reach = SegmentScanner.Overlap / 4;
 
     private const int LongestEntity = 10;
@@ -61,12 +63,17 @@ internal static class QuotedText
         return -1;
     }
 
-    /// <summary>Two quotes between separators are an empty string, of which JSON and logfmt are full.</summary>
+    /// <summary>
+    /// Checks whether two quotes are an empty string between separators, as is common in JSON and logfmt.
+    /// </summary>
     private static bool IsEmptyField(ReadOnlySpan<byte> run, int at, int length) =>
         length == 2 && at > 0 && at + length < run.Length
         && BeforeField.Contains(run[at - 1]) && AfterField.Contains(run[at + length]);
 
-    /// <summary><see cref="SignText"/> decodes the numbered characters that fit into one byte.</summary>
+    /// <summary>
+    /// Checks whether the text starts with an XML entity other than the single-byte numeric ones that
+    /// <see cref="SignText"/> decodes.
+    /// </summary>
     private static bool NeedsDecoding(ReadOnlySpan<byte> text) =>
         Entity(text, out _) is { } character && (text[1] != '#' || character[0] > byte.MaxValue);
 
@@ -88,7 +95,7 @@ internal static class QuotedText
         ArrayPool<byte>.Shared.Return(view);
     }
 
-    /// <summary>Writes what the start of a text stands for, and returns its length.</summary>
+    /// <summary>Decodes the escape at the start of the text and returns the number of bytes written.</summary>
     private static int Unquote(ReadOnlySpan<byte> text, Quoting quoting, Span<byte> target, out int taken)
     {
         if (quoting.Plain is null && Entity(text, out taken) is { } character)
@@ -109,7 +116,6 @@ internal static class QuotedText
         return character.Length < length ? character : null;
     }
 
-    /// <param name="Name">In an operator's words.</param>
     /// <param name="Mark">How the character is written.</param>
     /// <param name="Plain">The character; null where the mark only begins an entity.</param>
     private sealed record Quoting(string Name, byte[] Mark, byte[]? Plain);

@@ -1,15 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Text that repeats a short pattern holds nothing that its beginning does not hold. Decoding all of it would be slow:
-/// one repeated letter is valid hexadecimal, base32 and base64, and so is much of what it decodes to.
+/// Shortens text that only repeats a short pattern. Decoding all of it would be slow, because a repeated letter is
+/// valid hexadecimal, base32 and base64, often recursively.
 /// </summary>
 internal static class Repetition
 {
     private const int Probe = 32;
 
     /// <summary>The beginning of a text that only repeats itself, or else the whole text.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="longestPattern">Longer patterns are not looked for.</param>
     /// <param name="reach">How much must be kept beyond the first pattern, so that everything in it is seen whole.</param>
     public static ReadOnlySpan<byte> Shorten(ReadOnlySpan<byte> text, int longestPattern, int reach)

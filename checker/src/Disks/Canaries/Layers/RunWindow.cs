@@ -6,15 +6,18 @@ using System.Runtime.Intrinsics;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// Looks at 32 bytes on either side of a position before anything dearer is done: rows, log records and their lengths have ASCII and zeros everywhere,
-/// but hardly ever in runs as long as a value.
+/// A fast prefilter that checks 32 bytes on each side of a position, to reject the short ASCII runs that are common in
+/// binary records.
 /// </summary>
 internal static class RunWindow
 {
     private const int Size = 32;
     private const byte LeadC2 = 0xC2;
 
-    /// <summary>Whether a run of either kind may be as long as that; false when it certainly is not. No run that covers the position reaches behind <paramref name="end"/>, if that is not 0.</summary>
+    /// <summary>
+    /// Checks whether a text or UTF-8 run of at least <c>shortest</c> bytes may cover the position. If not,
+    /// <paramref name="end"/> is the position to skip to.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool MayHoldRun(ReadOnlySpan<byte> text, int position, int shortest, out bool latin, out bool plain, out int end)
     {
@@ -38,12 +41,14 @@ internal static class RunWindow
             return false;
         }
 
-        // UTF-8 that differs from the bytes it stands for has a lead byte.
+        // Without a lead byte, decoding would change nothing.
         latin = open || leads != 0;
         return latin || plain;
     }
 
-    /// <summary>How far a run reaches in both windows together, and whether it may reach beyond one of them.</summary>
+    /// <summary>
+    /// Returns the length of the run that spans two adjacent bit masks, and whether it may extend beyond them.
+    /// </summary>
     private static int Length(uint before, uint behind, out bool open)
     {
         var (left, right) = (BitOperations.LeadingZeroCount(~before), BitOperations.TrailingZeroCount(~behind));
@@ -51,7 +56,7 @@ internal static class RunWindow
         return left + right;
     }
 
-    /// <summary>ASCII, 0xC2, 0xC3, and what continues those.</summary>
+    /// <summary>Returns a bit mask of the bytes that are UTF-8 for characters up to U+00FF.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Latin(Vector256<byte> bytes, Vector256<byte> previous)
     {
@@ -62,7 +67,7 @@ internal static class RunWindow
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<byte> IsLead(Vector256<byte> bytes) => Vector256.Equals(bytes & Vector256.Create((byte)0xFE), Vector256.Create(LeadC2));
 
-    /// <summary>No control characters but those from the tab to the carriage return: a little more than text.</summary>
+    /// <summary>Returns a bit mask of the bytes that are whitespace or above 0x1F.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static uint Printable(Vector256<byte> bytes) =>
         (Vector256.GreaterThan(bytes, Vector256.Create((byte)0x1F))

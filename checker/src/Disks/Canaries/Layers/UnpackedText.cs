@@ -4,17 +4,18 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// What a packed stream holds, in pieces that overlap. Another stream may begin in a piece and go on behind it: then what follows is unpacked ahead, and kept for the pieces to come. So a chain
-/// of packings is undone in one pass, whatever its length.
+/// Reads a compressed stream as overlapping buffers of decompressed bytes. If a nested stream extends past the buffer,
+/// the data is read ahead and kept, so any nesting takes one pass.
 /// </summary>
 /// <remarks>
-/// Bytes that begin like a stream may go on like one for a while, and a file may have thousands of such places: a stream that breaks within its first piece costs nothing of the budget.
+/// A stream that fails within its first buffer is not charged to the budget, since a file may have thousands of false
+/// headers.
 /// </remarks>
 internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin, UnpackBudget budget) : IDisposable
 {
     private const int PieceSize = 1 << 18;
 
-    /// <summary>Small steps, because the step in which a stream breaks gives nothing.</summary>
+    /// <summary>The number of bytes decompressed per read. Small, because a failing read loses its output.</summary>
     private const int Step = 1 << 12;
 
     private readonly byte[] _piece = ArrayPool<byte>.Shared.Rent(PieceSize);
@@ -26,19 +27,19 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
     private bool _isBegun;
     private bool _isOver;
 
-    /// <summary>The piece, valid until the next.</summary>
+    /// <summary>The current decompressed buffer, valid until <c>Next</c> is called.</summary>
     public ReadOnlySpan<byte> Piece => _piece.AsSpan(0, _filled);
 
-    /// <summary>How much of its beginning was already in the piece before.</summary>
+    /// <summary>The number of leading bytes that overlap the previous buffer.</summary>
     public int Seen { get; private set; }
 
-    /// <summary>Whether the stream turned out to be none, or damaged.</summary>
+    /// <summary>Whether decompression failed, because the data is damaged or not compressed.</summary>
     public bool IsBroken { get; private set; }
 
-    /// <summary>Whether it is certain by now that there is a stream.</summary>
+    /// <summary>Whether the first buffer decompressed without error, which rules out a false header match.</summary>
     public bool IsProven { get; private set; }
 
-    /// <summary>Goes on to the next piece; false behind the last.</summary>
+    /// <summary>Decompresses the next buffer. Returns false at the end of the stream.</summary>
     public bool Next()
     {
         Seen = Math.Min(SegmentScanner.Overlap, _filled);
@@ -57,7 +58,10 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
         return _filled > Seen;
     }
 
-    /// <summary>The same bytes from a place in the piece on, for as long as it is the piece.</summary>
+    /// <summary>
+    /// Opens the decompressed data from an offset in the current buffer. The stream is valid until <c>Next</c> is
+    /// called.
+    /// </summary>
     public Stream OpenAt(int offset) => new Continued(this, offset);
 
     public void Dispose()
@@ -125,7 +129,10 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
         _unspent = 0;
     }
 
-    /// <summary>Decompressors meet damage with exceptions of many kinds. Those that say that the file itself cannot be read are for others.</summary>
+    /// <summary>
+    /// Checks whether an exception indicates invalid compressed data, rather than an I/O error, cancellation or lack of
+    /// memory.
+    /// </summary>
     private static bool IsOfTheStream(Exception exception) =>
         exception is EndOfStreamException or not (IOException or UnauthorizedAccessException or OperationCanceledException or OutOfMemoryException);
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>A copy of decoded bytes as a stream that notes whether its reader wanted more.</summary>
+/// <summary>An in-memory stream that records whether a read was attempted past its end.</summary>
 internal sealed class ViewStream(byte[] bytes) : ReadOnlyStream
 {
     private int _position;

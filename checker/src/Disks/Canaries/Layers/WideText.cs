@@ -2,14 +2,14 @@ using System.Buffers;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Takes the bytes between the zeros: UTF-16 of characters up to U+00FF, in either byte order.</summary>
+/// <summary>Decodes UTF-16 characters up to U+00FF, in either byte order, to single bytes.</summary>
 internal static class WideText
 {
     public static void Decode(ReadOnlySpan<byte> run, IViewSink sink)
     {
         var view = ArrayPool<byte>.Shared.Rent((run.Length / 2) + 1);
 
-        // Where zeros and values swap places in between, one of the two readings has the part.
+        // Try both parities, since the alignment may change within the run.
         for (var parity = 0; parity < 2; parity++)
         {
             var length = 0;

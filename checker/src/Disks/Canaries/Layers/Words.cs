@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Checker.Disks.Needles;
 
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
-/// <summary>Decodes long words of a run of text as base64, base64url and hexadecimal, at every alignment.</summary>
+/// <summary>Decodes long words as base64, base64url, base32 and hexadecimal, at every alignment.</summary>
 internal static class Words
 {
-    /// <summary>Base64 of the shortest needle.</summary>
+    /// <summary>The base64 length of the shortest search needle.</summary>
     private const int ShortestWord = (NeedleIndex.MinimumNeedle * 4 + 2) / 3;
 
     private const int ShortestHex = 2 * NeedleIndex.MinimumNeedle;
@@ -15,15 +15,17 @@ internal static class Words
 
     private const int LongestPattern = 16;
 
-    /// <summary>Of a word that only repeats a pattern, this many letters are decoded: the longest needle in hexadecimal.</summary>
+    /// <summary>
+    /// The number of characters decoded from a repetitive word: the hexadecimal length of the longest search needle.
+    /// </summary>
     private const int RepeatedLetters = 2 * NeedleIndex.MaximumNeedle;
 
-    /// <summary>Lines of encoded text that are no shorter than this are joined: 64 and 76 are customary.</summary>
+    /// <summary>
+    /// The minimum length of an encoded line that is joined with the next. Encoders usually wrap at 64 or 76.
+    /// </summary>
     private const int ShortestFullLine = 60;
 
-    /// <param name="run">The run.</param>
-    /// <param name="shortestRun">What encodings make of a needle is no shorter than this.</param>
-    /// <param name="sink">Takes what words stand for.</param>
+    /// <param name="shortestRun">The minimum encoded length of a needle.</param>
     public static void Decode(ReadOnlySpan<byte> run, int shortestRun, IViewSink sink)
     {
         // Any word of the shortest length holds eight bytes at a multiple of the stride. A longer one may stand in several lines.
@@ -38,8 +40,7 @@ internal static class Words
         }
     }
 
-    /// <summary>Decodes the word that begins somewhere, with the lines that continue it.</summary>
-    /// <returns>Where it ends.</returns>
+    /// <summary>Decodes the word at <c>start</c> and its continuation lines, and returns its end.</summary>
     private static int DecodeWord(ReadOnlySpan<byte> run, int start, int shortest, IViewSink sink)
     {
         var end = WordEnd(run, start);
@@ -81,7 +82,9 @@ internal static class Words
         return length < 0 ? run.Length : start + length;
     }
 
-    /// <summary>Where the line behind a line end begins; -1 if no line ends here.</summary>
+    /// <summary>
+    /// Returns the position after a line break and any indentation, or -1 if there is no break at <c>end</c>.
+    /// </summary>
     private static int NextLine(ReadOnlySpan<byte> run, int end)
     {
         if (end < run.Length && run[end] == '\r')
@@ -105,7 +108,7 @@ internal static class Words
         }
     }
 
-    /// <summary>Either all letters are capitals, or none is.</summary>
+    /// <summary>Decodes the runs of one base32 alphabet (upper or lower case) at all eight alignments.</summary>
     private static void DecodeBase32(ReadOnlySpan<byte> word, int offset, LetterSet alphabet, IViewSink sink)
     {
         const int Shortest = (NeedleIndex.MinimumNeedle * 8 + 4) / 5;
@@ -116,7 +119,7 @@ internal static class Words
         }
     }
 
-    /// <summary>Each letter stands for five bits.</summary>
+    /// <summary>Decodes base32 at a single alignment.</summary>
     private static void DecodeFives(ReadOnlySpan<byte> letters, int offset, IViewSink sink)
     {
         var view = ArrayPool<byte>.Shared.Rent((letters.Length * 5 / 8) + 1);
@@ -143,7 +146,10 @@ internal static class Words
         ArrayPool<byte>.Shared.Return(view);
     }
 
-    /// <summary>The last three bytes are room for padding. The groups of four may begin at any of four letters.</summary>
+    /// <summary>
+    /// Decodes base64 or base64url at all four alignments. The last three bytes of <c>word</c> are scratch space for
+    /// padding.
+    /// </summary>
     private static void DecodeBase64(Span<byte> word, int offset, IViewSink sink)
     {
         word[^3..].Fill((byte)'A');

@@ -7,8 +7,7 @@ using PackedMode = SharpCompress.Compressors.CompressionMode;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 
 /// <summary>
-/// A member of a zip archive by its local header (PKWARE's APPNOTE, 4.3.7). Members are found and unpacked one by one, so that an archive that lacks its end, or is only a part of one, is read as
-/// far as it goes.
+/// Reads a zip entry from its local header (PKWARE's APPNOTE, 4.3.7), so that truncated archives can be searched too.
 /// </summary>
 internal static class ZipMember
 {
@@ -18,12 +17,12 @@ internal static class ZipMember
     private const int MostText = 1 << 12;
     private const ushort Stored = 0;
 
-    /// <summary>Whether a header is not only marked as one: versions go up to 6.3, and names are not endless.</summary>
+    /// <summary>Checks whether a local header has a plausible version (up to 6.3), method and name length.</summary>
     public static bool IsHeader(ReadOnlySpan<byte> header) =>
         header[4] <= 63 && BinaryPrimitives.ReadUInt16LittleEndian(header[8..]) < 100 && BinaryPrimitives.ReadUInt16LittleEndian(header[26..]) is > 0 and <= MostText;
 
-    /// <summary>What a member holds; null if it is stored, and stands there as it is.</summary>
-    /// <exception cref="NotSupportedException">It is encrypted, or packed in a way that is not undone.</exception>
+    /// <summary>Opens a zip entry's decompressed content. Returns null if it is stored uncompressed.</summary>
+    /// <exception cref="NotSupportedException">The entry is encrypted or uses an unsupported method.</exception>
     public static Stream? Unpack(Stream packed)
     {
         Span<byte> header = stackalloc byte[HeaderSize];
@@ -46,7 +45,9 @@ internal static class ZipMember
         };
     }
 
-    /// <summary>Version and size of the properties stand before them.</summary>
+    /// <summary>
+    /// Opens a zip entry's LZMA stream, which starts with a version, the size of the properties, and the properties.
+    /// </summary>
     private static LzmaStream Lzma(Stream packed)
     {
         Span<byte> head = stackalloc byte[4];
