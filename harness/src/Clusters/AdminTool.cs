@@ -2,16 +2,19 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>The program on this machine that has the operator's <c>encryption</c> commands.</summary>
-/// <param name="Program">Its path.</param>
-/// <param name="IsSubcommand">Whether it is a node's binary, in which they follow the word <c>admin</c>.</param>
+/// <summary>The local executable that provides the <c>encryption</c> admin commands.</summary>
+/// <param name="Program">The path of the executable.</param>
+/// <param name="IsSubcommand">
+/// Whether the executable is the node binary, which has the commands under <c>admin</c>.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminTool(string Program, bool IsSubcommand)
 {
     public const string Name = "elastickv-admin";
 
     /// <summary>
-    /// The one that the user named, else the node's own commands, else the tool beside the node's binary.
+    /// Locates the tool: the path given by the user, else the node binary if it has the commands, else
+    /// <c>elastickv-admin</c> beside it. Returns null if that file is not an executable.
     /// </summary>
     internal static AdminTool? Find(string? named, string? binary, bool isInBinary)
     {

@@ -1,9 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>The folder of a capture: there is a whole one or none, so that nobody takes the half of a disk for a disk.</summary>
+/// <summary>
+/// Creates and removes disk capture folders, so that a partial capture is never mistaken for a complete one.
+/// </summary>
 internal static class CaptureFolder
 {
-    /// <summary>Makes the folder and fills it; removes it again if that breaks off.</summary>
+    /// <summary>Creates and fills the folder, and deletes it if filling fails.</summary>
     public static async Task FillAsync(string folder, Func<Task> fill)
     {
         Directory.CreateDirectory(folder);
@@ -18,7 +20,7 @@ internal static class CaptureFolder
         }
     }
 
-    /// <summary>Removes the capture of one node, and the folder of its label if that is empty then.</summary>
+    /// <summary>Deletes one node's capture, and the parent folder if it becomes empty.</summary>
     public static void Remove(string folder)
     {
         Directory.Delete(folder, recursive: true);

@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>The cluster could not be set up: one line that names the cause and the remedy. The command line answers it with exit code 254.</summary>
+/// <summary>
+/// Thrown when the cluster cannot be set up. The message gives the cause and remedy in one line; the CLI exits with
+/// code 254.
+/// </summary>
 public sealed class ClusterException : Exception
 {
     public ClusterException()

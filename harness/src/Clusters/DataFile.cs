@@ -11,7 +11,9 @@ public sealed partial record DataFile(string Path, long Length)
     /// <summary>The argument of <c>find -printf</c> whose output <see cref="Parse"/> reads.</summary>
     internal const string FindFormat = @"%s %P\n";
 
-    /// <summary>The index of the default group's newest snapshot on a node's disk; 0 if it has none.</summary>
+    /// <summary>
+    /// Returns the index of the default group's newest snapshot on a node's disk, or 0 if there is none.
+    /// </summary>
     internal static async Task<ulong> FindSnapshotIndexAsync(INode node, CancellationToken cancellationToken) =>
         FindSnapshotIndex(await node.ListDataFilesAsync(cancellationToken));
 
@@ -22,7 +24,10 @@ public sealed partial record DataFile(string Path, long Length)
         .DefaultIfEmpty()
         .Max();
 
-    /// <summary>Skips other lines, such as complaints about files that a running node has just removed.</summary>
+    /// <summary>
+    /// Parses <c>find</c> output in <c>FindFormat</c>. Skips other lines, such as errors about files deleted during the
+    /// listing.
+    /// </summary>
     internal static IEnumerable<DataFile> Parse(string listing)
     {
         foreach (var line in listing.Split('\n', StringSplitOptions.TrimEntries))
@@ -35,7 +40,7 @@ public sealed partial record DataFile(string Path, long Length)
         }
     }
 
-    /// <summary>A running node may remove files meanwhile; those are left out.</summary>
+    /// <summary>Lists a folder recursively, skipping files that a running node deletes meanwhile.</summary>
     internal static IEnumerable<DataFile> List(string folder) =>
         from path in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
         let file = new FileInfo(path)

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// Plants defects in a build that has no <c>--defect</c> flag. Any program ignores a variable that it does not know, so
-/// the node must confirm them in its log.
+/// Verifies that nodes log the defects requested through <c>ELASTICKV_DEFECT</c>. Builds without <c>--defect</c>
+/// receive that variable, and might silently ignore it.
 /// </summary>
 internal static class DefectConfirmation
 {
@@ -11,13 +11,15 @@ internal static class DefectConfirmation
     private const string Mark = "planted defects: ";
     private const int TailLines = 500;
 
-    /// <summary>The log of a container arrives a little after its ports answer.</summary>
+    /// <summary>
+    /// How long to wait for the confirmation. A container's log arrives slightly after its ports open.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <param name="nodes">Just started. Those that have exited are not asked.</param>
+    /// <param name="nodes">The nodes just started. Those that have exited are skipped.</param>
     /// <param name="defect">The names that were passed in the variable; null for none.</param>
-    /// <exception cref="ClusterException">A node runs without them.</exception>
+    /// <exception cref="ClusterException">A running node did not confirm the defects.</exception>
     public static async Task RequireAsync(
         IEnumerable<INode> nodes, string? defect, TimeProvider time, CancellationToken cancellationToken)
     {

@@ -1,13 +1,12 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>Waits for what comes first of a start: the ports answer, the process exits, or the time is over.</summary>
+/// <summary>Waits until a starting node responds on its ports, exits, or times out.</summary>
 internal static class FirstAnswer
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
     /// <param name="ended">Complete when the process has exited.</param>
     /// <param name="answers">Whether the ports answer.</param>
-    /// <param name="limit">How long to wait.</param>
     public static async Task<NodeStart> OfAsync(
         Task<NodeExit> ended, Func<CancellationToken, Task<bool>> answers, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {

@@ -2,9 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>A start that failed because of the command line itself, whatever is on the node's disk.</summary>
-/// <param name="Node">The node's id.</param>
-/// <param name="Reason">The line in which the node says so.</param>
+/// <summary>A node's failure to start because of invalid flags, regardless of its disk contents.</summary>
+/// <param name="Reason">The output line that reports the error.</param>
 internal sealed partial record FlagRejection(string Node, string Reason)
 {
     /// <summary>Recognizes the errors of Go's flag package and the node's checks of how flags combine.</summary>
@@ -13,7 +12,9 @@ internal sealed partial record FlagRejection(string Node, string Reason)
             ? new FlagRejection(node, reason)
             : null;
 
-    /// <summary>It is the user's error if the user has added arguments, and the suite's otherwise.</summary>
+    /// <summary>
+    /// Creates an exception that attributes the error to the user if they added arguments, and otherwise to the suite.
+    /// </summary>
     public Exception ToException(bool hasUserArguments) => hasUserArguments
         ? new ClusterException($"{Node} rejected its command line ({Reason}): fix --node-arg or --defect")
         : new NodeFlagsException(

@@ -1,15 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>What both drivers know about Go's runtime.</summary>
+/// <summary>Go runtime constants shared by the process and Docker drivers.</summary>
 public static class GoRuntime
 {
     /// <summary>Names the folder to which a <c>-cover</c> build writes its counters when it exits.</summary>
     public const string CoverVariable = "GOCOVERDIR";
 
-    /// <summary>The folder of a run in which a disposed cluster has left the coverage files of its nodes.</summary>
+    /// <summary>The run subfolder that holds the nodes' coverage files once the cluster is disposed.</summary>
     public const string CoverFolder = "go-coverage";
 
-    /// <summary>What a <c>-cover</c> build prints at its start without that variable.</summary>
+    /// <summary>The warning that a <c>-cover</c> build prints at startup if <c>GOCOVERDIR</c> is unset.</summary>
     internal const string CoverWarning = "GOCOVERDIR not set";
 
     /// <summary>The first line of a goroutine dump.</summary>

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>A running set of nodes, of whatever kind. Disposing ends every process or container and removes what only the cluster needed.</summary>
+/// <summary>
+/// A set of nodes running as processes or containers. Disposing stops them and removes the cluster's temporary
+/// resources.
+/// </summary>
 public interface ICluster : IAsyncDisposable
 {
     IReadOnlyList<INode> Nodes { get; }
@@ -15,31 +18,33 @@ public interface ICluster : IAsyncDisposable
     /// <summary>The key-encryption key of the cluster, 32 bytes; the suite wraps data keys with it and opens envelopes with it.</summary>
     ReadOnlyMemory<byte> Kek { get; }
 
-    /// <summary>The one that may replace it (spec §9).</summary>
+    /// <summary>The replacement KEK for a KEK rotation (spec §9).</summary>
     ReadOnlyMemory<byte> NextKek { get; }
 
-    /// <summary>What the node under test can do, probed before the first start.</summary>
+    /// <summary>The optional features of the build under test, probed before the first start.</summary>
     NodeAbilities Abilities { get; }
 
     /// <summary>The flags that the node's <c>--help</c> lists, without dashes.</summary>
     ImmutableSortedSet<string> Flags => [];
 
-    /// <summary>What can be done to it besides stopping nodes and cutting links.</summary>
+    /// <summary>The faults that the host supports besides stopping nodes and cutting links.</summary>
     MachineAbilities Machine { get; }
 
-    /// <summary>Cancelled when what carries the cluster is gone: then nothing more can be done to it.</summary>
+    /// <summary>
+    /// A token that is cancelled when the cluster's host is lost and the cluster can no longer be controlled.
+    /// </summary>
     CancellationToken Lost { get; }
 
     /// <summary>How many Raft groups every node runs. They are numbered from 1, the default group.</summary>
     int Groups => Nodes[0].GroupAdmins.Count;
 
-    /// <summary>Whether the build that an upgrade replaces is another one than the build under test.</summary>
+    /// <summary>Whether the pre-upgrade build differs from the build under test.</summary>
     bool HasOtherBuild => false;
 
-    /// <summary>What stands between the nodes and their key service; null if the KEK is a file.</summary>
+    /// <summary>The fault-injecting proxy between the nodes and their key service; null if the KEK is a file.</summary>
     IKeyServiceGate? KeyService => null;
 
-    /// <summary>A new random data key, wrapped as the nodes expect it.</summary>
+    /// <summary>Creates a random data key, wrapped as the nodes expect.</summary>
     DataKey CreateKey(uint id) => DataKey.Create(id, Kek.Span);
 
     /// <summary>

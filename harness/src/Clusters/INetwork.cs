@@ -8,13 +8,18 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// </summary>
 public interface INetwork
 {
-    /// <summary>What went over each directed link so far, and what a fault held back: the proof that a partition cut something.</summary>
+    /// <summary>The traffic counters of each directed link, used to verify that a partition blocked traffic.</summary>
     IReadOnlyList<LinkTraffic> Traffic { get; }
 
-    /// <summary>Nothing passes from one node to the other until healed; connections stay open and bytes wait, as with dropped packets.</summary>
+    /// <summary>
+    /// Blocks a directed link until it is healed. Connections stay open and data waits, as with dropped packets.
+    /// </summary>
     Task CutAsync(string from, string to, CancellationToken cancellationToken);
 
-    /// <summary>Delays every byte of the link by <paramref name="delay"/>, and with <paramref name="bytesPerSecond"/> &gt; 0 limits its rate. Only where <see cref="MachineAbilities.Delays"/>.</summary>
+    /// <summary>
+    /// Delays the link's traffic, and limits its rate if <paramref name="bytesPerSecond"/> is positive. Requires
+    /// <see cref="MachineAbilities.Delays"/>.
+    /// </summary>
     Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken);
 
     /// <summary>
@@ -23,18 +28,18 @@ public interface INetwork
     /// </summary>
     long DelayPort(IPEndPoint port, TimeSpan delay) => 0;
 
-    /// <summary>Loses packets of the link at random. Only where <see cref="MachineAbilities.Packets"/>.</summary>
-    /// <param name="share">Which part of them, above 0 and below 1.</param>
+    /// <summary>Drops packets on the link at random. Requires <see cref="MachineAbilities.Packets"/>.</summary>
+    /// <param name="share">The fraction of packets, strictly between 0 and 1.</param>
     Task LoseAsync(string from, string to, double share, CancellationToken cancellationToken);
 
-    /// <summary>Delivers packets of the link twice at random. Only where <see cref="MachineAbilities.Packets"/>.</summary>
-    /// <param name="share">Which part of them, above 0 and below 1.</param>
+    /// <summary>Duplicates packets on the link at random. Requires <see cref="MachineAbilities.Packets"/>.</summary>
+    /// <param name="share">The fraction of packets, strictly between 0 and 1.</param>
     Task DuplicateAsync(string from, string to, double share, CancellationToken cancellationToken);
 
     /// <summary>Resets (RST) every open connection between the two nodes, in both directions.</summary>
     Task ResetAsync(string from, string to, CancellationToken cancellationToken);
 
-    /// <summary>The same, and returns how many connections were really ended.</summary>
+    /// <summary>Resets all connections between two nodes and returns how many were reset.</summary>
     async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
     {
         var before = Count();
@@ -47,8 +52,8 @@ public interface INetwork
     }
 
     /// <summary>
-    /// Cuts a node off from all others for the suite's own purposes, or ends that. The drivers keep this apart from
-    /// faults: it is not counted as traffic that was held back, and healing a link does not end it.
+    /// Isolates or reconnects a node for the suite's own purposes. Drivers do not treat this as a fault: it is not
+    /// counted as blocked traffic, and healing a link does not end it.
     /// </summary>
     async Task SetIsolatedAsync(string node, bool isIsolated, CancellationToken cancellationToken)
     {
@@ -60,16 +65,18 @@ public interface INetwork
         }
     }
 
-    /// <summary>Replaces all that is done to one link. The drivers never open a cut link on the way.</summary>
+    /// <summary>
+    /// Replaces all faults on a link. Drivers keep a link that stays cut blocked throughout the change.
+    /// </summary>
     async Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken)
     {
         await HealAsync(from, to, cancellationToken);
         await condition.ImposeAsync(this, from, to, cancellationToken);
     }
 
-    /// <summary>Undoes everything that is done to one link.</summary>
+    /// <summary>Removes all faults from one link.</summary>
     Task HealAsync(string from, string to, CancellationToken cancellationToken);
 
-    /// <summary>Undoes everything that is done to any link.</summary>
+    /// <summary>Removes all faults from all links.</summary>
     Task HealAllAsync(CancellationToken cancellationToken);
 }

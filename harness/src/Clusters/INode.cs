@@ -5,43 +5,43 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// One node, from outside: its command line, ports, exit code, log and files. An exit or a refused start is evidence,
-/// never an exception: only a broken suite throws.
+/// Controls and observes one node as a black box. Exits and refused starts are returned as results; only failures of
+/// the suite throw.
 /// </summary>
 public interface INode
 {
     /// <summary>The node's <c>--raftId</c>: <c>n1</c>, <c>n2</c>, …</summary>
     string Id { get; }
 
-    /// <summary>Where clients speak RESP to it.</summary>
+    /// <summary>The RESP endpoint for clients.</summary>
     IPEndPoint Redis { get; }
 
-    /// <summary>Where clients speak DynamoDB to it, if it does.</summary>
+    /// <summary>The DynamoDB endpoint for clients, if the node serves that protocol.</summary>
     IPEndPoint Dynamo { get; }
 
-    /// <summary>Where clients speak S3 to it, if it does.</summary>
+    /// <summary>The S3 endpoint for clients, if the node serves that protocol.</summary>
     IPEndPoint S3 { get; }
 
-    /// <summary>Where clients speak SQS to it, if it does.</summary>
+    /// <summary>The SQS endpoint for clients, if the node serves that protocol.</summary>
     IPEndPoint Sqs { get; }
 
-    /// <summary>Where the suite speaks gRPC to it (EncryptionAdmin, RaftAdmin).</summary>
+    /// <summary>The gRPC endpoint for EncryptionAdmin and RaftAdmin.</summary>
     IPEndPoint Admin { get; }
 
     /// <summary>
-    /// The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.
+    /// The gRPC endpoint of each Raft group, default group first. RaftAdmin calls apply to the endpoint's group.
     /// </summary>
     IReadOnlyList<IPEndPoint> GroupAdmins => [Admin];
 
-    /// <summary>Reads what it uses; null if its driver cannot.</summary>
+    /// <summary>The reader of the node's resource usage; null if the driver has none.</summary>
     NodeMeter? Meter => null;
 
-    /// <summary>Whether it runs, or will be started as, the build that an upgrade replaces.</summary>
+    /// <summary>Whether the node runs, or will next start with, the pre-upgrade build.</summary>
     bool IsOnPreviousBuild => false;
 
     /// <summary>
-    /// The address under which it is added to the Raft group, valid for all members. Null where the address that any
-    /// member has for it will do.
+    /// The address with which the node is added to the Raft group, reachable by all members. Null if any member's
+    /// address for the node can be used.
     /// </summary>
     string? MembershipAddress => null;
 
@@ -50,76 +50,89 @@ public interface INode
 
     NodeState State { get; }
 
-    /// <summary>The latest exit of its process; null if it never exited.</summary>
+    /// <summary>The most recent exit of the node's process; null if it never exited.</summary>
     NodeExit? LastExit { get; }
 
     /// <summary>Starts the process and waits until its ports answer, it exits, or <paramref name="limit"/> has passed.</summary>
     Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Starts the stopped node as it should not be started, and ends it as soon as its ports answer or <paramref name="limit"/> has passed. It does not run afterwards.
+    /// Starts the stopped node with a deliberate misconfiguration, and kills it once its ports respond or
+    /// <paramref name="limit"/> has passed.
     /// </summary>
     Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// From its next start on the stopped node is started with this change; an empty one means as at first. Its KEK
-    /// file and its join flags stay.
+    /// Applies a change to all later starts of the stopped node. An empty change restores the original settings, except
+    /// for the KEK file and join flags.
     /// </summary>
     Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken);
 
     /// <summary>Removes the stopped node's data and sidecar, as if its disk had been replaced. Its log stays.</summary>
     Task WipeAsync(CancellationToken cancellationToken);
 
-    /// <summary>SIGKILL, also of a paused process; returns when it is gone. Nothing to do if it does not run.</summary>
+    /// <summary>
+    /// Sends SIGKILL, even to a paused process, and waits for the exit. Does nothing if the node is stopped.
+    /// </summary>
     Task KillAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Kills the node and takes from its disk everything that it had not flushed. Whether that was really so: a control of the suite's own tells. Only where there is no
-    /// <see cref="MachineAbilities.PowerObstacle"/>.
+    /// Kills the node and discards its unflushed writes. Returns whether the suite's control check confirms the loss.
+    /// Requires that <see cref="MachineAbilities.PowerObstacle"/> is null.
     /// </summary>
     Task<bool> CutPowerAsync(CancellationToken cancellationToken);
 
     /// <summary>Replaces the stopped node's data and sidecar by those of an image.</summary>
     Task RestoreAsync(DiskImage image, CancellationToken cancellationToken);
 
-    /// <summary>Takes all the space that is left on the node's disk, or gives it back. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
+    /// <summary>
+    /// Fills or releases the free space on the node's disk. Requires that <see cref="MachineAbilities.PowerObstacle"/>
+    /// is null.
+    /// </summary>
     Task SetDiskFullAsync(bool isFull, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Makes every write to one part of the node's disk fail, or ends that. Returns whether the part exists and writes to
-    /// it fail now. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.
+    /// Turns write errors on or off for one part of the node's disk. Returns whether the part exists and writes to it
+    /// now fail. Requires that <see cref="MachineAbilities.PowerObstacle"/> is null.
     /// </summary>
     Task<bool> SetWritesFailAsync(Place part, bool fail, CancellationToken cancellationToken) => Task.FromResult(false);
 
-    /// <summary>Lets whoever writes to the node's disk wait for this long, and then go on. Only where there is no <see cref="MachineAbilities.PowerObstacle"/>.</summary>
+    /// <summary>
+    /// Blocks writes to the node's disk for the given duration. Requires that
+    /// <see cref="MachineAbilities.PowerObstacle"/> is null.
+    /// </summary>
     /// <remarks>Cancellation ends the stall early.</remarks>
     Task StallDiskAsync(TimeSpan duration, CancellationToken cancellationToken);
 
     /// <summary>Ends a node that hangs: SIGQUIT, on which Go logs all goroutines and exits, then SIGKILL.</summary>
     Task DumpAndKillAsync(CancellationToken cancellationToken) => KillAsync(cancellationToken);
 
-    /// <summary>SIGTERM, then <see cref="DumpAndKillAsync"/> after <paramref name="grace"/>.</summary>
+    /// <summary>
+    /// Sends SIGTERM, and calls <see cref="DumpAndKillAsync"/> if the node still runs after <paramref name="grace"/>.
+    /// </summary>
     Task StopAsync(TimeSpan grace, CancellationToken cancellationToken);
 
-    /// <summary>SIGSTOP.</summary>
+    /// <summary>Suspends the process with SIGSTOP.</summary>
     Task PauseAsync(CancellationToken cancellationToken);
 
-    /// <summary>SIGCONT. Nothing to do if it is not paused.</summary>
+    /// <summary>Sends SIGCONT if the node is paused.</summary>
     Task ResumeAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Sets the wall clock of the node's process, and of nothing else, this far from the machine's. Nothing to do if it does not run; a new process has the machine's time again. Only
-    /// where there is no <see cref="MachineAbilities.ClockObstacle"/>.
+    /// Offsets the wall clock of the node's current process from the host's. Does nothing if the node is stopped; a
+    /// restart clears the offset. Requires that <see cref="MachineAbilities.ClockObstacle"/> is null.
     /// </summary>
     Task SetClockAsync(TimeSpan offset, CancellationToken cancellationToken);
 
-    /// <summary>Reads back from the running process how far its wall clock is set off. Null if that cannot be told.</summary>
+    /// <summary>Reads the wall clock offset back from the running process. Returns null if unavailable.</summary>
     Task<TimeSpan?> ReadClockOffsetAsync(CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);
 
-    /// <summary>The free bytes on the node's own file system. Null if it has none of its own.</summary>
+    /// <summary>Returns the free bytes on the node's dedicated file system, or null if it has none.</summary>
     Task<long?> ReadFreeSpaceAsync(CancellationToken cancellationToken) => Task.FromResult<long?>(null);
 
-    /// <summary>The files in the node's data directory now, whether it runs or not. Empty if that cannot be told.</summary>
+    /// <summary>
+    /// Lists the node's data directory, whether or not the node runs. Returns an empty list if unavailable.
+    /// </summary>
     Task<IReadOnlyList<DataFile>> ListDataFilesAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<DataFile>>([]);
 
@@ -129,20 +142,24 @@ public interface INode
     /// <summary>Replaces <c>keys.json</c> (mode 0600); null removes it. The node should be stopped.</summary>
     Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken);
 
-    /// <summary>Lets others than the node read or write its <c>keys.json</c>, until that is replaced. There must be one.</summary>
+    /// <summary>Sets the permissions of the existing <c>keys.json</c>. They last until the file is replaced.</summary>
     Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken);
 
-    /// <summary>Rebuilds the sidecar of the stopped node from the leader with the node's own offline command. Only where <see cref="NodeAbilities.ResyncsSidecar"/>.</summary>
+    /// <summary>
+    /// Runs the offline command that rebuilds the stopped node's sidecar from the leader. Requires
+    /// <see cref="NodeAbilities.ResyncsSidecar"/>.
+    /// </summary>
     Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// The node's files as they are now. The caller pauses or stops the node if it needs one moment in time. What breaks off or is cancelled leaves nothing behind.
+    /// Copies the node's files. For a consistent image, pause or stop the node first. A failed or cancelled capture is
+    /// deleted.
     /// </summary>
     Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken);
 
     /// <summary>Deletes a capture that served only as a backup.</summary>
     Task DiscardCaptureAsync(string label, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>The last lines of its log, oldest first.</summary>
+    /// <summary>Returns the last lines of the node's log, oldest first.</summary>
     Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken);
 }

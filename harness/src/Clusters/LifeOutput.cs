@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// The lines of one process that explain its end, within a bound. As a rule these are the last ones. A crash report or
-/// a usage text states its reason first and may be very long, so its beginning is kept instead. Thread-safe.
+/// A bounded, thread-safe buffer of the output that explains a process's exit. Keeps the last lines, or the beginning
+/// of a crash report or usage text, which states its cause first.
 /// </summary>
 internal sealed partial class LifeOutput
 {
@@ -47,7 +47,7 @@ internal sealed partial class LifeOutput
             if (_isDumping)
                 return;
 
-            // A report that the process survived by far is not what ended it. A Go stack dump has no timestamps.
+            // Discard a report if normal logging resumed long after it. A Go stack dump has no timestamps.
             if (_reportLines >= ReportLines && Timestamp().IsMatch(kept))
                 (_report, _reportLines) = (null, 0);
             if (_report is null && ReportStart().IsMatch(kept))

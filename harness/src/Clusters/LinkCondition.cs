@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>What is done to one directed link.</summary>
+/// <summary>The faults applied to one directed link.</summary>
 public sealed record LinkCondition
 {
     public static LinkCondition Clear { get; } = new();
@@ -9,7 +9,7 @@ public sealed record LinkCondition
 
     public TimeSpan Delay { get; init; }
 
-    /// <summary>0 for no limit.</summary>
+    /// <summary>The rate limit; 0 for none.</summary>
     public long BytesPerSecond { get; init; }
 
     /// <summary>The share of packets that is lost.</summary>
@@ -18,7 +18,7 @@ public sealed record LinkCondition
     /// <summary>The share of packets that is delivered twice.</summary>
     public double Duplicated { get; init; }
 
-    /// <summary>Both conditions at once: the worse of each property.</summary>
+    /// <summary>Merges two conditions, taking the more severe value of each property.</summary>
     internal LinkCondition Combine(LinkCondition other) => new()
     {
         IsCut = IsCut || other.IsCut,
@@ -28,7 +28,7 @@ public sealed record LinkCondition
         Duplicated = Math.Max(Duplicated, other.Duplicated),
     };
 
-    /// <summary>Does this to a link, on top of whatever else is done to it.</summary>
+    /// <summary>Applies this condition to a link in addition to its existing faults.</summary>
     internal async Task ImposeAsync(INetwork network, string from, string to, CancellationToken cancellationToken)
     {
         if (IsCut)

@@ -3,36 +3,42 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>What the node under test offers besides the common surface: asked of it, never assumed. A plan skips what it cannot do.</summary>
-/// <param name="ResyncsSidecar">It has the offline command <c>resync-sidecar</c>.</param>
-/// <param name="PlantsDefects">It takes <c>--defect</c>.</param>
+/// <summary>
+/// The optional features of the build under test, determined by probing. Plans skip unsupported steps.
+/// </summary>
+/// <param name="ResyncsSidecar">Whether the node has the offline command <c>resync-sidecar</c>.</param>
+/// <param name="PlantsDefects">Whether the node accepts <c>--defect</c>.</param>
 public sealed record NodeAbilities(bool ResyncsSidecar, bool PlantsDefects)
 {
-    /// <summary>It takes a second KEK, which is to replace the first.</summary>
+    /// <summary>Whether the node accepts a second KEK to replace the first.</summary>
     public bool ReplacesKek { get; init; }
 
-    /// <summary>It can be told to end itself between two durable steps, where a kill from outside hardly ever falls.</summary>
+    /// <summary>
+    /// Whether the node can kill itself between two durable steps, a window that an external kill rarely hits.
+    /// </summary>
     public bool KillsItself { get; init; }
 
-    /// <summary>Of <c>dynamodb</c>, <c>s3</c> and <c>sqs</c>, those whose address flag its <c>--help</c> lacks.</summary>
+    /// <summary>
+    /// The protocols among <c>dynamodb</c>, <c>s3</c> and <c>sqs</c> whose address flag is absent from <c>--help</c>.
+    /// </summary>
     public ImmutableHashSet<string> MissingProtocols { get; init; } = ImmutableHashSet<string>.Empty;
 
-    /// <summary>It takes <c>--encryption-rotate-on-startup</c>.</summary>
+    /// <summary>Whether the node accepts <c>--encryption-rotate-on-startup</c>.</summary>
     public bool RotatesOnStartup { get; init; }
 
-    /// <summary>It takes <c>--kekUri</c>.</summary>
+    /// <summary>Whether the node accepts <c>--kekUri</c>.</summary>
     public bool TakesKekUri { get; init; }
 
-    /// <summary>What offloads its snapshots; null if this machine has no such program.</summary>
+    /// <summary>The snapshot offload program; null if it is not installed.</summary>
     public SnapshotTool? SnapshotTool { get; init; }
 
-    /// <summary>The operator's command line; null if this machine has none for this build.</summary>
+    /// <summary>The admin CLI for this build; null if it is not installed.</summary>
     public AdminTool? AdminTool { get; init; }
 
-    /// <summary>The points of an instrumented build; null for any other.</summary>
+    /// <summary>The table of instrumentation points; null if the build is not instrumented.</summary>
     internal PointTable? Points { get; init; }
 
-    /// <summary>What a node can do whichever of two builds it runs.</summary>
+    /// <summary>Restricts these capabilities to those that another build also has.</summary>
     internal NodeAbilities SharedWith(NodeAbilities other) => this with
     {
         ResyncsSidecar = ResyncsSidecar && other.ResyncsSidecar,

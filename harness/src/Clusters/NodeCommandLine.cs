@@ -6,8 +6,8 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// Which flags a binary has, and the command line that follows from that (spec §12.1, §12.3).
-/// It works for the real node and for the reference node: what they do not share is taken from the binary's own <c>--help</c>.
+/// Builds a node's command line from the flags listed in its <c>--help</c> (spec §12.1, §12.3). Supports both elastickv
+/// and the reference node.
 /// </summary>
 public sealed class NodeCommandLine
 {
@@ -16,7 +16,9 @@ public sealed class NodeCommandLine
     private const string NextKekFlag = NodeFlags.NextKekFlag;
     private const string KekUriFlag = NodeFlags.KekUriFlag;
 
-    /// <summary>After how many durable steps a node ends itself; see <see cref="StartChange.KillAtStep"/>.</summary>
+    /// <summary>
+    /// The flag that makes a node kill itself at a given durable step; see <see cref="StartChange.KillAtStep"/>.
+    /// </summary>
     internal const string KillFlag = "killAtStep";
 
     private static readonly (string Name, string Flag)[] Protocols =
@@ -25,7 +27,7 @@ public sealed class NodeCommandLine
     private readonly string _help;
 
     /// <param name="help">What the binary printed for <see cref="HelpArguments"/>.</param>
-    /// <param name="resyncs">Whether it took <see cref="ResyncProbeArguments"/> for a command (exit code 0).</param>
+    /// <param name="resyncs">Whether <see cref="ResyncProbeArguments"/> gave exit code 0.</param>
     public NodeCommandLine(string help, bool resyncs)
     {
         _help = help;
@@ -40,18 +42,20 @@ public sealed class NodeCommandLine
         };
     }
 
-    /// <summary>Asks a binary for its flags.</summary>
     public static ImmutableArray<string> HelpArguments { get; } = ["--help"];
 
-    /// <summary>Answered with exit code 0 by a binary that can rebuild a sidecar offline. The real node fails for want of <c>--raftId</c>.</summary>
+    /// <summary>
+    /// Arguments that give exit code 0 if the binary can rebuild a sidecar offline. elastickv fails because
+    /// <c>--raftId</c> is missing.
+    /// </summary>
     public static ImmutableArray<string> ResyncProbeArguments { get; } = [ResyncCommand, "--help"];
 
     public NodeAbilities Abilities { get; }
 
-    /// <summary>Whether it is a Go program built with <c>-cover</c> that has no folder for its counters.</summary>
+    /// <summary>Whether the binary is a Go <c>-cover</c> build that was run without <c>GOCOVERDIR</c>.</summary>
     internal bool NeedsCoverFolder => _help.Contains(GoRuntime.CoverWarning, StringComparison.Ordinal);
 
-    /// <summary>The digest of its table of points; null if it is not instrumented.</summary>
+    /// <summary>The digest of the build's instrumentation point table; null if it is not instrumented.</summary>
     internal string? PointDigest => PointProtocol.FindDigest(_help);
 
     /// <summary>Whether the binary itself has the commands of the <see cref="SnapshotTool"/>.</summary>
@@ -63,10 +67,12 @@ public sealed class NodeCommandLine
     /// <summary>The flags that the help text lists, without dashes.</summary>
     public ImmutableSortedSet<string> Flags { get; }
 
-    /// <summary>Refuses a defect that the binary does not list in its help: better before a run than by nodes that do not start.</summary>
+    /// <summary>
+    /// Throws if the binary's help does not list the defect, so that the error surfaces before any node starts.
+    /// </summary>
     /// <param name="defect">Null for none.</param>
     /// <param name="program">The binary or image, for the message.</param>
-    /// <exception cref="ClusterException">It has no such defect, or none at all.</exception>
+    /// <exception cref="ClusterException">The binary does not have the defect.</exception>
     public void RequireDefect(string? defect, string program)
     {
         if (defect is null)
@@ -80,7 +86,7 @@ public sealed class NodeCommandLine
     }
 
     /// <summary>Refuses settings that this build cannot be started with.</summary>
-    /// <exception cref="ClusterException">It lacks a flag.</exception>
+    /// <exception cref="ClusterException">The build lacks a required feature.</exception>
     internal void Require(NodeTuning tuning, string program)
     {
         if (tuning.Groups > 1 && !Knows("raftGroupPeers"))
@@ -97,7 +103,7 @@ public sealed class NodeCommandLine
         }
     }
 
-    /// <summary>First start and every restart alike.</summary>
+    /// <summary>Returns the arguments for a node's first start and for every restart.</summary>
     public ImmutableArray<string> Start(NodeSettings node)
     {
         var flags = new NodeFlags
@@ -122,7 +128,7 @@ public sealed class NodeCommandLine
         return [.. arguments, .. optional, .. node.ExtraArguments];
     }
 
-    /// <summary>The command line of a node with a change in it.</summary>
+    /// <summary>Returns a node's start arguments with a change applied.</summary>
     internal ImmutableArray<string> Start(NodeSettings node, StartChange change) =>
         change.Apply(Start(node), hasLearnerFlag: Knows(StartChange.LearnerFlag));
 
@@ -136,11 +142,15 @@ public sealed class NodeCommandLine
         return (defect, null);
     }
 
-    /// <summary>The offline command that rebuilds the sidecar of a stopped node from the leader: the node's whole start command line after its name.</summary>
+    /// <summary>
+    /// Returns the arguments that rebuild a stopped node's sidecar from the leader: <c>resync-sidecar</c> followed by
+    /// the start arguments.
+    /// </summary>
     public ImmutableArray<string> ResyncSidecar(NodeSettings node) => [ResyncCommand, .. Start(node)];
 
     /// <summary>
-    /// Variables that the node reads. A node of .NET makes sockets for debuggers in the temporary folder, which stay there when it is killed: it is told to make none.
+    /// Returns the node's environment variables. They disable .NET diagnostics, whose sockets would remain in the
+    /// temporary folder after a kill.
     /// </summary>
     public static ImmutableDictionary<string, string> Environment(NodeTuning tuning) => ImmutableDictionary<string, string>.Empty
         .Add("DOTNET_EnableDiagnostics", "0")
@@ -148,10 +158,10 @@ public sealed class NodeCommandLine
         .Add("ELASTICKV_REDIS_PER_PEER_CONNECTIONS", "4096")
         .SetItems(tuning.Variables());
 
-    /// <summary>Whether the node is told to serve profiles at the suite's address.</summary>
+    /// <summary>Checks whether the node's arguments enable pprof at the suite's address.</summary>
     internal bool EnablesPprof(NodeSettings node) => Knows("pprofAddress") && PprofArguments(node)[1].Length > 0;
 
-    /// <summary>A user who sets a pprof flag gets neither the suite's address nor its token.</summary>
+    /// <summary>Returns the pprof flags. Omits the suite's address and token if the user passes a pprof flag.</summary>
     private string[] PprofArguments(NodeSettings node)
     {
         var isUsers = node.ExtraArguments.Any(word => word.Contains("-pprof", StringComparison.Ordinal));
@@ -163,8 +173,8 @@ public sealed class NodeCommandLine
     }
 
     /// <summary>
-    /// The flags of a usual start that a test may leave out. Without an address or its folder, a node would take
-    /// default ports and paths, which are not the suite's to use.
+    /// Lists the start flags that a test may omit. Excludes addresses and the data folder, whose defaults are ports and
+    /// paths that the suite does not own.
     /// </summary>
     internal static IEnumerable<string> ListDispensableFlags()
     {
@@ -189,7 +199,7 @@ public sealed class NodeCommandLine
 
     private bool Knows(string flag) => Flags.Contains(flag);
 
-    /// <summary>Help texts write a flag with one or two dashes at the start of a line.</summary>
+    /// <summary>Extracts flag names from the help lines that start with a dash.</summary>
     private static ImmutableSortedSet<string> ParseFlags(string help) => help.Split('\n')
         .Select(line => line.Trim())
         .Where(line => line.StartsWith('-'))

@@ -9,6 +9,6 @@ public static class NodeIds
     public static ImmutableArray<string> All(int nodes) =>
         [.. Enumerable.Range(1, nodes).Select(number => string.Create(CultureInfo.InvariantCulture, $"n{number}"))];
 
-    /// <summary>The Raft id under which a node joins as a member that the group has never known.</summary>
+    /// <summary>Returns a fresh Raft id with which a node rejoins as a new member.</summary>
     public static string SuccessorOf(string node) => $"{node}-successor";
 }

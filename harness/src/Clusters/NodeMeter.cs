@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Resources;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>Reads what a node uses. A reading that fails is null, and never an exception.</summary>
+/// <summary>Measures a node's resource usage. A failed measurement returns null instead of throwing.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class NodeMeter
 {
@@ -29,11 +29,11 @@ public abstract class NodeMeter
     /// <inheritdoc cref="ResourcesMeasured.PprofEnabled"/>
     internal bool PprofEnabled { get; init; }
 
-    /// <summary>CPU time, resident memory, threads and, where they are cheap to count, descriptors.</summary>
+    /// <summary>Reads CPU time, resident memory, thread count and, if cheap, the file descriptor count.</summary>
     public Task<ResourceUse?> ReadProcessAsync(CancellationToken cancellationToken) =>
         TryAsync(QueryProcessAsync, cancellationToken);
 
-    /// <summary>Reads all that may leak, and keeps the profiles in the run's folder.</summary>
+    /// <summary>Measures all resources that may leak, and saves the pprof profiles in the run folder.</summary>
     public async Task<ResourcesMeasured?> TakeCheckpointAsync(CancellationToken cancellationToken)
     {
         if (await ReadProcessAsync(cancellationToken) is not { } use)
@@ -55,7 +55,7 @@ public abstract class NodeMeter
         };
     }
 
-    /// <summary>Disk use, goroutines and live heap, which cost more to read.</summary>
+    /// <summary>Reads the more expensive measurements: disk usage, goroutines and live heap.</summary>
     internal async Task<ResourceUse?> ReadDetailsAsync(CancellationToken cancellationToken) => new()
     {
         DiskBytes = await TryAsync(QueryDiskAsync, cancellationToken),
@@ -80,7 +80,10 @@ public abstract class NodeMeter
     private protected virtual Task<long?> CountDescriptorsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<long?>(null);
 
-    /// <summary>The connection is closed afterwards, so that the node keeps nothing for it.</summary>
+    /// <summary>
+    /// Sends an HTTP GET and closes the connection, so that it holds no resources on the node. Returns null for an
+    /// error status.
+    /// </summary>
     private protected static async Task<byte[]?> GetAsync(
         string? address, string? token, string path, CancellationToken cancellationToken)
     {
@@ -109,7 +112,10 @@ public abstract class NodeMeter
         return folder;
     }
 
-    /// <summary>Faults may take the process, its files, its network or its Docker Engine away at any moment.</summary>
+    /// <summary>
+    /// Runs a measurement with a timeout and returns null on failure, since faults can make the node unavailable at any
+    /// time.
+    /// </summary>
     private static async Task<T?> TryAsync<T>(
         Func<CancellationToken, Task<T>> read, CancellationToken cancellationToken)
     {

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>What the build under test supports and how fast it is, probed and measured before the plan runs.</summary>
 public sealed record NodeProfile
 {
-    /// <summary>The values that hold before anything is measured: a fast node that lacks nothing.</summary>
+    /// <summary>The default profile before measurement: a fast node that implements every call.</summary>
     public static NodeProfile Assumed { get; } = new();
 
     /// <summary>How long the cluster may need to replace a lost leader.</summary>

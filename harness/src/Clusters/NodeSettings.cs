@@ -3,20 +3,28 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>Everything a node is told at its start. Paths and addresses are as the node sees them, which in a container is not as the suite does.</summary>
+/// <summary>
+/// A node's startup settings. Paths and addresses are from the node's point of view, which differs from the suite's in
+/// a container.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeSettings
 {
     public required string Id { get; init; }
 
-    /// <summary>Raft and gRPC, <c>host:port</c>; must be this node's entry in <see cref="Members"/>.</summary>
+    /// <summary>
+    /// The Raft and gRPC address as <c>host:port</c>. Must match this node's entry in <see cref="Members"/>.
+    /// </summary>
     public required string Address { get; init; }
 
     public required string RedisAddress { get; init; }
 
     public required string MetricsAddress { get; init; }
 
-    /// <summary>A port nobody uses: the real node cannot do without its DynamoDB listener, and its default collides on loopback.</summary>
+    /// <summary>
+    /// The DynamoDB listen address. Always required: elastickv cannot disable the listener, and its default port
+    /// collides on loopback.
+    /// </summary>
     public required string DynamoAddress { get; init; }
 
     public required string S3Address { get; init; }
@@ -30,10 +38,10 @@ public sealed record NodeSettings
     /// <summary>The key service that takes the place of <see cref="KekFile"/>; null for none.</summary>
     public string? KekUri { get => Tuning.KekUri; init => Tuning = Tuning with { KekUri = value }; }
 
-    /// <summary>The KEK that is to replace it; null for none.</summary>
+    /// <summary>The file of the replacement KEK; null for none.</summary>
     public string? NextKekFile { get; init; }
 
-    /// <summary><c>keys.json</c>; its directory must exist.</summary>
+    /// <summary>The path of <c>keys.json</c>, whose directory must exist.</summary>
     public required string SidecarPath { get; init; }
 
     /// <summary>All members, this node included, as this node sees them.</summary>
@@ -52,12 +60,12 @@ public sealed record NodeSettings
         init => Tuning = Tuning with { ExtraArguments = value };
     }
 
-    /// <summary>Where it serves pprof; null for nowhere.</summary>
+    /// <summary>The pprof listen address; null to disable pprof.</summary>
     internal string? PprofAddress { get; init; }
 
-    /// <summary>The bearer token of pprof, which a node demands off loopback.</summary>
+    /// <summary>The pprof bearer token, which nodes require on non-loopback addresses.</summary>
     internal string? PprofToken { get; init; }
 
-    /// <summary>What is the same for all nodes of the cluster.</summary>
+    /// <summary>The settings shared by all nodes.</summary>
     internal NodeTuning Tuning { get; init; } = NodeTuning.Default;
 }

@@ -4,15 +4,17 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// What the environment of every node says about its log and its elections. What is null keeps the node's default, and so does a variable that the node does not know:
-/// upstream's binary has the first of them only.
+/// Cluster-wide node settings, such as snapshot and election parameters. Null keeps the node's default. Of the Raft
+/// variables, upstream's binary reads only the snapshot count.
 /// </summary>
 public sealed record NodeTuning
 {
-    /// <summary>Heartbeats an election timeout: enough that one that is late elects nobody.</summary>
+    /// <summary>Heartbeats per election timeout, enough that one late heartbeat causes no election.</summary>
     private const int HeartbeatsPerElection = 6;
 
-    /// <summary>No known build has a larger default for either variable.</summary>
+    /// <summary>
+    /// The assumed snapshot interval and log retention, in entries. No known build has a larger default.
+    /// </summary>
     private const ulong DefaultEntries = 10_000;
     private const string SnapshotCountVariable = "ELASTICKV_RAFT_SNAPSHOT_COUNT";
     private const string CatchUpVariable = "ELASTICKV_RAFT_CATCH_UP_ENTRIES";
@@ -22,7 +24,10 @@ public sealed record NodeTuning
     /// <summary>Entries between two snapshots (<c>ELASTICKV_RAFT_SNAPSHOT_COUNT</c>). A small number makes a node write a readable dump of its rows often.</summary>
     public int? SnapshotCount { get; init; }
 
-    /// <summary>Entries that stay in the log behind a snapshot (<c>ELASTICKV_RAFT_CATCH_UP_ENTRIES</c>): who is further behind gets the snapshot.</summary>
+    /// <summary>
+    /// Log entries retained before a snapshot (<c>ELASTICKV_RAFT_CATCH_UP_ENTRIES</c>). A follower that lags further
+    /// receives the snapshot.
+    /// </summary>
     public int? CatchUpEntries { get; init; }
 
     /// <summary>The least time without a leader before there is an election (<c>ELASTICKV_RAFT_ELECTION_MS</c>).</summary>
@@ -46,7 +51,7 @@ public sealed record NodeTuning
     /// <summary>Variables set in every node's environment. They override the suite's own.</summary>
     public ImmutableSortedDictionary<string, string> ExtraVariables { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>What nodes get besides.</summary>
+    /// <summary>Additional arguments and variables for selected nodes.</summary>
     internal ImmutableArray<NodeOptions> Optional { get; init; } = [];
 
     /// <summary>The files that <see cref="Optional"/> arguments name, with their texts.</summary>
@@ -59,13 +64,12 @@ public sealed record NodeTuning
     /// <summary>How many entries lie between two snapshots, with the user's variables taken into account.</summary>
     internal ulong EntriesPerSnapshot => Entries(SnapshotCountVariable);
 
-    /// <summary>How many entries stay in the log behind a snapshot, at most.</summary>
+    /// <summary>The maximum number of log entries retained before a snapshot.</summary>
     internal ulong RetainedEntries => Entries(CatchUpVariable);
 
     internal IEnumerable<NodeOptions> OptionsOf(string node) =>
         Optional.Where(options => options.Nodes.IsEmpty || options.Nodes.Contains(node));
 
-    /// <summary>The variables, by name.</summary>
     internal ImmutableDictionary<string, string> Variables()
     {
         var variables = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);

@@ -3,15 +3,16 @@ using Polly.Retry;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>Every wait for something that only asking again can tell, and every retry, on Polly.</summary>
+/// <summary>Polling and retry helpers built on Polly.</summary>
 public static class Repeat
 {
-    /// <summary>Asks until an answer will do, or until the limit has passed, and returns the last answer. No question is cut short by the limit.</summary>
-    /// <param name="ask">The question.</param>
-    /// <param name="willDo">Whether an answer will do.</param>
-    /// <param name="pause">Between an answer and the next question.</param>
-    /// <param name="limit">Counts from the first question; <see cref="Timeout.InfiniteTimeSpan"/> for none.</param>
-    /// <exception cref="OperationCanceledException">The caller gave up.</exception>
+    /// <summary>
+    /// Polls until a result is acceptable or the limit has passed, and returns the last result. The limit never
+    /// interrupts an attempt.
+    /// </summary>
+    /// <param name="willDo">Whether a result is acceptable.</param>
+    /// <param name="pause">The delay between attempts.</param>
+    /// <param name="limit">Measured from the first attempt; <see cref="Timeout.InfiniteTimeSpan"/> for none.</param>
     public static async Task<T> UntilAsync<T>(
         Func<CancellationToken, Task<T>> ask, Func<T, bool> willDo, TimeSpan pause, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
@@ -31,15 +32,15 @@ public static class Repeat
         return (await asking.ExecuteAsync(async token => ValueTuple.Create(await ask(token)), cancellationToken)).Item1;
     }
 
-    /// <summary>Asks until the answer is yes, or until the limit has passed; see above.</summary>
+    /// <summary>Polls until the condition is true. Returns false if the limit passes first.</summary>
     public static Task<bool> UntilAsync(Func<CancellationToken, Task<bool>> ask, TimeSpan pause, TimeSpan limit, TimeProvider time, CancellationToken cancellationToken) =>
         UntilAsync(ask, answer => answer, pause, limit, time, cancellationToken);
 
-    /// <summary>Tries until it works. Throws what the last try threw, and at once what does not pass.</summary>
-    /// <param name="action">What is tried.</param>
-    /// <param name="passes">Whether a failure may be gone by the next try.</param>
-    /// <param name="tries">How often at most, from 2.</param>
-    /// <param name="pause">After a failure.</param>
+    /// <summary>
+    /// Retries an action after transient failures. Rethrows any other failure, or that of the last attempt.
+    /// </summary>
+    /// <param name="passes">Whether a failure is transient.</param>
+    /// <param name="tries">The maximum number of attempts, at least 2.</param>
     public static async Task<T> TryAsync<T>(
         Func<CancellationToken, Task<T>> action, Func<Exception, bool> passes, int tries, TimeSpan pause, TimeProvider time, CancellationToken cancellationToken)
     {

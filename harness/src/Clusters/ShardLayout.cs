@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// Which Raft group holds which keys. A workload's keys are a letter and a number. The ranges deal the letters out to the
-/// groups, and also the numbers of registers, bank accounts and lists, so that transactions span groups.
+/// Maps keys to Raft groups. Workload keys are a letter and a number. Letters are assigned round-robin, as are
+/// individual registers, bank accounts and lists, so that transactions span groups.
 /// </summary>
 public static class ShardLayout
 {
@@ -13,7 +13,9 @@ public static class ShardLayout
 
     private const string TableRoute = "!ddb|route|table|";
 
-    /// <summary>The letters whose keys are dealt out one by one, and up to which number.</summary>
+    /// <summary>
+    /// The key prefixes whose keys are assigned to groups individually, with the number of such keys.
+    /// </summary>
     private static readonly (char Letter, int Keys)[] Interleaved = [('b', 10), ('l', 100), ('r', 100)];
 
     /// <summary>The value of <c>--shardRanges</c>.</summary>
@@ -28,12 +30,12 @@ public static class ShardLayout
     public static int GroupOf(string key, int groups) =>
         Starts(groups).Last(range => string.CompareOrdinal(range.Key, key) <= 0).Value;
 
-    /// <summary>A key in a group that no workload uses.</summary>
+    /// <summary>Returns a key that belongs to the group and that no workload uses.</summary>
     public static string ProbeKey(int group) => $"~{group}";
 
     /// <summary>
-    /// A DynamoDB table in a group. The node places an item by its table. No other table's name may begin with this
-    /// one, or elastickv no longer finds it.
+    /// Returns the name of a DynamoDB table routed to the group. The name must not be a prefix of another table's, or
+    /// elastickv no longer finds the table.
     /// </summary>
     public static string Table(int group) => $"jepsen-{group}";
 
@@ -42,7 +44,7 @@ public static class ShardLayout
         // The node's other internal keys, such as the catalogue of routes, stay in the default group.
         var starts = new SortedDictionary<string, int>(StringComparer.Ordinal) { [""] = 1, ["!de"] = 1 };
 
-        // Plans wait for entries in the default group's log. Dealing from b on gives it the busiest workloads.
+        // Plans wait for entries in the default group's log. Starting at b gives it the busiest workloads.
         for (var letter = 'a'; letter <= 'z'; letter++)
             starts[$"{letter}"] = 1 + ((letter - 'b' + groups) % groups);
         foreach (var (letter, keys) in Interleaved)

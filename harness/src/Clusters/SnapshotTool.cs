@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Harness.Clusters;
 /// <summary>
 /// The program on this machine that publishes a node's snapshots and restores data folders from them.
 /// </summary>
-/// <param name="Program">Its path.</param>
+/// <param name="Program">The path of the executable.</param>
 /// <param name="RunDirectory">The folder of the run whose captures it works on.</param>
 public sealed record SnapshotTool(string Program, string RunDirectory)
 {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>What is different about one start of a node, as after a mistake of its operator.</summary>
+/// <summary>A deviation from a node's normal start configuration, such as an operator error.</summary>
 public sealed record StartChange
 {
     /// <summary>The real node accepts <see cref="Members"/> only together with this flag.</summary>
@@ -16,56 +16,59 @@ public sealed record StartChange
     private const string Founders = "--raftBootstrapMembers";
     private const string Members = "--raftJoinMembers";
 
-    /// <summary>Flags that are left out, with their values; without dashes.</summary>
+    /// <summary>The names, without dashes, of flags to omit along with their values.</summary>
     public ImmutableArray<string> Without { get; init; } = [];
 
-    /// <summary>Whether it joins the group that there is, once it is added to it, instead of founding one.</summary>
+    /// <summary>Whether the node joins the existing group instead of bootstrapping one.</summary>
     public bool Joins { get; init; }
 
-    /// <summary>Another <c>--raftId</c>, so that it is somebody else to the group; null for its own.</summary>
+    /// <summary>A different <c>--raftId</c>, which makes the node a new member; null to keep its own.</summary>
     public string? Id { get; init; }
 
-    /// <summary>The bytes of another KEK file; null for the right one.</summary>
+    /// <summary>The contents of a substitute KEK file; null to use the correct one.</summary>
     public ReadOnlyMemory<byte>? Kek { get; init; }
 
-    /// <summary>What stands in the place of the KEK file, if it is none.</summary>
+    /// <summary>The kind of file system entry at the KEK file's path.</summary>
     public KekPlace KekPlace { get; init; }
 
-    /// <summary>The mode of that file.</summary>
+    /// <summary>The permissions of the substitute KEK file.</summary>
     public UnixFileMode KekMode { get; init; } = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <summary>Which of the cluster's KEKs it is given; null for the same as before.</summary>
+    /// <summary>Which of the cluster's KEKs the node receives; null for no change.</summary>
     public KekFiles? Keks { get; init; }
 
-    /// <summary>The node ends itself, as if killed, at this durable step from its start on, counted from 1; null for never. Only where <see cref="NodeAbilities.KillsItself"/>.</summary>
+    /// <summary>
+    /// The durable step, counted from 1 since startup, at which the node kills itself; null for never. Requires
+    /// <see cref="NodeAbilities.KillsItself"/>.
+    /// </summary>
     public int? KillAtStep { get; init; }
 
-    /// <summary>Whether it runs the build that an upgrade replaces; null for the same build as before.</summary>
+    /// <summary>Whether the node runs the pre-upgrade build; null for no change.</summary>
     public bool? OnPreviousBuild { get; init; }
 
     /// <summary>
-    /// Whether it is to rotate the data keys once it leads. Only where <see cref="NodeAbilities.RotatesOnStartup"/>.
+    /// Whether the node rotates the data keys on becoming leader. Requires
+    /// <see cref="NodeAbilities.RotatesOnStartup"/>.
     /// </summary>
     public bool RotatesOnStartup { get; init; }
 
     /// <summary>Another value for one flag, as <c>NAME=TEXT</c>, in which <c>*</c> is its usual value.</summary>
     internal string? Assignment { get; init; }
 
-    /// <summary>Arguments that are added.</summary>
     public ImmutableArray<string> Arguments { get; init; } = [];
 
     /// <summary>Variables that are added to the environment of a trial start. Other starts ignore them.</summary>
     public ImmutableArray<KeyValuePair<string, string>> TrialVariables { get; init; } = [];
 
-    /// <summary>Whether it founds a group of which it is the only member.</summary>
+    /// <summary>Whether the node bootstraps a single-member group.</summary>
     internal bool IsAlone { get; init; }
 
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
     /// <summary>
-    /// The same change to a node that was changed before: its KEKs stay unless this names others, and a node that has
-    /// joined keeps its join flags and its id until it joins anew.
+    /// Carries over the persistent parts of an earlier change: the KEKs and build unless overridden, and the join flags
+    /// and id until the node joins again.
     /// </summary>
     internal StartChange After(StartChange earlier) => this with
     {
@@ -75,7 +78,6 @@ public sealed record StartChange
         Id = Joins ? Id : Id ?? earlier.Id,
     };
 
-    /// <summary>What a node is told, with the change in it.</summary>
     internal NodeSettings Apply(NodeSettings node)
     {
         var named = Id is { } id ? node with { Id = id, Members = [.. node.Members.Select(member => member.Id == node.Id ? member with { Id = id } : member)] } : node;
@@ -91,7 +93,6 @@ public sealed record StartChange
         };
     }
 
-    /// <summary>A command line with the change in it.</summary>
     internal ImmutableArray<string> Apply(ImmutableArray<string> arguments, bool hasLearnerFlag = false)
     {
         var changed = ImmutableArray.CreateBuilder<string>(arguments.Length);

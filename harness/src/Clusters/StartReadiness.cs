@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
-/// Decides whether one start of a node is complete. A node with join flags may open its client ports only once it is a
-/// member and hears from a leader, so its gRPC port alone must do.
+/// Decides whether a node has finished starting. For a joining node the gRPC port suffices, since it may open its
+/// client ports only once it is a member and has a leader.
 /// </summary>
 /// <param name="admin">Whether the gRPC port answers.</param>
 /// <param name="clients">Whether the Redis port answers.</param>

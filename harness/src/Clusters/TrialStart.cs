@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>A start that should be refused: runs the node as an offline command, and ends it as soon as its ports answer.</summary>
+/// <summary>Runs a node start that is expected to be refused, and kills the node if its ports respond.</summary>
 internal static class TrialStart
 {
     private const int KilledBySignal = 128;
@@ -8,8 +8,6 @@ internal static class TrialStart
 
     /// <param name="run">Runs the node to its end, or until cancelled.</param>
     /// <param name="answers">Whether its ports answer.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     public static async Task<NodeStart> WatchAsync(
         Func<CancellationToken, Task<CommandResult>> run, Func<CancellationToken, Task<bool>> answers, TimeProvider time, CancellationToken cancellationToken)
     {
@@ -25,7 +23,7 @@ internal static class TrialStart
         }
 
         var result = await running;
-        // Killed for want of an answer: it neither refused nor served.
+        // Killed on timeout: the node neither refused to start nor served.
         if (result.ExitCode > KilledBySignal)
             return new NodeStart(Ready: false, Exit: null);
         var lines = result.Output.TrimEnd().Split('\n');

@@ -2,7 +2,10 @@ using System.Threading.Channels;
 
 namespace Elastickv.Jepsen.Harness.Clusters;
 
-/// <summary>One at a time: <c>using var turn = await _turn.TakeAsync(…)</c>. A channel with one token, which needs no disposal.</summary>
+/// <summary>
+/// An async lock, implemented as a one-token channel so that it needs no disposal. Dispose the result of
+/// <c>TakeAsync</c> to release it.
+/// </summary>
 internal sealed class Turn
 {
     private readonly Channel<Turn> _token = Channel.CreateBounded<Turn>(1);

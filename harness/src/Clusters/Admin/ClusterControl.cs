@@ -65,7 +65,8 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
         Encryption(node).GetCapabilityAsync(limit, cancellationToken);
 
     /// <summary>
-    /// Where the reply has no epochs, the sidecar's serve. A proposal with a lower one halts the cluster.
+    /// Gets a node's sidecar state. If the response has no epochs, reads them from the sidecar file, because proposing
+    /// a lower epoch halts the cluster.
     /// </summary>
     public async Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -173,7 +174,7 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
 
     public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RetireAsync(key, limit, cancellationToken);
 
-    /// <summary>A node's epoch under each key. Where its capability report has none, its sidecar tells.</summary>
+    /// <summary>Returns a node's epoch for each key, from its capability report or else its sidecar.</summary>
     private async Task<IReadOnlyDictionary<uint, uint>> PresentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         var reported = (await GetCapabilityAsync(node, limit, cancellationToken)).LocalEpochsById;
@@ -184,7 +185,9 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
         SidecarContent.Parse(await node.ReadSidecarAsync(stop))?.Keys
             .ToDictionary(key => key.Key, key => (uint)key.Value.LocalEpoch) ?? [];
 
-    /// <summary>Null if the build lacks the call.</summary>
+    /// <summary>
+    /// Queries the leader for a writer's registry entries. Returns null if the build lacks <c>ResyncSidecar</c>.
+    /// </summary>
     private async Task<ResyncSidecarResponse?> FindRegistryAsync(
         INode leader, INode writer, TimeSpan limit, CancellationToken stop)
     {

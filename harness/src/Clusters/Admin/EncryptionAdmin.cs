@@ -16,11 +16,11 @@ public sealed class EncryptionAdmin(GrpcClient client)
     {
     }
 
-    /// <summary>What this node says it can do. Any node answers.</summary>
+    /// <summary>Gets the node's encryption capabilities. Works on any node.</summary>
     public async Task<CapabilityReport> GetCapabilityAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         Upgrade(await CallAsync("GetCapability", new Empty(), CapabilityReport.Parser, limit, cancellationToken));
 
-    /// <summary>This node's sidecar. Any node answers; only the leader fills in its writer registry.</summary>
+    /// <summary>Gets the node's sidecar state. Only the leader includes the writer registry.</summary>
     public async Task<SidecarStateReport> GetSidecarStateAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         Upgrade(await CallAsync("GetSidecarState", new Empty(), SidecarStateReport.Parser, limit, cancellationToken));
 
@@ -54,7 +54,7 @@ public sealed class EncryptionAdmin(GrpcClient client)
         return CallAsync("RotateDEK", request, RotateDEKResponse.Parser, limit, cancellationToken);
     }
 
-    /// <summary>Phase 1: values written from here on are sealed in the store.</summary>
+    /// <summary>Starts rollout phase 1: values written from now on are encrypted in the store.</summary>
     public Task<EnableStorageEnvelopeResponse> EnableStorageEnvelopeAsync(
         WriterRegistryEntry proposer, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -62,7 +62,7 @@ public sealed class EncryptionAdmin(GrpcClient client)
         return CallAsync("EnableStorageEnvelope", request, EnableStorageEnvelopeResponse.Parser, limit, cancellationToken);
     }
 
-    /// <summary>Phase 2: proposals after the returned index are sealed in the Raft log.</summary>
+    /// <summary>Starts rollout phase 2: proposals after the returned index are encrypted in the Raft log.</summary>
     public Task<EnableRaftEnvelopeResponse> EnableRaftEnvelopeAsync(
         WriterRegistryEntry proposer, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -70,7 +70,6 @@ public sealed class EncryptionAdmin(GrpcClient client)
         return CallAsync("EnableRaftEnvelope", request, EnableRaftEnvelopeResponse.Parser, limit, cancellationToken);
     }
 
-    /// <summary>Registers one writer under a key.</summary>
     public Task<RegisterEncryptionWriterResponse> RegisterWriterAsync(
         uint dekId, WriterRegistryEntry writer, TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync(
@@ -93,7 +92,9 @@ public sealed class EncryptionAdmin(GrpcClient client)
     public Task<RewrapDEKsResponse> RewrapAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("RewrapDEKs", new Empty(), RewrapDEKsResponse.Parser, limit, cancellationToken);
 
-    /// <summary>Lets this node seal its old values under the active key, and says how far it is. Any node answers for itself.</summary>
+    /// <summary>
+    /// Makes the node re-encrypt its old values under the active key, and returns its progress. Works on any node.
+    /// </summary>
     public Task<RewriteValuesResponse> RewriteAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         RewriteAsync(new RewriteValuesRequest(), limit, cancellationToken);
 
@@ -101,11 +102,14 @@ public sealed class EncryptionAdmin(GrpcClient client)
         RewriteValuesRequest request, TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("RewriteValues", request, RewriteValuesResponse.Parser, limit, cancellationToken);
 
-    /// <summary>Ends a key that nothing is sealed under any more.</summary>
+    /// <summary>Retires a data key that no longer encrypts any data.</summary>
     public Task<RetireDEKResponse> RetireAsync(uint dekId, TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("RetireDEK", new RetireDEKRequest { DekId = dekId }, RetireDEKResponse.Parser, limit, cancellationToken);
 
-    /// <summary>Earlier reference nodes send their extensions under field numbers that upstream now uses.</summary>
+    /// <summary>
+    /// Converts a report from an older reference node, which sends its extensions under field numbers that upstream now
+    /// uses.
+    /// </summary>
     private static CapabilityReport Upgrade(CapabilityReport report)
     {
         if (report.StorageEnvelopeV2Capable)

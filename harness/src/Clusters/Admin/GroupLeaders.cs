@@ -11,12 +11,13 @@ public sealed class GroupLeaders(ICluster cluster, IClusterControl control)
             .Select(group => control.ForGroup(group).FindLeaderAsync(TimeSpan.Zero, cancellationToken)));
 
     /// <summary>
-    /// One attempt to let the default group's leader lead every group. Returns whether it already does.
+    /// Tries once to transfer every group's leadership to the default group's leader. Returns true if no transfer was
+    /// needed.
     /// </summary>
     public Task<bool> TryGatherAsync(CancellationToken cancellationToken) => TryPlaceAsync(step: 0, cancellationToken);
 
     /// <summary>
-    /// One attempt to give each group the next node as its leader. Returns whether they already have them.
+    /// Tries once to spread the groups' leaders round-robin over the nodes. Returns true if no transfer was needed.
     /// </summary>
     public Task<bool> TryScatterAsync(CancellationToken cancellationToken) => TryPlaceAsync(step: 1, cancellationToken);
 

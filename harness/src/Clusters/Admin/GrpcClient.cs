@@ -6,16 +6,16 @@ using Grpc.Net.Client;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>
-/// Unary gRPC calls to one address, in the clear and without retries. Instances are cheap and share connections; a connection that died is replaced by the next call.
-/// What goes wrong is told in the suite's own words: no type of the library leaves this file.
+/// Makes plaintext gRPC calls to one address, without retries. Instances are cheap and share connections, reconnecting
+/// as needed. Library errors are translated to <see cref="GrpcException"/>.
 /// </summary>
 public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
 {
-    /// <summary>No admin answer comes near this; a longer one is a broken server. In bytes.</summary>
+    /// <summary>The maximum response size in bytes, far above any legitimate admin response.</summary>
     private const int MaxMessage = 16 * 1024 * 1024;
 
-    // One pool for the process. The system's proxy settings must not get between the suite and a node. Given a client and not a handler, the library
-    // connects anew with each call; otherwise it would let a node that was down wait for ever longer before it asks again.
+    // One pool per process, bypassing the system proxy. Passing a client instead of a handler disables the library's
+    // reconnect backoff, which would delay calls to a restarted node.
     private static readonly HttpClient Connections = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false, ActivityHeadersPropagator = null })
     {
         Timeout = Timeout.InfiniteTimeSpan,
@@ -52,7 +52,7 @@ public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
         }
     }
 
-    /// <summary>Sends one encoded message to a method of any kind, and returns the first that comes back.</summary>
+    /// <summary>Sends one serialized message to a unary or streaming method, and returns the first response.</summary>
     /// <exception cref="GrpcException">Any answer but OK, no answer in time, or no connection.</exception>
     internal async Task<byte[]> CallRawAsync(
         string service, string name, byte[] request, TimeSpan timeout, CancellationToken cancellationToken)
@@ -84,7 +84,10 @@ public sealed class GrpcClient(IPEndPoint server, TimeProvider? time = null)
             Marshallers.Create(message => message.ToByteArray(), parser.ParseFrom));
     }
 
-    /// <summary>A status that the server sent is passed on word for word. One that the library made up hides its reason in an exception.</summary>
+    /// <summary>
+    /// Converts a library error. A server status is kept verbatim; for a client-side error, the cause is taken from the
+    /// inner exception.
+    /// </summary>
     private static GrpcException Translate(RpcException e, string call)
     {
         if (e.Status.DebugException is not { } hidden)

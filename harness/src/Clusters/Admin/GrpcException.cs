@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
-/// <summary>A call that did not answer OK: the server's status and message, or <see cref="GrpcStatus.Unavailable"/> and <see cref="GrpcStatus.DeadlineExceeded"/> as seen from here.</summary>
+/// <summary>
+/// A failed gRPC call, with the server's status or a client-side <see cref="GrpcStatus.Unavailable"/> or
+/// <see cref="GrpcStatus.DeadlineExceeded"/>.
+/// </summary>
 public sealed class GrpcException : Exception
 {
     public GrpcException()

@@ -7,17 +7,17 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 public interface IClusterControl
 {
     /// <summary>
-    /// The same for another Raft group, counted from 1: leaders, positions and members are then that group's.
+    /// Returns a control whose leader, position and membership calls apply to the given Raft group, counted from 1.
     /// </summary>
     IClusterControl ForGroup(int group) => this;
 
-    /// <summary>The node that leads; null if none says so within <paramref name="limit"/>.</summary>
+    /// <summary>Returns the leader, or null if no node claims leadership within <paramref name="limit"/>.</summary>
     Task<INode?> FindLeaderAsync(TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>How far the node is in the log, by its own account.</summary>
+    /// <summary>Returns the Raft log position that the node reports.</summary>
     Task<LogPosition> GetPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>The same; null if the node does not say.</summary>
+    /// <summary>Returns the node's Raft log position, or null if the call fails.</summary>
     async Task<LogPosition?> FindPositionAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         try
@@ -32,16 +32,15 @@ public interface IClusterControl
 
     Task TransferLeadershipAsync(INode leader, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>The leader hands over to this member.</summary>
     Task TransferLeadershipAsync(INode leader, Member successor, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>The members as the node has applied them.</summary>
+    /// <summary>Returns the membership configuration that the node has applied.</summary>
     Task<IReadOnlyList<Member>> GetMembersAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Adds a member, with or without a vote.</summary>
+    /// <summary>Adds a voter or a learner.</summary>
     Task AddMemberAsync(INode leader, Member member, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Gives a learner a vote once it has as much of the log as the leader has committed.</summary>
+    /// <summary>Promotes a learner to voter, provided that it has reached the leader's commit index.</summary>
     Task PromoteAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken);
 
     Task RemoveMemberAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken);
@@ -51,11 +50,14 @@ public interface IClusterControl
     Task<SidecarStateReport> GetSidecarStateAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Whether the leader's writer registry lists a node under every key that new things are sealed under, in the node's present epoch where the node tells it; also if there is no such key.
+    /// Checks whether the leader's writer registry lists a node under every active key, with the node's current epoch
+    /// if known. True if no key is active.
     /// </summary>
     Task<bool> IsRegisteredAsync(INode leader, INode writer, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>The keys, and the epochs under which the leader has registered a member. Null if that cannot be asked.</summary>
+    /// <summary>
+    /// Returns the leader's keys and a member's registered epochs, or null if the query is unsupported.
+    /// </summary>
     Task<ResyncSidecarResponse?> ResyncSidecarAsync(INode leader, string id, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult<ResyncSidecarResponse?>(null);
 
@@ -65,10 +67,10 @@ public interface IClusterControl
     /// </summary>
     Task<bool> ImplementsAsync(INode node, string method, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult(true);
 
-    /// <summary>Writes a key of the suite's own and returns how long that took. Null if it was not acknowledged.</summary>
+    /// <summary>Writes a probe key and returns the latency, or null if the write was not acknowledged.</summary>
     Task<TimeSpan?> TimeWriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) => Task.FromResult<TimeSpan?>(null);
 
-    /// <summary>Whether a node acknowledges a write of a key of the suite's own in one Raft group.</summary>
+    /// <summary>Writes a probe key in one Raft group and returns whether the node acknowledged it.</summary>
     Task<bool> TryWriteAsync(INode node, int group, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(false);
 
@@ -98,17 +100,19 @@ public interface IClusterControl
     /// <summary>Wraps every data key under the next KEK.</summary>
     Task RewrapAsync(INode leader, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Lets a node seal its old values under the active key, and says how far it is.</summary>
+    /// <summary>Makes a node re-encrypt its old values under the active key, and returns its progress.</summary>
     Task<RewriteValuesResponse> RewriteAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>The same at a given rate, which holds until the next call.</summary>
+    /// <summary>Makes a node re-encrypt its old values at the given rate, which applies until the next call.</summary>
     Task<RewriteValuesResponse> RewriteAsync(
         INode node, uint rowsPerSecond, TimeSpan limit, CancellationToken cancellationToken) =>
         RewriteAsync(node, limit, cancellationToken);
 
-    /// <summary>Ends a key that nothing is sealed under any more.</summary>
+    /// <summary>Retires a data key that no longer encrypts any data.</summary>
     Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Whether replies have turned out to lack the writer registry, so that it is only given time.</summary>
+    /// <summary>
+    /// Whether the build's responses omit the writer registry, so that registration is assumed after a delay.
+    /// </summary>
     internal bool LacksRegistry => false;
 }

@@ -4,13 +4,13 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>
-/// Who leads, as far as can be told from outside: asks every running node in parallel. Two nodes may both say they lead while one of them
-/// is cut off; the newer term wins. The answer is a hint and may be out of date at once.
+/// Finds the Raft leader by querying all running nodes in parallel. If several claim leadership, the highest term wins.
+/// The result may already be stale.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
 {
-    /// <summary>The pause between two rounds of asking.</summary>
+    /// <summary>The polling interval.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The Raft group, counted from 1.</summary>
@@ -19,7 +19,7 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
     /// <summary>How long one node may take to answer: a hung node must not hold up the others for long.</summary>
     internal TimeSpan StatusTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The leader now; null if no node says that it leads.</summary>
+    /// <summary>Returns the current leader, or null if no node claims leadership.</summary>
     public async Task<Leader?> FindAsync(CancellationToken cancellationToken)
     {
         var running = cluster.Nodes.Where(node => node.State == NodeState.Running);
@@ -27,7 +27,7 @@ public sealed class LeaderFinder(ICluster cluster, TimeProvider time)
         return answers.OfType<Leader>().MaxBy(leader => leader.Term);
     }
 
-    /// <summary>Asks until a node leads; null if none does within <paramref name="limit"/>.</summary>
+    /// <summary>Polls for a leader. Returns null if there is none within <paramref name="limit"/>.</summary>
     public Task<Leader?> WaitAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         Repeat.UntilAsync(FindAsync, leader => leader is not null, Pause, limit, time, cancellationToken);
 

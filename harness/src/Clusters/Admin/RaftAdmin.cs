@@ -5,8 +5,8 @@ using Google.Protobuf;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>
-/// Client of one node's <c>RaftAdmin</c> service. Every method throws <see cref="GrpcException"/> on any answer but OK. Addresses in
-/// answers are as that node sees them: its peers' are links, so nodes are told apart by id only.
+/// A client for one node's <c>RaftAdmin</c> service. Methods throw <see cref="GrpcException"/> for any status but OK.
+/// Peer addresses in responses are per-node proxy addresses, so identify nodes by id.
 /// </summary>
 public sealed class RaftAdmin(GrpcClient client)
 {
@@ -15,11 +15,11 @@ public sealed class RaftAdmin(GrpcClient client)
     {
     }
 
-    /// <summary>The node's own view: role, term, who leads, log positions.</summary>
+    /// <summary>Gets the node's role, term, known leader and log indexes.</summary>
     public Task<RaftAdminStatusResponse> StatusAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("Status", new RaftAdminStatusRequest(), RaftAdminStatusResponse.Parser, limit, cancellationToken);
 
-    /// <summary>The members as this node has applied them.</summary>
+    /// <summary>Gets the membership configuration that the node has applied.</summary>
     public Task<RaftAdminConfigurationResponse> ConfigurationAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         CallAsync("Configuration", new RaftAdminConfigurationRequest(), RaftAdminConfigurationResponse.Parser, limit, cancellationToken);
 
@@ -33,15 +33,14 @@ public sealed class RaftAdmin(GrpcClient client)
             limit,
             cancellationToken);
 
-    /// <summary>Adds a member that gets the log but has no vote. <paramref name="address"/> is how the others reach it.</summary>
+    /// <summary>Adds a learner, which the other members reach at <paramref name="address"/>.</summary>
     public Task<RaftAdminConfigurationChangeResponse> AddLearnerAsync(string id, string address, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeAsync("AddLearner", new RaftAdminAddLearnerRequest { Id = id, Address = address }, limit, cancellationToken);
 
-    /// <summary>Adds a member with a vote.</summary>
     public Task<RaftAdminConfigurationChangeResponse> AddVoterAsync(string id, string address, TimeSpan limit, CancellationToken cancellationToken) =>
         ChangeAsync("AddVoter", new RaftAdminAddVoterRequest { Id = id, Address = address }, limit, cancellationToken);
 
-    /// <summary>Gives a learner a vote, if it holds the log up to <paramref name="least"/>.</summary>
+    /// <summary>Promotes a learner to voter if it has reached log index <paramref name="least"/>.</summary>
     public Task<RaftAdminConfigurationChangeResponse> PromoteLearnerAsync(string id, ulong least, TimeSpan limit, CancellationToken cancellationToken) =>
         PromoteLearnerAsync(new() { Id = id, MinAppliedIndex = least }, limit, cancellationToken);
 

@@ -3,12 +3,15 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 /// <summary>
-/// Stands in for the writer registry of a build whose replies lack it. Nodes have had time to register once their keys
-/// and epochs have stayed the same for a while under a leader. The captured disks show later whether they did.
+/// Assumes that a writer is registered once its keys and epochs have been stable for a while under a leader. Used for
+/// builds that do not report the writer registry; disk captures verify the assumption later.
 /// </summary>
 internal sealed class RegistrationTimer(ICluster cluster, IClusterControl control, TimeProvider time)
 {
-    /// <summary>A node looks for a new key every second, and after a start it backs off for up to 5 s.</summary>
+    /// <summary>
+    /// The time allowed for registration. A node polls for new keys every second, and backs off for up to 5 s after a
+    /// start.
+    /// </summary>
     private static readonly TimeSpan AfterKeyChange = TimeSpan.FromSeconds(2), AfterStart = TimeSpan.FromSeconds(6);
 
     private readonly Dictionary<string, (KeyState Keys, int Epoch, long Since, TimeSpan Wait)> _seen =
@@ -16,7 +19,10 @@ internal sealed class RegistrationTimer(ICluster cluster, IClusterControl contro
 
     private readonly Lock _lock = new();
 
-    /// <summary>It looks at every node, so that their waits overlap.</summary>
+    /// <summary>
+    /// Checks whether the writer has had enough time to register. Observes all running nodes, so that their waits
+    /// overlap.
+    /// </summary>
     public async Task<bool> HasElapsedAsync(INode writer, TimeSpan timeout, CancellationToken stop)
     {
         await Task.WhenAll(cluster.Nodes.Where(node => node.State == NodeState.Running).Select(ObserveAsync));

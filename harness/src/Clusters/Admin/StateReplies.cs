@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Admin;
 
 internal static class StateReplies
 {
-    /// <summary>The reply as the timeline records it.</summary>
+    /// <summary>Converts the response to a timeline event.</summary>
     public static KeysReported Describe(this SidecarStateReport state, Probe probe) =>
         new(probe.Name, state.ActiveStorageId, state.ActiveRaftId, [.. state.WrappedDeksById.Keys])
         {

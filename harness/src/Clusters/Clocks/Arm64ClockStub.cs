@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 
-/// <summary>The stub for 64-bit ARM.</summary>
 internal sealed class Arm64ClockStub() : ClockStub("__kernel_clock_gettime",
 [
     0xE9, 0x03, 0x00, 0xAA, // mov  x9, x0            the clock
@@ -29,7 +28,9 @@ internal sealed class Arm64ClockStub() : ClockStub("__kernel_clock_gettime",
 {
     private const int Word = 4;
 
-    /// <summary>Where a function may be entered, if the processor watches over that; else nothing.</summary>
+    /// <summary>
+    /// The <c>BTI c</c> instruction, which is a no-op on processors without branch target identification.
+    /// </summary>
     private const uint LandingPad = 0xD503245F;
 
     private const uint Branch = 0x14000000;

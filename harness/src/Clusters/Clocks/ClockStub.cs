@@ -4,16 +4,16 @@ using System.Runtime.InteropServices;
 namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 
 /// <summary>
-/// What takes the place of <c>clock_gettime</c> in a process: makes the system call and adds an offset to the wall clock. Clocks that only measure durations stay as they are, as on a
-/// machine whose time was set.
+/// Machine code that replaces the vDSO's <c>clock_gettime</c>: it makes the system call and adds an offset to the wall
+/// clock. Monotonic clocks are unaffected.
 /// </summary>
-/// <param name="function">What the vDSO of this architecture calls it.</param>
-/// <param name="code">Whole words of 8 bytes. Behind them is room for the offset, which they read.</param>
+/// <param name="function">The vDSO symbol to replace.</param>
+/// <param name="code">The code, padded to a multiple of 8 bytes. It reads the offset stored directly after it.</param>
 internal abstract class ClockStub(string function, byte[] code)
 {
     private const int OffsetSize = 16;
 
-    /// <summary>The one for this machine; null if there is none.</summary>
+    /// <summary>The stub for the current platform; null if unsupported.</summary>
     public static ClockStub? Here => !OperatingSystem.IsLinux() ? null : RuntimeInformation.ProcessArchitecture switch
     {
         Architecture.X64 => new X64ClockStub(),
@@ -23,13 +23,15 @@ internal abstract class ClockStub(string function, byte[] code)
 
     public string Function => function;
 
-    /// <summary>How much room it needs.</summary>
+    /// <summary>The size of the code plus the stored offset, in bytes.</summary>
     public int Size => code.Length + OffsetSize;
 
-    /// <summary>The stub with an offset of nothing.</summary>
+    /// <summary>Returns the stub's bytes with a zero clock offset.</summary>
     public byte[] Create() => [.. code, .. new byte[OffsetSize]];
 
-    /// <summary>What is written where to set the clock: whole seconds, and nanoseconds that are never negative.</summary>
+    /// <summary>
+    /// Encodes a clock offset as seconds and non-negative nanoseconds, and returns it with its position in the stub.
+    /// </summary>
     public (int Place, byte[] Bytes) Offset(TimeSpan offset)
     {
         var seconds = (long)Math.Floor(offset.TotalSeconds);
@@ -39,12 +41,12 @@ internal abstract class ClockStub(string function, byte[] code)
         return (code.Length, bytes);
     }
 
-    /// <summary>The inverse of <see cref="Offset"/>.</summary>
+    /// <summary>Decodes a clock offset encoded by <see cref="Offset"/>.</summary>
     public static TimeSpan ParseOffset(ReadOnlySpan<byte> bytes) =>
         TimeSpan.FromSeconds(BinaryPrimitives.ReadInt64LittleEndian(bytes))
         + TimeSpan.FromTicks(BinaryPrimitives.ReadInt64LittleEndian(bytes[8..]) / TimeSpan.NanosecondsPerTick);
 
-    /// <summary>A jump to the stub, as it stands where the function began.</summary>
-    /// <param name="distance">From there to the stub, in bytes.</param>
+    /// <summary>Encodes the jump to the stub that overwrites the start of the original function.</summary>
+    /// <param name="distance">The distance from the function to the stub, in bytes.</param>
     public abstract byte[] Jump(int distance);
 }

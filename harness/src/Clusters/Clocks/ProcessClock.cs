@@ -5,8 +5,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 
 /// <summary>
-/// The wall clock of one process, which can be set without touching the machine's: the page of its vDSO is its own once it is written to. Gone with the process. It works for every program
-/// that asks the vDSO, among them those of Go and .NET.
+/// Skews one process's wall clock by patching its copy-on-write vDSO, without affecting the host. Works for any program
+/// that uses the vDSO, including Go and .NET.
 /// </summary>
 internal sealed class ProcessClock
 {
@@ -17,13 +17,16 @@ internal sealed class ProcessClock
 
     private ProcessClock(string memory, long stub) => (_memory, _stub) = (memory, stub);
 
-    /// <summary>Why it cannot be done on this machine; null if it can.</summary>
+    /// <summary>The reason why clock skew is unsupported on this machine; null if it is supported.</summary>
     public static string? Obstacle => Stub is not null
         ? null
         : "changing a process's clock needs Linux on x86-64 or arm64, but this machine is "
             + $"{RuntimeInformation.RuntimeIdentifier}";
 
-    /// <summary>Takes hold of the clock of a process that is stopped (SIGSTOP) meanwhile, so that it is not asking for the time while the answer is replaced.</summary>
+    /// <summary>
+    /// Installs the clock stub in a process. The process must be suspended, so that it does not execute the code being
+    /// patched.
+    /// </summary>
     /// <exception cref="IOException">Its memory cannot be written, or its vDSO is not as expected.</exception>
     public static ProcessClock Take(int pid)
     {
@@ -45,12 +48,12 @@ internal sealed class ProcessClock
     }
 
     /// <summary>
-    /// Sets a clock, and takes it anew if that fails: a process that has only just started replaces its memory when it
-    /// executes the node, and one that is dying loses it before it is seen to have ended.
+    /// Sets a clock, reinstalling the stub and retrying on failure. A new process loses the patch on <c>exec</c>, and a
+    /// dying one loses its memory before its exit is observed.
     /// </summary>
-    /// <param name="set">Told whether to take the clock anew.</param>
-    /// <param name="ended">Completes when the process has ended; then nothing is left to do.</param>
-    /// <exception cref="IOException">It keeps failing while the process lives.</exception>
+    /// <param name="set">Sets the clock. The argument specifies whether to reinstall the stub.</param>
+    /// <param name="ended">Completes when the process exits, which ends the retries.</param>
+    /// <exception cref="IOException">All attempts failed while the process was alive.</exception>
     internal static async Task SetPatientlyAsync(Func<bool, Task> set, Task ended)
     {
         const int MostTries = 50;
@@ -68,7 +71,7 @@ internal sealed class ProcessClock
         }
     }
 
-    /// <summary>From now on the process's wall clock differs from the machine's by this much.</summary>
+    /// <summary>Sets the offset of the process's wall clock from the host's.</summary>
     /// <exception cref="IOException">The process is gone.</exception>
     public void Set(TimeSpan offset)
     {

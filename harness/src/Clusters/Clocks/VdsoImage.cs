@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 
-/// <summary>The vDSO as a process has it in its memory: a small shared library (ELF, 64 bit) by which it asks for the time without entering the kernel.</summary>
+/// <summary>Parses a process's vDSO, the 64-bit ELF library that provides the time without a system call.</summary>
 /// <param name="content">The whole mapping.</param>
 internal sealed class VdsoImage(byte[] content)
 {
@@ -12,13 +12,13 @@ internal sealed class VdsoImage(byte[] content)
     private const int Symbol = 24;
     private const int Alignment = 8;
 
-    /// <summary>Where unused room begins behind the library's end, up to the end of its last page.</summary>
+    /// <summary>The offset of the unused space between the end of the library and the end of its last page.</summary>
     public int Tail => (content.AsSpan().LastIndexOfAnyExcept((byte)0) + Alignment * 2) / Alignment * Alignment;
 
-    /// <summary>How many bytes are unused there.</summary>
+    /// <summary>The number of unused bytes at the end of the mapping.</summary>
     public int Room => content.Length - Tail;
 
-    /// <summary>Where a function begins; null if there is none of this name.</summary>
+    /// <summary>Returns the offset of a function, or null if the symbol is missing.</summary>
     public int? Find(string function)
     {
         var sections = (int)Long(40);

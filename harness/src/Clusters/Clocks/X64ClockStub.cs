@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 
-/// <summary>The stub for x86-64.</summary>
 internal sealed class X64ClockStub() : ClockStub("__vdso_clock_gettime",
 [
     0xB8, 0xE4, 0x00, 0x00, 0x00, //             mov  eax, 228          clock_gettime

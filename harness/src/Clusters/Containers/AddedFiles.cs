@@ -4,8 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>Collects the files that a node has created outside its volumes, as <c>docker diff</c> lists them.</summary>
-/// <param name="engine">The Engine.</param>
-/// <param name="folder">The node's folder in the run, where they wait for the final capture.</param>
+/// <param name="folder">The node's run folder, which holds the files until the final capture.</param>
 internal sealed class AddedFiles(EngineClient engine, string folder)
 {
     private const string Name = "elsewhere";
@@ -19,11 +18,12 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
 
     private int _containers;
 
-    /// <summary>Why some could not be collected; null if all were.</summary>
+    /// <summary>The reason why some files were not collected; null if all were.</summary>
     public string? Unseen { get; private set; }
 
     /// <summary>
-    /// Leaves out folders with entries, mounts (one holds the KEK), and core dumps, which the host's settings cause.
+    /// Selects the added paths to copy. Excludes non-empty folders, mounts (one holds the KEK), and core dumps, which
+    /// depend on host settings.
     /// </summary>
     public static List<string> Choose(IReadOnlyList<string> added, IEnumerable<string> mounts)
     {
@@ -40,7 +40,9 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
         static bool IsWithin(string path, string root) => $"{path}/".StartsWith($"{root}/", StringComparison.Ordinal);
     }
 
-    /// <summary>Call it before a container is removed. Each container gets a numbered folder.</summary>
+    /// <summary>
+    /// Copies a container's added files to a numbered folder. Call this before removing the container.
+    /// </summary>
     public async Task CollectAsync(string container, CancellationToken cancellationToken)
     {
         var target = $"{folder}/{Name}/{++_containers}";

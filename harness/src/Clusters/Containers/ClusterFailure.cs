@@ -4,10 +4,10 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Says in one line why a cluster of containers could not be made, and what to do about it.</summary>
+/// <summary>Translates container setup errors into one-line messages with a cause and a remedy.</summary>
 internal static class ClusterFailure
 {
-    /// <summary>Null for a failure that speaks for itself.</summary>
+    /// <summary>Wraps a known failure in a descriptive exception. Returns null for other failures.</summary>
     public static ClusterException? Explain(Exception failure, DockerClusterOptions options) => failure switch
     {
         EngineException { Status: not null } => Refused(failure.Message, failure, options),

@@ -4,16 +4,17 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The wall clock of a container's processes, which are processes of this machine if its Engine is here, too.</summary>
+/// <summary>Skews the wall clock of a container's processes. Requires a local Docker Engine.</summary>
 internal static class ContainerClock
 {
-    /// <summary>Why it cannot be set; null if it can.</summary>
-    /// <param name="engine">The Engine.</param>
-    /// <param name="toolbox">A container of the toolbox that runs.</param>
+    /// <summary>Returns why container clocks cannot be set, or null if they can.</summary>
+    /// <param name="toolbox">A running toolbox container.</param>
     public static async Task<string?> ObstacleAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken) =>
         ProcessClock.Obstacle ?? await SameMachine.ObstacleAsync(engine, toolbox, cancellationToken);
 
-    /// <summary>Takes hold of the clocks of all processes in a container that is frozen meanwhile: its first may only have started the node.</summary>
+    /// <summary>
+    /// Installs the clock stub in every process of a paused container, since PID 1 may be only a launcher.
+    /// </summary>
     /// <exception cref="IOException">See <see cref="ProcessClock.Take"/>.</exception>
     public static async Task<IReadOnlyList<ProcessClock>> TakeAsync(EngineClient engine, string container, CancellationToken cancellationToken) =>
         [.. ProcessIdentity.Family(await SameMachine.PidAsync(engine, container, cancellationToken)).Select(ProcessClock.Take)];

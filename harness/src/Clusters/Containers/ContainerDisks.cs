@@ -7,7 +7,9 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>File systems of this machine that an Engine shows to the containers of its nodes as their volumes, so that their power can be cut and they can be full.</summary>
+/// <summary>
+/// Dedicated host file systems mounted as the nodes' volumes, which allow power-loss and disk-full faults.
+/// </summary>
 internal sealed class ContainerDisks : IAsyncDisposable
 {
     private const string Place = "/disk";
@@ -15,19 +17,22 @@ internal sealed class ContainerDisks : IAsyncDisposable
 
     private readonly Dictionary<string, NodeVolume> _volumes = new(StringComparer.Ordinal);
 
-    /// <summary>Why there are none; null if there are.</summary>
+    /// <summary>The reason why nodes have no dedicated file systems; null if they do.</summary>
     public string? Obstacle { get; private set; } = "the nodes' files are on the Engine's own file system";
 
-    /// <summary>Whether the Engine keeps the nodes' files on tmpfs instead.</summary>
+    /// <summary>Whether the nodes' files are on Docker tmpfs volumes.</summary>
     public bool InMemory { get; private init; }
 
-    /// <summary>By node id, where each is mounted.</summary>
+    /// <summary>The mount point of each node's file system, by node id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Folders => _volumes.Select(volume => KeyValuePair.Create(volume.Key, volume.Value.Root));
 
     /// <summary>The disk of a node; null if the Engine keeps its files.</summary>
     public NodeVolume? Of(string node) => _volumes.GetValueOrDefault(node);
 
-    /// <summary>Where they cannot be made or the Engine does not see them there are none, and a run goes on without.</summary>
+    /// <summary>
+    /// Creates the file systems if requested. If that fails or Docker cannot access them, sets <c>Obstacle</c> and the
+    /// run continues without them.
+    /// </summary>
     public static async Task<ContainerDisks> CreateAsync(EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
         // A fault may reboot the host of a single node. A tmpfs can take half of the memory.
@@ -59,10 +64,10 @@ internal sealed class ContainerDisks : IAsyncDisposable
         return disks;
     }
 
-    /// <summary>What was made for the nodes before their first start outlasts a loss of power.</summary>
+    /// <summary>Flushes the files prepared before the first start, so that they survive a power loss.</summary>
     public Task FlushAsync() => Task.WhenAll(_volumes.Values.Select(volume => volume.FlushAsync()));
 
-    /// <summary>The containers should be gone: a disk lasts as long as they do.</summary>
+    /// <summary>Removes the file systems. Remove the containers first, because they keep them mounted.</summary>
     public async ValueTask DisposeAsync()
     {
         foreach (var volume in _volumes.Values)
@@ -78,7 +83,9 @@ internal sealed class ContainerDisks : IAsyncDisposable
             Directory.CreateDirectory(Path.Combine(volume.Root, part));
     }
 
-    /// <summary>An Engine elsewhere has no such folder, or an empty one.</summary>
+    /// <summary>
+    /// Checks whether Docker can access the file systems. A remote Engine sees a missing or empty folder.
+    /// </summary>
     private async Task<bool> IsSeenAsync(OneShot container, RunLabels labels, string toolbox, CancellationToken cancellationToken)
     {
         var test = new CreateContainerParameters

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// A small file that is looked at again and again. For every archive the Engine starts a process, which takes more of a small machine than the nodes do; to
-/// say how long a file is and when it was written costs it next to nothing, so the file is read only when that has changed.
+/// A cached reader for a small, frequently polled container file. Docker starts a process for each archive download, so
+/// the file is reread only when its size or modification time changes.
 /// </summary>
 internal sealed class ContainerFile(EngineClient engine, string path, TimeProvider time)
 {
@@ -15,12 +15,14 @@ internal sealed class ContainerFile(EngineClient engine, string path, TimeProvid
 
     private volatile Copy? _last;
 
-    /// <summary>What is in the file; null if there is none. Who replaces it while it is read may break the archive: then it is read again.</summary>
+    /// <summary>
+    /// Returns the file's contents, or null if it is missing. Retries if a concurrent replacement breaks the download.
+    /// </summary>
     public Task<byte[]?> ReadAsync(string container, CancellationToken cancellationToken) => Repeat.TryAsync(
         stop => LookAsync(container, stop),
         failure => failure is InvalidDataException or IOException or HttpRequestException, Tries, Pause, time, cancellationToken);
 
-    /// <summary>Has the file read anew: a copy that was put there may be as long and as old as the one before.</summary>
+    /// <summary>Invalidates the cache, since a replacement file may have the same size and modification time.</summary>
     public void Forget() => _last = null;
 
     private async Task<byte[]?> LookAsync(string container, CancellationToken cancellationToken)

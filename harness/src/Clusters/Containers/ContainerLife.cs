@@ -4,13 +4,13 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>One life of a node's container, from a start to its end.</summary>
+/// <summary>One execution of a node's container, from start to exit.</summary>
 internal sealed class ContainerLife
 {
     private const string Terminate = "TERM";
     private const string Kill = "KILL";
 
-    /// <summary>The log ends with the container; an Engine that is busy may be a little behind.</summary>
+    /// <summary>How long to wait for remaining log output after the container exits.</summary>
     private static readonly TimeSpan LogLimit = TimeSpan.FromSeconds(3);
 
     private readonly EngineClient _engine;
@@ -31,10 +31,9 @@ internal sealed class ContainerLife
 
     public bool Paused => _paused;
 
-    /// <summary>Complete when the container has ended and its last line is known.</summary>
+    /// <summary>A task that completes when the container has exited and its log has been read.</summary>
     public Task<NodeExit> Ended { get; }
 
-    /// <summary>Starts the container.</summary>
     public static async Task<ContainerLife> StartAsync(EngineClient engine, string container, LogCursor log, TimeProvider time)
     {
         await engine.Containers.StartAsync(container, CancellationToken.None);
@@ -54,7 +53,9 @@ internal sealed class ContainerLife
         _paused = false;
     }
 
-    /// <summary>Sets the wall clock of its processes this far from the machine's. Nothing if they end meanwhile.</summary>
+    /// <summary>
+    /// Offsets the wall clock of the container's processes from the host's. Does nothing if they have exited.
+    /// </summary>
     public Task SetClockAsync(TimeSpan offset) => ProcessClock.SetPatientlyAsync(
         async anew =>
         {
@@ -63,7 +64,7 @@ internal sealed class ContainerLife
         },
         Ended);
 
-    /// <summary>Null if it ends meanwhile.</summary>
+    /// <summary>Returns the container's clock offset, or null if the patched process has exited.</summary>
     public TimeSpan? ReadClockOffset()
     {
         try
@@ -76,7 +77,7 @@ internal sealed class ContainerLife
         }
     }
 
-    /// <summary>A frozen container dies, too.</summary>
+    /// <summary>Kills the container, even if paused, and waits for its exit.</summary>
     public async Task KillAsync()
     {
         _requested = true;
@@ -84,7 +85,10 @@ internal sealed class ContainerLife
         await Ended;
     }
 
-    /// <summary>SIGTERM, then SIGKILL after <paramref name="grace"/>. A frozen container is thawed, or it would not see the first.</summary>
+    /// <summary>
+    /// Unpauses the container and sends SIGTERM. Calls <c>DumpAndKillAsync</c> if it still runs after
+    /// <paramref name="grace"/>.
+    /// </summary>
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {
         _requested = true;
@@ -100,7 +104,7 @@ internal sealed class ContainerLife
         }
     }
 
-    /// <summary>SIGQUIT, then SIGKILL.</summary>
+    /// <summary>Sends SIGQUIT to get a goroutine dump, then SIGKILL.</summary>
     public async Task DumpAndKillAsync()
     {
         _requested = true;
@@ -110,7 +114,9 @@ internal sealed class ContainerLife
         await KillAsync();
     }
 
-    /// <summary>Nobody may ask for the time while the answer is replaced.</summary>
+    /// <summary>
+    /// Installs the clock stubs with the container paused, so that no process runs the code being patched.
+    /// </summary>
     private async Task<IReadOnlyList<ProcessClock>> TakeClocksAsync()
     {
         var wasPaused = _paused;
@@ -126,7 +132,7 @@ internal sealed class ContainerLife
         }
     }
 
-    /// <summary>The container may end by itself at any moment; then there is nothing left to do to it.</summary>
+    /// <summary>Awaits a Docker call, ignoring errors caused by the container having already exited.</summary>
     private static async Task UnlessEndedAsync(Task call)
     {
         try
@@ -149,7 +155,9 @@ internal sealed class ContainerLife
         return new NodeExit(code, _requested, _log.LastLine) { WithHost = withHost, Output = _log.Output.Lines };
     }
 
-    /// <summary>Its exit code, and whether its host went down with it: the Engine tells that once it is back.</summary>
+    /// <summary>
+    /// Waits for the exit code. After a lost connection, also determines whether the container went down with its host.
+    /// </summary>
     private async Task<(int Code, bool WithHost)> EndAsync()
     {
         for (var withHost = false; ;)
@@ -165,7 +173,7 @@ internal sealed class ContainerLife
         }
     }
 
-    /// <summary>A log that breaks off is no reason to lose the exit.</summary>
+    /// <summary>Streams the log to its file, ignoring errors so that the exit is still recorded.</summary>
     private async Task FollowAsync(CancellationToken cancellationToken)
     {
         try
@@ -174,7 +182,7 @@ internal sealed class ContainerLife
         }
         catch (Exception e) when (e is EngineException or IOException or HttpRequestException or InvalidDataException or OperationCanceledException)
         {
-            // What came before stands in the file.
+            // The earlier output is already in the file.
         }
     }
 }

@@ -2,10 +2,12 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Finds out what the machine of an Engine lets be done to nodes, before there are any.</summary>
+/// <summary>Probes which faults a Docker host supports, before any node exists.</summary>
 public static class ContainerMachine
 {
-    /// <summary>Builds the toolbox first if it is missing, and reports that on standard error.</summary>
+    /// <summary>
+    /// Probes the host's capabilities. Builds the toolbox image if missing, reporting progress on standard error.
+    /// </summary>
     /// <exception cref="ClusterException">The toolbox cannot be built.</exception>
     public static async Task<MachineAbilities> ExamineAsync(EngineClient engine, CancellationToken cancellationToken)
     {

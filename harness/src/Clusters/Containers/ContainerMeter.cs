@@ -6,16 +6,16 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// The meter of a container. It reads <c>/proc</c> and calls pprof directly where the container is on this machine,
-/// and otherwise goes through the Docker Engine, so it needs no published port.
+/// Measures a container's resource usage: through <c>/proc</c> and pprof if it is local, and otherwise through Docker,
+/// so no published port is needed.
 /// </summary>
-/// <param name="living">The node's current life; null while it is stopped.</param>
+/// <param name="living">Returns the node's current execution; null while it is stopped.</param>
 /// <param name="changes">Held while the disk is read, so that no fault unmounts it meanwhile.</param>
 internal sealed class ContainerMeter(
     EngineClient engine, NodeParts parts, string runDirectory, Func<ContainerLife?> living, Turn changes)
     : NodeMeter(parts.Settings.Id, runDirectory)
 {
-    /// <summary>The toolbox has no HTTP client.</summary>
+    /// <summary>An HTTP GET in plain bash, because the toolbox image has no HTTP client.</summary>
     private const string FetchScript = """
         exec 3<>"/dev/tcp/${1/://}" || exit
         printf 'GET %s HTTP/1.0\r\nAuthorization: Bearer %s\r\n\r\n' "$2" "$3" >&3
@@ -24,7 +24,7 @@ internal sealed class ContainerMeter(
 
     private volatile Tuple<ContainerLife, int?>? _process;
 
-    /// <summary>Whether it goes through the Engine even on this machine.</summary>
+    /// <summary>Whether all measurements go through the Docker Engine instead of local access.</summary>
     internal bool IsRemote { get; set; } = parts.Node.ThisMachine is null || parts.Node.HostScript is not null;
 
     private protected override async Task<ResourceUse?> QueryProcessAsync(CancellationToken cancellationToken)
@@ -63,7 +63,9 @@ internal sealed class ContainerMeter(
         ? FetchInsideAsync(parts.Settings.PprofAddress!, path, cancellationToken)
         : GetAsync(parts.Settings.PprofAddress, parts.Settings.PprofToken, path, cancellationToken);
 
-    /// <summary>They are served only on the container's loopback.</summary>
+    /// <summary>
+    /// Fetches the metrics from inside the container's network, since they are served only on loopback.
+    /// </summary>
     private protected override Task<byte[]?> FetchMetricsAsync(CancellationToken cancellationToken) =>
         FetchInsideAsync(parts.Settings.MetricsAddress, "/metrics", cancellationToken);
 
@@ -92,7 +94,9 @@ internal sealed class ContainerMeter(
         return DataFile.Parse(listing.Output).Sum(file => file.Length);
     }
 
-    /// <summary>The Engine's process id is one of this machine only if its control group names the container.</summary>
+    /// <summary>
+    /// Returns the container's PID if it is a local process, as confirmed by its cgroup; otherwise null.
+    /// </summary>
     private async Task<int?> FindLocalPidAsync(ContainerLife life, CancellationToken cancellationToken)
     {
         if (IsRemote)

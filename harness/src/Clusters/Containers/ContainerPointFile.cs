@@ -7,7 +7,8 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// A node's file in a <see cref="PointVolume"/>. One command reads and changes it, also on a remote Engine.
+/// A node's instrumentation point file in a <see cref="PointVolume"/>. One command reads and updates it, even on a
+/// remote Engine.
 /// </summary>
 /// <param name="holder">A container of the toolbox that mounts the volume.</param>
 internal sealed class ContainerPointFile(EngineClient engine, string holder, string path) : IPointFile

@@ -6,8 +6,8 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// What a run asks of <see cref="ElastickvClusterBuilder"/>. The reaper of Testcontainers stays out: after a kill -9 it would take the disks away before anybody could
-/// judge them.
+/// Configures <see cref="ElastickvClusterBuilder"/> for a run. Disables the Testcontainers reaper, which would delete
+/// the disks of a killed run before they could be checked.
 /// </summary>
 internal sealed class ContainerRecipe(
     DockerClusterOptions options, RunLabels labels, NodeImage image, KekPair keks, IDockerEndpointAuthenticationConfiguration engine)
@@ -19,7 +19,6 @@ internal sealed class ContainerRecipe(
     private readonly string _pprofToken = RandomNumberGenerator.GetHexString(32);
 
     /// <param name="command">The command line of each node.</param>
-    /// <param name="disks">Where their files are.</param>
     public ElastickvCluster Build(Func<NodePlace, Task<IReadOnlyList<string>>> command, ContainerDisks disks)
     {
         var builder = new ElastickvClusterBuilder(options.Image)
@@ -41,7 +40,9 @@ internal sealed class ContainerRecipe(
         return (options.BasePort is { } port ? builder.WithBasePort(port) : builder).Build();
     }
 
-    /// <summary>What a node is told; of the next KEK, once it is given that as well.</summary>
+    /// <summary>
+    /// Returns a node's settings. They include the next KEK, which <c>StartChange</c> removes unless requested.
+    /// </summary>
     public NodeSettings Settings(NodePlace place) => new()
     {
         Id = place.Id,

@@ -7,17 +7,16 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// A run whose suite was killed while its containers lived. Its disks stand in the Engine's volumes, where nobody judges them: they are saved to the run's folder, to
-/// the place where a run of processes has its own.
+/// Recovers the disks of a killed run from its Docker volumes into the run folder, in the process driver's layout, so
+/// that they can be checked.
 /// </summary>
-/// <param name="engine">The Engine.</param>
 /// <param name="folder">The run's folder.</param>
 /// <param name="containers">Every container of the run.</param>
 internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<ContainerListResponse> containers)
 {
     private const string LockName = ".saving";
 
-    /// <summary>The nodes with a disk that the run's folder lacks; none if that is gone.</summary>
+    /// <summary>The nodes without a final capture; empty if the run folder no longer exists.</summary>
     private List<(string Id, ContainerListResponse Node, ContainerListResponse Toolbox)> Nodes =>
     [
         .. from node in containers
@@ -29,9 +28,10 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
            select (id, node, toolbox),
     ];
 
-    /// <summary>Ends the nodes and saves their disks. Returns which were saved; null if another suite is at it.</summary>
+    /// <summary>
+    /// Kills the nodes and saves their disks. Returns the saved node ids, or null if another process is saving them.
+    /// </summary>
     /// <exception cref="IOException">A disk cannot be read, or the folder not written.</exception>
-    /// <exception cref="EngineException">The Engine refuses.</exception>
     public async Task<IReadOnlyList<string>?> SaveDisksAsync(CancellationToken cancellationToken)
     {
         var nodes = Nodes;
@@ -46,7 +46,7 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
 
     private async Task SaveAsync(string id, ContainerListResponse node, ContainerListResponse toolbox, CancellationToken cancellationToken)
     {
-        // Nobody else speaks for the node any more, and a disk at rest is whole.
+        // The node is orphaned, and stopping it makes the copy consistent.
         if (node.State is "running" or "paused")
             await engine.Containers.KillAsync(node.ID, "KILL", cancellationToken);
         if (toolbox.State != "running")
@@ -62,7 +62,10 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
     private static string? NodeOf(ContainerListResponse container) =>
         container.Labels is { } labels && labels.TryGetValue(RunLabels.Node, out var id) ? id : null;
 
-    /// <summary>A run on several Engines has one folder, and each of them its own nodes.</summary>
+    /// <summary>
+    /// Takes a lock file, or returns null if it is held. The lock is named after a node because several Engines can
+    /// share one run folder.
+    /// </summary>
     private FileStream? TakeTurn(string node)
     {
         try

@@ -7,15 +7,18 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// Copies the files that a running node has deleted and still holds open: their bytes are on the disk, though no name leads to them. A container of the toolbox
-/// joins the node's process namespace as the node's own user, without any capability, and copies what <c>/proc</c> shows; the node itself gets no privilege.
+/// Copies files that a running node has deleted but still holds open, whose data is still on disk. An unprivileged
+/// toolbox container joins the node's PID namespace as its user and reads them through <c>/proc</c>.
 /// </summary>
 internal sealed class DeletedFilesCopy(EngineClient engine, RunLabels labels, string toolbox, TimeProvider time)
 {
     private const string Folder = "/tmp/deleted";
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    /// <summary>Sockets and pipes have no path; anonymous and shared memory never reaches a disk. A process may end, or close a file, at any moment.</summary>
+    /// <summary>
+    /// The script that copies deleted open files. It skips sockets, pipes and memory-backed files, and tolerates files
+    /// that are closed meanwhile.
+    /// </summary>
     private const string Script = $$"""
         mkdir {{Folder}} && cd {{Folder}} && ls /proc/1/fd >/dev/null || exit 1
         for handle in /proc/[0-9]*/fd/*; do
@@ -27,10 +30,8 @@ internal sealed class DeletedFilesCopy(EngineClient engine, RunLabels labels, st
         done
         """;
 
-    /// <summary>Returns null, or why they could not be looked at.</summary>
-    /// <param name="node">The node's id.</param>
-    /// <param name="container">Its container.</param>
-    /// <param name="user">Whom it runs as.</param>
+    /// <summary>Copies a node's deleted open files. Returns an error description, or null on success.</summary>
+    /// <param name="user">The user that the node runs as.</param>
     /// <param name="target">The capture's folder.</param>
     public async Task<string?> TakeAsync(string node, string container, ImageUser user, string target, CancellationToken cancellationToken)
     {
@@ -48,7 +49,7 @@ internal sealed class DeletedFilesCopy(EngineClient engine, RunLabels labels, st
             id, Folder, stream => DiskExport.UnpackAsync(stream, parts => Place(target, parts), cancellationToken), cancellationToken);
     }
 
-    /// <summary>Counts the open descriptors of a node from the same kind of container; null if that fails.</summary>
+    /// <summary>Counts a node's open file descriptors from a helper container. Returns null on failure.</summary>
     public async Task<long?> CountOpenAsync(
         string node, string container, ImageUser user, CancellationToken cancellationToken)
     {
@@ -59,7 +60,10 @@ internal sealed class DeletedFilesCopy(EngineClient engine, RunLabels labels, st
         return long.TryParse(result.Output, CultureInfo.InvariantCulture, out var count) ? count : null;
     }
 
-    /// <summary>Keeps the folder a file was in, which says what kind of file it was; two deleted files may have had the same name.</summary>
+    /// <summary>
+    /// Returns the capture path of a deleted file. The path keeps the original folder, which identifies the file's
+    /// kind, and adds the descriptor for uniqueness.
+    /// </summary>
     /// <param name="target">The capture's folder.</param>
     /// <param name="parts"><c>deleted/PROCESS-HANDLE/path/of/the/file</c>.</param>
     internal static string? Place(string target, IReadOnlyList<string> parts)

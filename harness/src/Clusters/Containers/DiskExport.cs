@@ -7,10 +7,10 @@ internal static class DiskExport
 {
     private const int BlockSize = 64 * 1024;
 
-    /// <summary>What the archive stores.</summary>
+    /// <summary>Extracts the regular files of a tar archive.</summary>
     /// <param name="archive">Plain or sparse, POSIX or GNU.</param>
-    /// <param name="place">Where a file goes, by the parts of its name; null for nowhere.</param>
-    /// <param name="cancellationToken">Leaves what is unpacked so far.</param>
+    /// <param name="place">Maps a file's path segments to its destination; null skips the file.</param>
+    /// <param name="cancellationToken">Cancellation leaves a partial copy.</param>
     /// <exception cref="InvalidDataException">The archive is damaged or breaks off.</exception>
     public static Task UnpackAsync(Stream archive, Func<IReadOnlyList<string>, string?> place, CancellationToken cancellationToken) =>
         Task.Run(() => Unpack(archive, place, cancellationToken), cancellationToken);
@@ -21,7 +21,7 @@ internal static class DiskExport
         var tar = new TarWalk(buffered);
         while (tar.Next() is { } member)
         {
-            // A node makes plain files and folders; what else there may be is no evidence.
+            // Nodes create only regular files and folders.
             if (member.LinkTo is not null || Parts(member.Name) is not { } parts || place(parts) is not { } path)
                 continue;
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -32,7 +32,10 @@ internal static class DiskExport
         }
     }
 
-    /// <summary>Names come from a container and may not lead out of the folder.</summary>
+    /// <summary>
+    /// Splits an archive entry's name into segments. Returns null if any is <c>.</c> or <c>..</c>, to prevent path
+    /// traversal.
+    /// </summary>
     private static string[]? Parts(string name)
     {
         var parts = name.Split('/', StringSplitOptions.RemoveEmptyEntries);

@@ -10,14 +10,14 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// Nodes as containers of a Docker Engine, each with a disk of its own, a fixed address in the run's network and a toolbox beside it. Nothing is shared with the
-/// Engine but its API and the nodes' ports, so it may be on another machine. Everything it creates bears the run's label.
+/// A cluster of Docker containers. Each node has its own volumes, a fixed address and a toolbox container for injecting
+/// faults. The Engine may be remote, and all resources carry the run's label.
 /// </summary>
 public sealed class DockerCluster : ICluster
 {
     private static readonly TimeSpan RemovalLimit = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long one of several hosts may be down: a machine boots in a minute or two.</summary>
+    /// <summary>How long a host of a multi-host cluster may be unreachable, which allows for a reboot.</summary>
     private static readonly TimeSpan HostReturnLimit = TimeSpan.FromMinutes(3);
 
     private readonly EngineClient _engine;
@@ -50,10 +50,10 @@ public sealed class DockerCluster : ICluster
 
     public bool HasOtherBuild => _options.PreviousImage is { } previous && previous != _options.Image;
 
-    /// <summary>What every container, network and volume of the run is labelled with, <c>name=value</c>.</summary>
+    /// <summary>The <c>name=value</c> label on every container, network and volume of the run.</summary>
     public string Label => _labels.Selector;
 
-    /// <summary>The containers beside the nodes.</summary>
+    /// <summary>The helper containers that share the nodes' network namespaces.</summary>
     internal IReadOnlyList<Toolbox> Toolboxes { get; init; } = [];
 
     /// <summary>The defect that was passed in a variable, which the nodes must confirm.</summary>
@@ -66,7 +66,9 @@ public sealed class DockerCluster : ICluster
     /// <summary>Cancelled when the Engine has stopped answering.</summary>
     public CancellationToken Lost => _engine.Lost;
 
-    /// <summary>Removes what dead runs left behind, then makes everything but the nodes' first start.</summary>
+    /// <summary>
+    /// Removes the orphaned resources of killed runs, then creates the cluster without starting its nodes.
+    /// </summary>
     /// <exception cref="ClusterException">An image is missing, a port is in use, or the Engine refuses something else.</exception>
     /// <exception cref="EngineException">The Engine does not answer.</exception>
     public static async Task<DockerCluster> CreateAsync(DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
@@ -120,7 +122,7 @@ public sealed class DockerCluster : ICluster
         }
     }
 
-    /// <summary>Removes everything of the run. May be called again.</summary>
+    /// <summary>Removes all of the run's Docker resources. Idempotent.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_disposed)
@@ -128,7 +130,7 @@ public sealed class DockerCluster : ICluster
         _disposed = true;
         if (Coverage is not null && !_engine.Lost.IsCancellationRequested)
             await Coverage.CollectAsync(_engine, _options);
-        // First what may still be at work beside the nodes.
+        // First remove helper containers that may still be running.
         await RemoveAsync(_engine, _labels);
         if (!_engine.Lost.IsCancellationRequested)
             await _containers.DisposeAsync();
@@ -154,7 +156,7 @@ public sealed class DockerCluster : ICluster
         var containers = recipe.Build(async place => (await probe).Start(new StartChange().Apply(recipe.Settings(place))), disks);
         try
         {
-            // Both, also if one fails: nothing may be made any more when the rest is removed.
+            // Wait for both even if one fails, so that nothing is created during cleanup.
             await Task.WhenAll(probe, containers.CreateAsync(cancellationToken));
             await disks.FlushAsync();
             var deleted = new DeletedFilesCopy(engine, labels, options.Toolbox, time);
@@ -246,7 +248,7 @@ public sealed class DockerCluster : ICluster
         return (image.With(variables), commandLine);
     }
 
-    /// <summary>What an Engine that does not answer keeps is removed before the next run.</summary>
+    /// <summary>Removes the run's Docker resources, ignoring errors. The next run removes any that remain.</summary>
     private static async Task RemoveAsync(EngineClient engine, RunLabels labels)
     {
         if (engine.Lost.IsCancellationRequested)
@@ -258,7 +260,7 @@ public sealed class DockerCluster : ICluster
         }
         catch (Exception e) when (e is EngineException or OperationCanceledException)
         {
-            // The failure that matters is the one that is on its way already.
+            // Do not mask the original failure.
         }
     }
 }

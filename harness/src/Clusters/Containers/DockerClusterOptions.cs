@@ -6,7 +6,6 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>What a cluster of containers is made of.</summary>
 public sealed record DockerClusterOptions
 {
     public const int MaxNodes = ElastickvClusterBuilder.MaxNodes;
@@ -20,8 +19,8 @@ public sealed record DockerClusterOptions
     public required EngineAddress Engine { get; init; }
 
     /// <summary>
-    /// The node under test: its entry point, or else its default command, takes the node's flags. Nothing else is
-    /// expected of it, not even a shell.
+    /// The image under test. Its entry point, or else its default command, must accept the node's flags. It needs no
+    /// shell.
     /// </summary>
     public string Image { get; init; } = DefaultImage;
 
@@ -30,32 +29,35 @@ public sealed record DockerClusterOptions
     /// </summary>
     public string? PreviousImage { get; init; }
 
-    /// <summary>The reference node on this machine, which offloads the snapshots of its own image.</summary>
+    /// <summary>
+    /// The path of the local reference node binary, which provides the snapshot and admin tools for its image.
+    /// </summary>
     public string? ReferenceBinary { get; init; }
 
     /// <summary>
-    /// Opens a service for the nodes at an address of this machine, and returns the variables that lead there.
+    /// A callback that starts a service at a local address and returns the environment variables that point the nodes
+    /// to it.
     /// </summary>
     public Func<IPAddress, Task<ImmutableDictionary<string, string>>>? OpenService { get; init; }
 
-    /// <summary>Where iptables, tc and ss are.</summary>
+    /// <summary>The helper image that contains iptables, tc and ss.</summary>
     public string Toolbox { get; init; } = DefaultToolbox;
 
     /// <summary>The run's folder on this machine. The logs go to <c>nodes/ID/node.log</c> below it, captures to <c>captures/LABEL/ID</c>.</summary>
     public required string RunDirectory { get; init; }
 
-    /// <summary>1 to <see cref="MaxNodes"/>.</summary>
+    /// <summary>The number of nodes, from 1 to <see cref="MaxNodes"/>.</summary>
     public int NodeCount { get; init; } = 3;
 
-    /// <summary>What every node is told about its log and its elections.</summary>
+    /// <summary>The settings shared by all nodes, such as snapshot and election parameters.</summary>
     public NodeTuning Tuning { get; init; } = NodeTuning.Default;
 
     /// <summary>A planted defect, for every node. A build that cannot plant it is refused.</summary>
     public string? Defect { get; init; }
 
     /// <summary>
-    /// The first of four ports of the Engine's host a node, ten apart from node to node, as with processes; null takes free ones, and none where the containers can be
-    /// reached without.
+    /// The first host port to publish; successive nodes are ten ports apart. Null uses free ports, or none if the
+    /// containers are directly reachable.
     /// </summary>
     public int? BasePort { get; init; }
 
@@ -68,16 +70,18 @@ public sealed record DockerClusterOptions
     /// <summary>Whether the nodes' files are on tmpfs, if there is room. <see cref="HasVolumes"/> takes precedence.</summary>
     internal bool InMemory { get; init; }
 
-    /// <summary>The ids of the nodes that are made.</summary>
+    /// <summary>The ids of the nodes created on this Engine.</summary>
     internal IEnumerable<string> Nodes => OnlyNode is { } only ? [only.Id] : NodeIds.All(NodeCount);
 
-    /// <summary>The one node that is made, if its peers are on other Engines; null for a cluster on one.</summary>
+    /// <summary>
+    /// The only node to create on this Engine in a multi-host cluster; null for a single-host cluster.
+    /// </summary>
     internal NodePlace? OnlyNode { get; init; }
 
     /// <summary>Whether the disks of dead runs are saved to the folders of those runs before they are removed.</summary>
     public bool SavesDeadDisks { get; init; } = true;
 
-    /// <summary>Told what is being made, as it begins.</summary>
+    /// <summary>Receives progress messages.</summary>
     public Action<string> Say { get; init; } = _ => { };
 
     /// <summary>How long the first start of a node may take.</summary>

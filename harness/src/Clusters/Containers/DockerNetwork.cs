@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// The links between containers: packets are dropped where they arrive and doubled or delayed where they leave, by the toolbox of that node. Clients and the
-/// suite itself do not pass these rules. Traffic is as of the last change to a link.
+/// Injects network faults between containers: packets are dropped at the receiver, and duplicated or delayed at the
+/// sender. Client traffic is unaffected. Counters are updated when a link changes.
 /// </summary>
 internal sealed class DockerNetwork : INetwork
 {
@@ -53,7 +53,10 @@ internal sealed class DockerNetwork : INetwork
 
     public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => ResetAndCountAsync(from, to, cancellationToken);
 
-    /// <summary>Both ends are reset, since a partition may swallow the RST. A connection counts once.</summary>
+    /// <summary>
+    /// Resets the connections between two nodes and returns their number. Resets both ends, since a partition may drop
+    /// the RST.
+    /// </summary>
     public async Task<long> ResetAndCountAsync(string from, string to, CancellationToken cancellationToken)
     {
         var ended = await Task.WhenAll(

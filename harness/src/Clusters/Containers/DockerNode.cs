@@ -13,13 +13,16 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>A node as a container, with a toolbox beside it that holds its address.</summary>
+/// <summary>A node running in a container, whose network namespace is owned by a toolbox container.</summary>
 public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 {
     private const string LogName = "node.log";
     private const string TrialKek = "trial-kek";
 
-    /// <summary>The Engine's archive call takes twice as long as a command, and the node is down meanwhile.</summary>
+    /// <summary>
+    /// The script that writes the sidecar. It is twice as fast as Docker's archive API, which shortens the node's
+    /// downtime.
+    /// </summary>
     private const string WriteScript = """rm -f "$2" && umask 077 && printf %s "$1" | base64 -d >"$2" """;
 
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
@@ -37,7 +40,10 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     private volatile ContainerLife? _life;
     private NodeExit? _earlierExit;
 
-    /// <summary>A container keeps the command line that it was made with: another one takes another container, on the same volumes and at the same address.</summary>
+    /// <summary>
+    /// The current container's id. Changing the command line requires a new container, with the same volumes and
+    /// address.
+    /// </summary>
     private string _container;
     private LogCursor _cursor;
     private int _changes;
@@ -291,7 +297,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         return Task.CompletedTask;
     }
 
-    /// <summary>A later loss of power must not take away files that the suite wrote.</summary>
+    /// <summary>Flushes the node's disk, so that files written by the suite survive a later power loss.</summary>
     private Task FlushAsync() => _parts.Disk?.FlushAsync() ?? Task.CompletedTask;
 
     private StartReadiness ReadinessOf(StartChange change) => PortProbe.ReadinessOf(_parts.Node, change.Joins, _isWiped, _time);
@@ -316,7 +322,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         await _engine.Containers.WriteArchiveAsync(_container, NodePaths.SidecarFolder, archive.Finish(), cancellationToken);
     }
 
-    /// <summary>A container of the node's image with its volumes and its address.</summary>
+    /// <summary>Builds the parameters for a container that shares the node's volumes and network namespace.</summary>
     private async Task<CreateContainerParameters> BesideToolboxAsync(
         StartChange change, Func<NodeCommandLine, ImmutableArray<string>> arguments, CancellationToken cancellationToken)
     {
@@ -325,7 +331,10 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         return image.Container(arguments(commandLine), $"container:{_parts.Toolbox.Id}", [.. mounts!], Id);
     }
 
-    /// <summary>Returns why what the node has deleted could not be looked at; null if it could, or nothing runs that could hold it open.</summary>
+    /// <summary>
+    /// Copies the node's volumes, log and deleted open files. Returns an error description if the deleted files could
+    /// not be read; otherwise null.
+    /// </summary>
     private async Task<string?> CopyAllAsync(string copy, CancellationToken cancellationToken)
     {
         var deleted = Living is null ? Task.FromResult<string?>(null) : _parts.Deleted.TakeAsync(Id, _container, _parts.Owner, copy, cancellationToken);
@@ -336,10 +345,10 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken) => Task.FromResult(_log.Tail(lines));
 
-    /// <summary>Closes the log. The container is the cluster's to remove.</summary>
+    /// <summary>Closes the log. The cluster removes the container.</summary>
     public void Dispose() => _log.Dispose();
 
-    /// <summary>The life that runs already, or a new one.</summary>
+    /// <summary>Starts the container unless it is already running, and returns the current execution.</summary>
     private async Task<ContainerLife> BeginAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);

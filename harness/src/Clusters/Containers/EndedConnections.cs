@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// <summary>Reads the output of <c>ss -H -t -n -K</c>, which has a row for each ended socket, and maybe error lines.</summary>
 internal static class EndedConnections
 {
-    /// <summary>Returns the two ports of each connection, the lower first, so that both of its ends name it alike.</summary>
+    /// <summary>
+    /// Returns each connection's two ports in ascending order, so that both ends yield the same pair.
+    /// </summary>
     public static ImmutableHashSet<(int Low, int High)> Parse(string output) => [.. output.Split('\n').SelectMany(ParseRow)];
 
     private static IEnumerable<(int, int)> ParseRow(string line)

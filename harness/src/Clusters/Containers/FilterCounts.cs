@@ -2,16 +2,16 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>How many packets and bytes met a kind of rule.</summary>
+/// <summary>The packet and byte counters of a set of iptables rules.</summary>
 internal readonly record struct FilterCounts(long Packets, long Bytes)
 {
-    /// <summary>Everything that arrived from a node, dropped or not.</summary>
+    /// <summary>Counts all traffic received from a node, including dropped packets.</summary>
     public static FilterCounts Arrived(string saved, string node) => Sum(saved, words => words is ["-A", "INPUT", ..] && words[^1] == FilterRules.From(node));
 
-    /// <summary>What was dropped of it since the chain was last replaced.</summary>
+    /// <summary>Counts the traffic from a node that was dropped since the chain was last replaced.</summary>
     public static FilterCounts Dropped(string saved, string node) => Sum(saved, words => words is ["-A", var chain, .., "DROP"] && chain == FilterRules.From(node));
 
-    /// <summary>What was sent to a node twice since the chain was last replaced.</summary>
+    /// <summary>Counts the traffic to a node that was duplicated since the chain was last replaced.</summary>
     public static FilterCounts Duplicated(string saved, string node) =>
         Sum(saved, words => words is ["-A", var chain, .., "TEE", "--gateway", _] && chain == FilterRules.To(node));
 
@@ -20,7 +20,6 @@ internal readonly record struct FilterCounts(long Packets, long Bytes)
     public static FilterCounts operator -(FilterCounts a, FilterCounts b) => new(a.Packets - b.Packets, a.Bytes - b.Bytes);
 
     /// <param name="saved">What <c>iptables-save -c</c> wrote: one line a rule, <c>[packets:bytes] -A chain …</c>.</param>
-    /// <param name="chosen">Which rules.</param>
     private static FilterCounts Sum(string saved, Func<string[], bool> chosen)
     {
         var sum = new FilterCounts();

@@ -2,8 +2,7 @@ using System.Net;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Another node, as a packet filter knows it.</summary>
-/// <param name="Node">Its id.</param>
-/// <param name="Address">Its address among the nodes.</param>
-/// <param name="Gateway">The next hop to it; null for a neighbour.</param>
+/// <summary>A peer's addresses, as used in packet filter rules.</summary>
+/// <param name="Address">The peer's address on the cluster network.</param>
+/// <param name="Gateway">The next hop; null if the peer is on the same link.</param>
 internal sealed record FilterPeer(string Node, IPAddress Address, IPAddress? Gateway = null);

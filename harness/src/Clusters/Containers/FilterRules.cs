@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// The packet filter of one node, as input of <c>iptables-restore</c>. For each other node there is a chain that its packets pass when they arrive, so that one
-/// direction can be cut by itself, and a chain for packets to it, where they are doubled.
+/// Generates one node's <c>iptables-restore</c> input. Each peer has an inbound chain that drops packets, which allows
+/// one-way cuts, and an outbound chain that duplicates them.
 /// </summary>
 internal static class FilterRules
 {
@@ -19,7 +19,7 @@ internal static class FilterRules
     /// <summary>The chain of packets to a node.</summary>
     public static string To(string node) => ToPrefix + node;
 
-    /// <summary>Makes the chains, empty, with all others as peers.</summary>
+    /// <summary>Returns the rules that create empty chains for all peers.</summary>
     public static string Setup(IEnumerable<FilterPeer> peers)
     {
         var filter = new StringBuilder(
@@ -34,7 +34,7 @@ internal static class FilterRules
         return $"{filter}COMMIT\n{mangle}COMMIT\n";
     }
 
-    /// <summary>Replaces what happens to packets that arrive from a node. Nothing passes in between.</summary>
+    /// <summary>Returns the rules that atomically replace a peer's inbound chain.</summary>
     public static string Arriving(FilterPeer from, LinkFaults faults)
     {
         var rules = new StringBuilder();
@@ -45,7 +45,7 @@ internal static class FilterRules
         return $"*filter\n:{FromPrefix}{from.Node} - [0:0]\n{rules}COMMIT\n";
     }
 
-    /// <summary>Replaces what happens to packets that leave for a node.</summary>
+    /// <summary>Returns the rules that replace a peer's outbound chain.</summary>
     public static string Leaving(FilterPeer to, LinkFaults faults)
     {
         var rule = faults.Doubled > 0
@@ -54,7 +54,7 @@ internal static class FilterRules
         return $"*mangle\n:{ToPrefix}{to.Node} - [0:0]\n{rule}COMMIT\n";
     }
 
-    /// <summary>Replaces the list of nodes with which no packet is exchanged, whatever faults do.</summary>
+    /// <summary>Returns the rules that drop all traffic with the given peers, independently of faults.</summary>
     public static string Isolation(IEnumerable<FilterPeer> peers)
     {
         var rules = peers.Select(peer =>

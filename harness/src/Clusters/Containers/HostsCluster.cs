@@ -7,8 +7,8 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// A cluster as operators have it: one Docker Engine a host, one node on each. The nodes know each other by the addresses that the hosts share; each has its toolbox, so
-/// that a partition between hosts is made of packets that are really dropped.
+/// A multi-host cluster with one Docker Engine and one node per host. Nodes use the hosts' addresses, and partitions
+/// drop real packets between hosts.
 /// </summary>
 public sealed class HostsCluster : ICluster
 {
@@ -41,8 +41,7 @@ public sealed class HostsCluster : ICluster
     public CancellationToken Lost => _lost.Token;
 
     /// <summary>Makes a node on each Engine.</summary>
-    /// <param name="options">What the nodes have in common.</param>
-    /// <param name="engines">Where each node is made: <c>n1</c>, <c>n2</c>, …</param>
+    /// <param name="engines">The Engine for each node id.</param>
     /// <exception cref="ClusterException">An Engine has no address that the others could reach, or refuses something.</exception>
     /// <exception cref="EngineException">An Engine does not answer.</exception>
     public static async Task<HostsCluster> CreateAsync(
@@ -76,7 +75,7 @@ public sealed class HostsCluster : ICluster
         _lost.Dispose();
     }
 
-    /// <summary>What cannot be done on one host cannot be done to the cluster.</summary>
+    /// <summary>Combines the hosts' capabilities: a fault is supported only if every host supports it.</summary>
     private static MachineAbilities Together(MachineAbilities network, IReadOnlyList<MachineAbilities> hosts) => network with
     {
         PowerObstacle = hosts.Select(host => host.PowerObstacle).FirstOrDefault(obstacle => obstacle is not null),

@@ -3,7 +3,10 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The disk image of a node as an archive that an Engine unpacks onto its volumes, the folders with it: the node's user must be able to write into them.</summary>
+/// <summary>
+/// Converts a node's disk image to a tar archive for restoring its volumes. Includes folder entries, so that the node's
+/// user owns the folders.
+/// </summary>
 internal static class ImageArchive
 {
     private const UnixFileMode UsualMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
@@ -25,7 +28,7 @@ internal static class ImageArchive
         return archive;
     }
 
-    /// <summary>The folders that a file is in, below those that are there already, the outermost first.</summary>
+    /// <summary>Returns a file's ancestor folders below the volume root, outermost first.</summary>
     private static IEnumerable<string> Above(string path)
     {
         var root = path.StartsWith(NodePaths.Data, StringComparison.Ordinal) ? NodePaths.Data : NodePaths.SidecarFolder;

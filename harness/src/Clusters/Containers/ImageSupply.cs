@@ -8,9 +8,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// Provides the images that a run needs and the Engine lacks: it pulls the node's image and builds the toolbox. An image
 /// that the Engine has is never replaced.
 /// </summary>
-/// <param name="engine">The Engine.</param>
 /// <param name="report">Receives progress lines.</param>
-/// <param name="time">The clock.</param>
 public sealed class ImageSupply(EngineClient engine, Action<string> report, TimeProvider time)
 {
     /// <summary>The environment variable that names another base image for the toolbox.</summary>
@@ -24,7 +22,7 @@ public sealed class ImageSupply(EngineClient engine, Action<string> report, Time
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromMinutes(30);
 
-    /// <summary>Clusters that start side by side build the toolbox once.</summary>
+    /// <summary>Ensures that clusters starting concurrently build the toolbox image only once.</summary>
     private static readonly Turn ToolboxLock = new();
 
     internal RegistryLogin Login { get; init; } = RegistryLogin.FromEnvironment;
@@ -45,7 +43,9 @@ public sealed class ImageSupply(EngineClient engine, Action<string> report, Time
         return await PullAsync(image, "check the name, and run docker login if the image is private", cancellationToken);
     }
 
-    /// <summary>The toolbox image, built if it is missing. One that is not named like the suite's images is pulled.</summary>
+    /// <summary>
+    /// Returns the toolbox image. If missing, it is built when named <c>elastickv-jepsen/…</c>, and pulled otherwise.
+    /// </summary>
     /// <exception cref="ClusterException">It is missing and cannot be built.</exception>
     internal async Task<EngineImage> ToolboxAsync(string image, CancellationToken cancellationToken)
     {

@@ -1,14 +1,16 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Tries in a toolbox what the Engine's kernel can do to packets and connections. Leaves nothing behind.</summary>
+/// <summary>
+/// Probes whether the Docker host's kernel can delay packets, duplicate packets and reset connections.
+/// </summary>
 internal static class KernelFeatures
 {
     private const string TeeRule = "POSTROUTING -o lo -d 127.0.0.9 -j TEE --gateway 127.0.0.9";
     private const string Tee = $"iptables -w -t mangle -A {TeeRule} && iptables -w -t mangle -D {TeeRule}";
 
     /// <summary>
-    /// Without CONFIG_INET_DIAG_DESTROY <c>ss -K</c> ends nothing, prints nothing and exits 0. So it is tried on a socket
-    /// of the toolbox's own, which a dropped SYN keeps connecting: it lists only the sockets that it has ended.
+    /// A script that tests <c>ss -K</c> on a socket stuck connecting. Without CONFIG_INET_DIAG_DESTROY the command
+    /// silently succeeds, so the script checks that it lists the closed socket.
     /// </summary>
     private const string Reset = """
         rule='OUTPUT -o lo -d 127.0.0.9 -j DROP'

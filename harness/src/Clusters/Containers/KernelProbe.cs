@@ -5,10 +5,12 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>A toolbox of its own, without neighbours, in which to find out what the kernel can do to packets. Disposing removes it.</summary>
+/// <summary>
+/// A temporary, network-isolated toolbox container for probing kernel features. Disposing removes it.
+/// </summary>
 internal sealed class KernelProbe : IAsyncDisposable
 {
-    /// <summary>Drops by chance.</summary>
+    /// <summary>A command that tests support for random packet drops.</summary>
     public const string Filter = "iptables -w -A INPUT -s 10.192.0.1 -m statistic --mode random --probability 0.5 -j DROP && iptables-save -c -t filter";
 
     private readonly EngineClient _engine;
@@ -39,11 +41,11 @@ internal sealed class KernelProbe : IAsyncDisposable
         }
     }
 
-    /// <summary>Whether a command of the toolbox succeeds.</summary>
+    /// <summary>Runs a shell command in the container and returns whether it succeeded.</summary>
     public async Task<bool> CanAsync(string command, CancellationToken cancellationToken) =>
         (await _engine.Containers.ExecAsync(_id, ["sh", "-c", command], user: null, cancellationToken)).ExitCode == 0;
 
-    /// <summary>What the Engine's machine lets be done to nodes, as far as it can be known without any.</summary>
+    /// <summary>Probes which faults the Docker host supports, without starting a node.</summary>
     public async Task<MachineAbilities> AbilitiesAsync(
         CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
         {
@@ -51,7 +53,7 @@ internal sealed class KernelProbe : IAsyncDisposable
             PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),
         };
 
-    /// <summary>Free bytes where the Engine keeps containers and volumes; null if the toolbox cannot tell.</summary>
+    /// <summary>Returns the free bytes in Docker's storage, or null if unavailable.</summary>
     public async Task<long?> FreeDiskAsync(CancellationToken cancellationToken)
     {
         var result = await _engine.Containers.ExecAsync(_id, ["stat", "-f", "-c", "%a %S", "/"], user: null, cancellationToken);

@@ -5,14 +5,19 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Removes what runs have created in an Engine: containers first, then the networks and volumes that they used.</summary>
+/// <summary>Removes the containers, networks and volumes that runs have created in a Docker Engine.</summary>
 public sealed class Leftovers(EngineClient engine)
 {
-    /// <summary>A volume or network may be busy for a moment after its last container went.</summary>
+    /// <summary>
+    /// The number of removal attempts. A volume or network may stay busy briefly after its last container is removed.
+    /// </summary>
     private const int Tries = 20;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Removes everything of runs whose process has ended, once their disks are saved to their folders; what cannot be saved is kept.</summary>
+    /// <summary>
+    /// Saves the disks of runs whose process has died, then removes their resources. Keeps a run whose disks cannot be
+    /// saved.
+    /// </summary>
     /// <param name="saveDisks">False to remove the disks unsaved.</param>
     public async Task<Removal> RemoveDeadRunsAsync(bool saveDisks, CancellationToken cancellationToken)
     {
@@ -25,16 +30,16 @@ public sealed class Leftovers(EngineClient engine)
         return new Removal(things, notes);
     }
 
-    /// <summary>Removes everything of every run, also of one that goes on. Returns how many things.</summary>
+    /// <summary>Removes the resources of all runs, including active ones, and returns their number.</summary>
     public Task<int> RemoveAllRunsAsync(CancellationToken cancellationToken) => RemoveAsync(RunLabels.Run, _ => true, cancellationToken);
 
-    /// <summary>Removes everything of one run.</summary>
+    /// <summary>Removes one run's resources and returns their number.</summary>
     internal Task<int> RemoveAsync(RunLabels run, CancellationToken cancellationToken) => RemoveAsync(run.Selector, _ => true, cancellationToken);
 
     private static bool IsDead(IDictionary<string, string>? labels) =>
         labels is not null && labels.TryGetValue(RunLabels.Owner, out var owner) && RunOwner.Parse(owner)?.IsDead == true;
 
-    /// <summary>Returns the runs that must be kept.</summary>
+    /// <summary>Saves the disks of dead runs, and returns the ids of the runs that could not be saved.</summary>
     private async Task<HashSet<string>> SaveDisksAsync(IEnumerable<ContainerListResponse> dead, List<string> notes, CancellationToken cancellationToken)
     {
         var kept = new HashSet<string>(StringComparer.Ordinal);
@@ -85,7 +90,7 @@ public sealed class Leftovers(EngineClient engine)
         }
         catch (EngineException e) when (e.IsNotFound)
         {
-            // Somebody else has removed it.
+            // Already removed.
         }
     }
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>What a node's filter has counted of the packets from and to one other node.</summary>
+/// <summary>A node's cumulative packet filter counters for one peer.</summary>
 internal sealed class LinkCounts
 {
     private FilterCounts _arrivedBefore;
@@ -17,9 +17,9 @@ internal sealed class LinkCounts
     /// <summary>Packets to the other node that were sent twice.</summary>
     public long Duplicated { get; set; }
 
-    /// <param name="arrived">Everything so far.</param>
-    /// <param name="dropped">Since the chain was last replaced.</param>
-    /// <param name="replaced">Whether it is replaced now.</param>
+    /// <param name="arrived">The total received from the peer.</param>
+    /// <param name="dropped">The drops since the chain was last replaced.</param>
+    /// <param name="replaced">Whether the chain is being replaced now.</param>
     public void Read(FilterCounts arrived, FilterCounts dropped, bool replaced)
     {
         _arrived = arrived;
@@ -27,7 +27,7 @@ internal sealed class LinkCounts
         _droppedNow = replaced ? default : dropped;
     }
 
-    /// <summary>The filter begins at zero.</summary>
+    /// <summary>Carries the totals over when the kernel's counters restart from zero.</summary>
     public void Restart()
     {
         _arrivedBefore += _arrived;

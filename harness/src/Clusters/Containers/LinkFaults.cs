@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>What is done to one directed link now.</summary>
+/// <summary>The faults currently applied to one directed link.</summary>
 internal sealed record LinkFaults
 {
     public static readonly LinkFaults None = new();
@@ -15,9 +15,9 @@ internal sealed record LinkFaults
 
     public TimeSpan Delay { get; init; }
 
-    /// <summary>0 for no limit.</summary>
+    /// <summary>The rate limit; 0 for none.</summary>
     public long BytesPerSecond { get; init; }
 
-    /// <summary>Whether packets are late or limited, which is the business of the sender's queue.</summary>
+    /// <summary>Whether the link needs traffic shaping (a delay or rate limit) at the sender.</summary>
     public bool IsShaped => Delay > TimeSpan.Zero || BytesPerSecond > 0;
 }

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Carries a container's log over to a file, line by line, and remembers up to where, so that the next life of the node goes on from there.</summary>
+/// <summary>
+/// Copies a container's log to a file, tracking the position so that copying resumes after a restart.
+/// </summary>
 internal sealed class LogCursor(EngineClient engine, string container, LogFile file)
 {
     private const int MaxLine = 16 * 1024;
@@ -11,13 +13,13 @@ internal sealed class LogCursor(EngineClient engine, string container, LogFile f
     private readonly List<byte> _line = [];
     private LogTime? _last;
 
-    /// <summary>The last line of the life that is followed.</summary>
+    /// <summary>The last line logged since the container's latest start.</summary>
     public string? LastLine { get; private set; }
 
-    /// <summary>The lines that explain the end of the life that is followed.</summary>
+    /// <summary>The output since the latest start that would explain an exit.</summary>
     public LifeOutput Output { get; private set; } = new();
 
-    /// <summary>Follows one life of the container to its end.</summary>
+    /// <summary>Copies the log until the container exits.</summary>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
         (LastLine, Output) = (null, new LifeOutput());

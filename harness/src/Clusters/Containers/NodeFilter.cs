@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The packet filter and the queue of one node, and what they have counted. One change at a time.</summary>
+/// <summary>Manages one node's iptables rules, <c>tc</c> queue and traffic counters. Changes are serialized.</summary>
 internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peers)
 {
     private readonly Turn _turn = new();
@@ -13,7 +13,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
 
     public string Node => toolbox.Node;
 
-    /// <summary>What arrived here from each other node, as of the last change.</summary>
+    /// <summary>The inbound traffic from each peer, as of the last rule change.</summary>
     public IReadOnlyList<LinkTraffic> Traffic
     {
         get
@@ -23,7 +23,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         }
     }
 
-    /// <summary>Adds to a link from this node what only the sender can count.</summary>
+    /// <summary>Adds the sender-side delay and duplication counters to an outbound link's traffic.</summary>
     public LinkTraffic WithSenderCounts(LinkTraffic link)
     {
         lock (_countsLock)
@@ -60,7 +60,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
             await ShapeAsync(cancellationToken);
     }
 
-    /// <summary>Ends every connection with a node; both sides are told (RST).</summary>
+    /// <summary>Resets all TCP connections with a peer and returns their port pairs.</summary>
     public async Task<ImmutableHashSet<(int Low, int High)>> ResetAsync(string peer, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
@@ -71,14 +71,16 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         return ended;
     }
 
-    /// <summary>Drops all packets from and to the other nodes, apart from what faults do and uncounted; or ends that.</summary>
+    /// <summary>
+    /// Starts or stops dropping all peer traffic. Isolation is independent of faults and is not counted.
+    /// </summary>
     public async Task SetIsolatedAsync(bool isIsolated, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         await RestoreAsync(FilterRules.Isolation(isIsolated ? peers : []), cancellationToken);
     }
 
-    /// <summary>Undoes everything, and counts once more.</summary>
+    /// <summary>Removes all faults and updates the counters.</summary>
     public async Task HealAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
@@ -94,7 +96,9 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
             await ShapeAsync(cancellationToken);
     }
 
-    /// <summary>Everything anew, for a toolbox that begins again. Its counts begin again, too.</summary>
+    /// <summary>
+    /// Returns a script that recreates the fault rules in a restarted toolbox container, and carries the counters over.
+    /// </summary>
     private string Again()
     {
         lock (_countsLock)
@@ -107,7 +111,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         return Restore(FilterRules.Setup(peers) + string.Concat(rules)) + QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))]);
     }
 
-    /// <summary>Replacing a chain sets its counts to zero, so they are read before.</summary>
+    /// <summary>Replaces inbound chains, first reading the counters that the replacement resets.</summary>
     private async Task ReplaceAsync(IEnumerable<string> rules, IReadOnlyList<string> replaced, CancellationToken cancellationToken)
     {
         var saved = await toolbox.RunAsync(["sh", "-c", $"iptables-save -c -t filter\n{Restore(string.Concat(rules))}"], cancellationToken);

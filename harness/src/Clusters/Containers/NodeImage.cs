@@ -6,10 +6,16 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The image under test: nothing is expected of it but an entry point or a default command that takes the node's flags.</summary>
+/// <summary>
+/// Probes the image under test and creates its containers. The image only needs an entry point or default command that
+/// accepts the node's flags.
+/// </summary>
 internal sealed class NodeImage
 {
-    /// <summary>Generous, for a loaded machine; an entry point that takes a probe for a start would run on.</summary>
+    /// <summary>
+    /// The probe timeout, generous for loaded machines. It stops an entry point that starts the node instead of
+    /// printing help.
+    /// </summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(60);
 
     private readonly EngineClient _engine;
@@ -32,10 +38,10 @@ internal sealed class NodeImage
         _program = ImageCommand.ProgramOf(info.EntryPoint, info.Command);
     }
 
-    /// <summary>Its digest: what a name means may change while a run goes on.</summary>
+    /// <summary>The image digest, used because a tag may be reassigned during a run.</summary>
     public string Id { get; }
 
-    /// <summary>The environment of every container of it.</summary>
+    /// <summary>The environment variables set in all of the image's containers.</summary>
     public ImmutableDictionary<string, string> Environment => _environment;
 
     private ImmutableArray<Mount> Volumes { get; init; } = [];
@@ -48,19 +54,19 @@ internal sealed class NodeImage
         return new NodeImage(engine, labels, info, NodeCommandLine.Environment(options.Tuning), time);
     }
 
-    /// <summary>The same image with more variables.</summary>
+    /// <summary>Returns a copy with additional environment variables.</summary>
     public NodeImage With(IEnumerable<KeyValuePair<string, string>> variables) =>
         new(_engine, _labels, _info, _environment.SetItems(variables), _time) { Volumes = Volumes };
 
-    /// <summary>The same image with one more variable.</summary>
+    /// <summary>Returns a copy with an additional environment variable.</summary>
     public NodeImage With(string variable, string value) =>
         new(_engine, _labels, _info, _environment.SetItem(variable, value), _time) { Volumes = Volumes };
 
-    /// <summary>The same image with a volume that all its containers mount.</summary>
+    /// <summary>Returns a copy whose containers mount an additional volume.</summary>
     public NodeImage With(Mount volume) =>
         new(_engine, _labels, _info, _environment, _time) { Volumes = Volumes.Add(volume) };
 
-    /// <summary>Asks it what it can do (see <see cref="NodeCommandLine"/>).</summary>
+    /// <summary>Runs the image's help commands to discover its flags and capabilities.</summary>
     public async Task<NodeCommandLine> ProbeAsync(CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(
@@ -78,7 +84,7 @@ internal sealed class NodeImage
             .RunAsync(_labels.Name("table"), container, ProbeLimit, cancellationToken);
     }
 
-    /// <summary>An offline command of it, in a network namespace that somebody else holds, without any privilege.</summary>
+    /// <summary>Builds the parameters for an unprivileged container of this image.</summary>
     public CreateContainerParameters Container(ImmutableArray<string> arguments, string networkMode, IReadOnlyList<Mount>? mounts, string? node = null) => new()
     {
         Image = Id,
@@ -96,10 +102,10 @@ internal sealed class NodeImage
         },
     };
 
-    /// <summary>Makes a container of it, which does not run yet. Returns its id.</summary>
+    /// <summary>Creates a container without starting it, and returns its id.</summary>
     public Task<string> CreateAsync(string part, CreateContainerParameters container) => _engine.Containers.CreateAsync(_labels.Name(part), container, CancellationToken.None);
 
-    /// <summary>Runs it as an offline command.</summary>
+    /// <summary>Runs a container to completion and removes it.</summary>
     public Task<CommandResult> RunAsync(string part, CreateContainerParameters container, TimeSpan limit, CancellationToken cancellationToken) =>
         new OneShot(_engine, _time).RunAsync(_labels.Name(part), container, limit, cancellationToken);
 

@@ -4,17 +4,16 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Runs a container to its end, as an offline command, and removes it.</summary>
+/// <summary>Runs a container to completion and removes it.</summary>
 internal sealed class OneShot(EngineClient engine, TimeProvider time)
 {
-    /// <summary>How many characters of its output are kept.</summary>
+    /// <summary>The approximate number of output characters to keep.</summary>
     public int MaxOutput { get; init; } = 256 * 1024;
 
-    /// <summary>The exit code says so if it was killed after <paramref name="limit"/>.</summary>
-    /// <param name="name">The container's name.</param>
-    /// <param name="container">What it is.</param>
-    /// <param name="limit">How long it may run.</param>
-    /// <param name="cancellationToken">Removes it, too.</param>
+    /// <summary>
+    /// Runs a container and returns its exit code and output. Kills it after <paramref name="limit"/>.
+    /// </summary>
+    /// <param name="cancellationToken">The container is also removed on cancellation.</param>
     /// <param name="ended">Called with its id once it has ended, before it is removed: its files are still there.</param>
     public async Task<CommandResult> RunAsync(
         string name, CreateContainerParameters container, TimeSpan limit, CancellationToken cancellationToken, Func<string, Task>? ended = null)

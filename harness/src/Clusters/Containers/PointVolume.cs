@@ -6,8 +6,8 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// Holds a file for each node of an instrumented image. It is a volume of its own, so that it is neither captured nor
-/// hit by disk faults.
+/// A volume with each node's instrumentation point file. It is separate so that it is neither captured nor hit by disk
+/// faults.
 /// </summary>
 internal sealed class PointVolume(EngineClient engine, PointTable table, Mount mount, string holder)
 {
@@ -46,7 +46,7 @@ internal sealed class PointVolume(EngineClient engine, PointTable table, Mount m
         return new PointVolume(engine, table, mount, holder);
     }
 
-    /// <summary>The image with the volume, and with the variable that names this node's file.</summary>
+    /// <summary>Returns a copy of the image that mounts the volume and points to this node's file.</summary>
     public NodeImage AddTo(NodeImage image, string node) =>
         image.With(PointProtocol.Variable, $"{Root}/{node}").With(mount);
 

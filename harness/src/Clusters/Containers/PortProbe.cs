@@ -5,8 +5,8 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// Whether a node answers on its ports. That something accepts a connection proves nothing: the Engine's own proxy does so for a published port without a node
-/// behind it.
+/// Checks readiness by sending a request to a node's ports. Connecting is not enough, since Docker's proxy accepts
+/// connections even when the node is down.
 /// </summary>
 internal static class PortProbe
 {

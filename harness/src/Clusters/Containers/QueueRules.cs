@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// The sender's queue of one node, as a script for <c>tc</c>: one class for each node that packets to it are late or limited for, everything else passes as ever.
-/// Packets are late by the delay give or take a fifth, so that they overtake each other as on a long way.
+/// Generates <c>tc</c> scripts for a node's outbound traffic, with one class per delayed or rate-limited peer. Delays
+/// have 20 % jitter, which reorders packets.
 /// </summary>
 internal static class QueueRules
 {
@@ -14,13 +14,13 @@ internal static class QueueRules
     private const int FirstClass = 10;
     private const int JitterPart = 5;
 
-    /// <summary>Succeeds where the kernel can make packets late.</summary>
+    /// <summary>A command that succeeds if the kernel supports netem delays.</summary>
     public static string Probe { get; } = $"tc qdisc add dev lo root netem delay 1ms && tc qdisc del dev lo root";
 
     /// <summary>Prints the counters of the classes, which start at zero whenever the queue is replaced.</summary>
     public static string Statistics { get; } = $"tc -s class show dev {Device}";
 
-    /// <summary>Replaces the whole queue.</summary>
+    /// <summary>Returns a script that replaces the node's whole queueing discipline.</summary>
     public static string Script(IReadOnlyList<(FilterPeer To, LinkFaults Faults)> links)
     {
         var script = new StringBuilder();

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>What was done about dead runs in an Engine.</summary>
+/// <summary>The result of cleaning up dead runs in a Docker Engine.</summary>
 /// <param name="Things">How many containers, networks and volumes were removed.</param>
-/// <param name="Notes">For people: which disks were saved, and what was kept and why.</param>
+/// <param name="Notes">Messages for the user about the disks that were saved or kept.</param>
 public sealed record Removal(int Things, IReadOnlyList<string> Notes);

@@ -4,7 +4,7 @@ using Testcontainers.Elastickv;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>The name of a run among the Engine's things, and the labels on everything that it creates.</summary>
+/// <summary>Generates the names and labels of a run's Docker resources.</summary>
 /// <param name="folder">The run's folder on the machine of its owner; null for a run that has none.</param>
 internal sealed class RunLabels(string? folder = null)
 {
@@ -12,14 +12,14 @@ internal sealed class RunLabels(string? folder = null)
     public const string Owner = "elastickv-jepsen.owner";
     public const string Node = ElastickvNode.Label;
 
-    /// <summary>Where the disks of the run belong if its suite is killed.</summary>
+    /// <summary>The label that holds the run folder, to which disks are saved if the suite is killed.</summary>
     public const string Folder = "elastickv-jepsen.folder";
 
     private const int IdLength = 8;
 
     public string Id { get; } = RandomNumberGenerator.GetHexString(IdLength, lowercase: true);
 
-    /// <summary>What selects the run in the Engine's lists.</summary>
+    /// <summary>The label filter that matches this run's resources.</summary>
     public string Selector => $"{Run}={Id}";
 
     public Dictionary<string, string> Of(string? node = null)
@@ -32,7 +32,7 @@ internal sealed class RunLabels(string? folder = null)
         return labels;
     }
 
-    /// <summary>What the names of everything in the run begin with; no other run has it.</summary>
+    /// <summary>The unique name prefix of this run's resources.</summary>
     public string Prefix => $"elastickv-jepsen-{Id}";
 
     public string Name(string part) => $"{Prefix}-{part}";

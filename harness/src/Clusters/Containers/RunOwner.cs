@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// Which process a run belongs to, as a label on everything the run creates, so that a later run can tell what a dead one left behind. The Engine may serve
-/// several machines, and containers among them: a process can only be asked for where it was started.
+/// The process that owns a run, stored as a label so that later runs can detect orphans. It includes the machine, since
+/// liveness can only be checked where the process started.
 /// </summary>
 /// <param name="Machine">The boot id and the process namespace.</param>
 /// <param name="Process">The suite's process.</param>
@@ -16,7 +16,7 @@ internal sealed record RunOwner(string Machine, ProcessIdentity Process)
 
     public static RunOwner Own { get; } = new(ThisMachine(), ProcessIdentity.Own);
 
-    /// <summary>Null if it is no owner.</summary>
+    /// <summary>Parses an owner label. Returns null if it is malformed.</summary>
     public static RunOwner? Parse(string? text) =>
         text?.Split('/') is [var machine, var pid, var start] && ProcessIdentity.Parse(pid, start) is { } process ? new RunOwner(machine, process) : null;
 

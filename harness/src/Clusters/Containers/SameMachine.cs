@@ -2,15 +2,14 @@ using Elastickv.Jepsen.Harness.Clusters.Engine;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
-/// <summary>Whether an Engine's containers are processes of this machine that this user may touch.</summary>
+/// <summary>Checks whether a Docker Engine's containers are local processes that the current user can access.</summary>
 internal static class SameMachine
 {
-    /// <summary>One kernel's name for itself, and for the container's network.</summary>
+    /// <summary>A command that prints the kernel's boot id and the container's network namespace id.</summary>
     private const string Names = "cat /proc/sys/kernel/random/boot_id && readlink /proc/self/ns/net";
 
-    /// <summary>Why they are not; null if they are.</summary>
-    /// <param name="engine">The Engine.</param>
-    /// <param name="toolbox">A container of the toolbox that runs.</param>
+    /// <summary>Returns why the containers are not accessible local processes, or null if they are.</summary>
+    /// <param name="toolbox">A running toolbox container.</param>
     public static async Task<string?> ObstacleAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken)
     {
         var inside = await engine.Containers.ExecAsync(toolbox, ["sh", "-c", Names], user: null, cancellationToken);
@@ -18,7 +17,7 @@ internal static class SameMachine
         return inside.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).SequenceEqual(NamesOf(pid)) ? null : "the containers run on another machine, or this user may not access their processes";
     }
 
-    /// <summary>The first process of a container, as its machine counts.</summary>
+    /// <summary>Returns the host PID of a container's init process.</summary>
     public static async Task<int> PidAsync(EngineClient engine, string container, CancellationToken cancellationToken) =>
         (int)(await engine.Containers.InspectAsync(container, cancellationToken)).State!.Pid;
 

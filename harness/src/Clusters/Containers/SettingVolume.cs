@@ -28,7 +28,7 @@ internal sealed class SettingVolume(NodeTuning tuning, Mount? mount)
         return new SettingVolume(tuning, mount);
     }
 
-    /// <summary>The image with the files, and with the variables of one node.</summary>
+    /// <summary>Returns a copy of the image with the settings volume and one node's variables.</summary>
     public NodeImage AddTo(NodeImage image, string node) => (mount is null ? image : image.With(mount))
         .With(tuning.OptionsOf(node).SelectMany(options => options.Variables));
 }

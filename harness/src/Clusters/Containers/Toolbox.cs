@@ -6,8 +6,9 @@ using Testcontainers.Elastickv;
 namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 
 /// <summary>
-/// The container beside a node: it holds the node's network namespace and address for the whole run, so that packet filters, published ports and half-open
-/// connections outlast the node's process. Only it has NET_ADMIN. Where nodes have hosts of their own, it comes back with its host as it was.
+/// A helper container that owns a node's network namespace, so that packet filters, published ports and half-open
+/// connections survive node restarts. Only this container has NET_ADMIN. In a multi-host cluster it is restored after a
+/// reboot.
 /// </summary>
 internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvider time)
 {
@@ -20,17 +21,17 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
 
     public string Id => node.Toolbox!.Id;
 
-    /// <summary>The node's address among the nodes.</summary>
+    /// <summary>The node's address on the cluster network.</summary>
     public IPAddress Address => node.Place.Address;
 
-    /// <summary>The next hop to its peers; null where they are neighbours.</summary>
+    /// <summary>The next hop to the node's peers; null if they are on the same link.</summary>
     public IPAddress? Gateway => node.Gateway;
 
-    /// <summary>A script that makes the node's packet filter as it should be at this moment.</summary>
+    /// <summary>Supplies the script that restores the node's current packet filter.</summary>
     public Func<string> Rules { private get; set; } = () => "";
 
-    /// <summary>Runs a command of the toolbox.</summary>
-    /// <exception cref="EngineException">It failed: the toolbox is not what it should be.</exception>
+    /// <summary>Runs a command in the toolbox container and returns its output.</summary>
+    /// <exception cref="EngineException">The command exited with a nonzero code.</exception>
     public async Task<string> RunAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string? user = null)
     {
         var result = await TryAsync(command, cancellationToken, user);
@@ -39,7 +40,9 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
             : throw new EngineException($"the toolbox of {Node} failed to run '{command[^1].ReplaceLineEndings("; ")}': exit {result.ExitCode}: {result.Output.Trim().ReplaceLineEndings("; ")}");
     }
 
-    /// <summary>Its commands may be given twice, so one that a host took down with it is given again.</summary>
+    /// <summary>
+    /// Runs a command without checking its exit code. Retries after a host restart, so the command must be idempotent.
+    /// </summary>
     public Task<ExecResult> TryAsync(IReadOnlyList<string> command, CancellationToken cancellationToken, string? user = null) => node.HostScript is null
         ? engine.Containers.ExecAsync(Id, command, user, cancellationToken)
         : Repeat.TryAsync(
@@ -51,11 +54,17 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
             failure => WentDown(failure) && !engine.Lost.IsCancellationRequested,
             Tries, Pause, time, cancellationToken);
 
-    /// <summary>No answer, an answer that broke off, or what an Engine says that has just come back: the container does not run, and nobody knows of the command.</summary>
+    /// <summary>
+    /// Checks whether a failure suggests a host restart: a missing or truncated response, a stopped container, or an
+    /// unknown exec id.
+    /// </summary>
     private static bool WentDown(Exception failure) =>
         failure is IOException or HttpRequestException or EngineException { Status: null } or EngineException { IsConflict: true } or EngineException { IsNotFound: true };
 
-    /// <summary>Starts it again if it went down with its host, with the network that it had. Nothing to do where all nodes share a host.</summary>
+    /// <summary>
+    /// Restarts the container and restores its network rules after a host restart. Does nothing in a single-host
+    /// cluster.
+    /// </summary>
     public async Task ReviveAsync(CancellationToken cancellationToken)
     {
         if (node.HostScript is not { } script)

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
 /// <summary>
-/// A Docker Engine, as far as the suite needs it, on Docker's client library. Every call throws <see cref="EngineException"/> with the Engine's own message. A call
-/// that is not answered in time fails; only those that wait for something on purpose have no limit but their token. May be used from many threads.
+/// A thread-safe client for the parts of the Docker API that the suite uses. Failures throw
+/// <see cref="EngineException"/>. All calls time out, except those that wait by design.
 /// </summary>
 public sealed class EngineClient : IDisposable
 {
@@ -26,31 +26,36 @@ public sealed class EngineClient : IDisposable
 
     public EngineAddress Address { get; }
 
-    /// <summary>The version of the API that both speak.</summary>
+    /// <summary>The negotiated API version.</summary>
     public EngineVersion ApiVersion { get; }
 
     /// <summary>The Engine's own version, <c>20.10.24</c>.</summary>
     public required string ServerVersion { get; init; }
 
-    /// <summary>The kernel that its containers run on.</summary>
+    /// <summary>The kernel version of the Docker host.</summary>
     public required string KernelVersion { get; init; }
 
-    /// <summary>Cancelled when the Engine has stopped answering: nothing that needs it can go on.</summary>
+    /// <summary>A token that is cancelled when the Engine stops responding.</summary>
     public CancellationToken Lost => _lost.Token;
 
     public EngineContainers Containers { get; }
 
-    /// <summary>Its images, networks and volumes.</summary>
+    /// <summary>Operations on images, networks and volumes.</summary>
     public EngineThings Things { get; }
 
     internal EngineImages Images { get; }
 
-    /// <summary>The same road to the same Engine, for Testcontainers; refusals are Docker's own exceptions there.</summary>
+    /// <summary>
+    /// The connection settings for Testcontainers, whose calls throw the Docker library's own exceptions.
+    /// </summary>
     internal IDockerEndpointAuthenticationConfiguration Endpoint => new EngineEndpoint(Address, ApiVersion, _time, _returnLimit);
 
-    /// <summary>Connects, and settles on a version of the API.</summary>
-    /// <param name="returnLimit">How long its host may be down later without being lost; null for an Engine that is lost with the first call that it does not answer.</param>
-    /// <exception cref="EngineException">Nothing answers there, or something that is no usable Engine.</exception>
+    /// <summary>Connects and negotiates an API version.</summary>
+    /// <param name="returnLimit">
+    /// How long the host may later be unreachable before it counts as lost; null to give up on the first unanswered
+    /// call.
+    /// </param>
+    /// <exception cref="EngineException">No usable Engine responds at the address.</exception>
     public static async Task<EngineClient> ConnectAsync(EngineAddress address, TimeProvider time, CancellationToken cancellationToken, TimeSpan? returnLimit = null)
     {
         var lost = new CancellationTokenSource();

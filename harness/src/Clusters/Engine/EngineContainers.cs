@@ -6,15 +6,18 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>An Engine's containers.</summary>
+/// <summary>The container operations of the Docker API.</summary>
 public sealed class EngineContainers
 {
     private const int MaxExecOutput = 1 << 20;
 
-    /// <summary>Larger than any frame: a line of a log is at most 16 KB and a time, an exec's output comes in pieces of 32 KB.</summary>
+    /// <summary>
+    /// The read buffer size, larger than any frame: a log line is at most 16 KB plus a timestamp, and an exec chunk 32
+    /// KB.
+    /// </summary>
     private const int FrameSize = 1 << 17;
 
-    /// <summary>What the Engine says when a process could not be stopped in the quarter of a second that its runtime tries: the machine is busy.</summary>
+    /// <summary>The error text when the runtime cannot pause a container within 250 ms, as on a busy machine.</summary>
     private const string NotFrozenYet = "unable to freeze";
     private const int PauseTries = 40;
     private static readonly TimeSpan PauseAgainAfter = TimeSpan.FromMilliseconds(100);
@@ -24,7 +27,7 @@ public sealed class EngineContainers
 
     internal EngineContainers(DockerClient docker, TimeProvider time) => (_docker, _time) = (docker, time);
 
-    /// <summary>Returns its id. It does not run yet.</summary>
+    /// <summary>Creates a container without starting it, and returns its id.</summary>
     internal async Task<string> CreateAsync(string name, CreateContainerParameters container, CancellationToken cancellationToken)
     {
         container.Name = name;
@@ -33,11 +36,13 @@ public sealed class EngineContainers
 
     public Task StartAsync(string id, CancellationToken cancellationToken) => _docker.Containers.StartContainerAsync(id, parameters: null, cancellationToken);
 
-    /// <summary>Sends a signal to its first process. A conflict if it does not run.</summary>
+    /// <summary>
+    /// Sends a signal to a container's init process. Fails with a conflict if the container is not running.
+    /// </summary>
     public Task KillAsync(string id, string signal, CancellationToken cancellationToken) =>
         _docker.Containers.KillContainerAsync(id, new ContainerKillParameters { Signal = signal }, cancellationToken);
 
-    /// <summary>Freezes every process in it.</summary>
+    /// <summary>Pauses a container, retrying if the freezer times out.</summary>
     public async Task PauseAsync(string id, CancellationToken cancellationToken) => await Repeat.TryAsync(
         async stop =>
         {
@@ -48,13 +53,13 @@ public sealed class EngineContainers
 
     public Task UnpauseAsync(string id, CancellationToken cancellationToken) => _docker.Containers.UnpauseContainerAsync(id, cancellationToken);
 
-    /// <summary>Waits until it does not run, and returns its exit code.</summary>
+    /// <summary>Waits for a container to exit and returns its exit code.</summary>
     public async Task<int> WaitAsync(string id, CancellationToken cancellationToken) =>
         (int)(await _docker.Containers.WaitContainerAsync(id, cancellationToken)).StatusCode;
 
     internal Task<ContainerInspectResponse> InspectAsync(string id, CancellationToken cancellationToken) => _docker.Containers.InspectContainerAsync(id, cancellationToken);
 
-    /// <summary>The files and folders that it has and its image has not.</summary>
+    /// <summary>Lists the paths that a container has added to its image.</summary>
     internal async Task<List<string>> ListAddedAsync(string id, CancellationToken cancellationToken)
     {
         // The Engine answers null if nothing has changed.
@@ -62,7 +67,7 @@ public sealed class EngineContainers
         return [.. changes.Where(change => change.Kind == FileSystemChangeKind.Add).Select(change => change.Path)];
     }
 
-    /// <summary>What its control group has used so far.</summary>
+    /// <summary>Reads a container's cgroup resource statistics once.</summary>
     internal async Task<ContainerStatsResponse?> ReadStatsAsync(string id, CancellationToken cancellationToken)
     {
         var stats = new LastStats();
@@ -71,7 +76,9 @@ public sealed class EngineContainers
         return stats.Value;
     }
 
-    /// <summary>Ends it if it runs, and removes it with the volumes that have no name. Nothing to do if it is gone or on its way.</summary>
+    /// <summary>
+    /// Force-removes a container and its anonymous volumes. Does nothing if it is gone or already being removed.
+    /// </summary>
     public async Task RemoveAsync(string id, CancellationToken cancellationToken)
     {
         try
@@ -80,7 +87,7 @@ public sealed class EngineContainers
         }
         catch (EngineException e) when (e.IsNotFound || e.IsConflict)
         {
-            // Somebody else removes it.
+            // Already removed, or being removed.
         }
     }
 
@@ -88,8 +95,8 @@ public sealed class EngineContainers
     internal Task<IList<ContainerListResponse>> ListAsync(string label, CancellationToken cancellationToken) =>
         _docker.Containers.ListContainersAsync(new ContainersListParameters { All = true, Filters = WithLabel(label) }, cancellationToken);
 
-    /// <summary>What it writes to both outputs, from after <paramref name="since"/>, until it ends. A piece may end in the middle of a line.</summary>
-    /// <param name="since">The time of the last piece that is known, as the Engine wrote it; null for all.</param>
+    /// <summary>Streams a container's stdout and stderr until it exits. A chunk may end in mid-line.</summary>
+    /// <param name="since">The timestamp after which to resume; null for the whole log.</param>
     public async IAsyncEnumerable<LogPiece> FollowLogAsync(string id, LogTime? since, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var what = new ContainerLogsParameters { ShowStdout = true, ShowStderr = true, Timestamps = true, Follow = true, Since = since?.AfterAsUnixTime() };
@@ -98,7 +105,7 @@ public sealed class EngineContainers
             yield return LogPiece.Parse(frame.Bytes);
     }
 
-    /// <summary>Runs a command in a running container to its end; the result has both outputs.</summary>
+    /// <summary>Runs a command in a running container, and returns its exit code and combined output.</summary>
     /// <param name="user">Null for the container's own.</param>
     public async Task<ExecResult> ExecAsync(string id, IReadOnlyList<string> command, string? user, CancellationToken cancellationToken)
     {
@@ -112,7 +119,9 @@ public sealed class EngineContainers
         }
     }
 
-    /// <summary>Runs a command whose output is data: <paramref name="read"/> is called with it as it comes. The result has what went to standard error.</summary>
+    /// <summary>
+    /// Runs a command and streams its standard output to <paramref name="read"/>. The result contains standard error.
+    /// </summary>
     /// <param name="user">Null for the container's own.</param>
     public Task<ExecResult> ExecAsync(string id, IReadOnlyList<string> command, string? user, Func<Stream, Task> read, CancellationToken cancellationToken)
     {
@@ -139,7 +148,7 @@ public sealed class EngineContainers
         }
     }
 
-    /// <summary>The stamp of a file of a container, running or not; null if there is no such path.</summary>
+    /// <summary>Returns the size and modification time of a container's file, or null if it is missing.</summary>
     public async Task<FileStamp?> StampAsync(string id, string path, CancellationToken cancellationToken)
     {
         try
@@ -157,7 +166,7 @@ public sealed class EngineContainers
     public async Task WriteArchiveAsync(string id, string folder, Stream archive, CancellationToken cancellationToken) =>
         await _docker.Containers.ExtractArchiveToContainerAsync(id, new CopyToContainerParameters { Path = folder }, archive, cancellationToken);
 
-    /// <summary>The filter of the Engine's lists.</summary>
+    /// <summary>Creates a label filter for Docker's list calls.</summary>
     internal static Dictionary<string, IDictionary<string, bool>> WithLabel(string label) =>
         new(StringComparer.Ordinal) { ["label"] = new Dictionary<string, bool>(StringComparer.Ordinal) { [label] = true } };
 

@@ -44,7 +44,10 @@ internal sealed class EngineImages(DockerClient docker)
         messages.ThrowIfFailed();
     }
 
-    /// <summary>The Engine answers 200 at once, and reports a later failure in its stream of progress messages.</summary>
+    /// <summary>
+    /// Records the first error in a progress stream. Docker responds with 200 immediately and reports later failures
+    /// there.
+    /// </summary>
     private sealed class Messages : IProgress<JSONMessage>
     {
         private string? _error;

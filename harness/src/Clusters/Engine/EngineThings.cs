@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>What an Engine keeps besides containers: images, networks and volumes.</summary>
+/// <summary>The image, network and volume operations of the Docker API.</summary>
 public sealed class EngineThings
 {
     private readonly DockerClient _docker;

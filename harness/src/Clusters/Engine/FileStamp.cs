@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>What tells one content of a file from the next without reading it: its length in bytes, and when it was written.</summary>
+/// <summary>A file's length and modification time, used to detect changes without reading it.</summary>
 public sealed record FileStamp(long Length, DateTime Written);

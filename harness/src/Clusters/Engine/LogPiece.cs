@@ -3,13 +3,12 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>What a container wrote at one moment: a line with its line break, or a part of a very long one.</summary>
+/// <summary>A timestamped chunk of container output: a line with its line break, or part of a very long line.</summary>
 /// <param name="Time">When the Engine received it.</param>
-/// <param name="Bytes">What was written.</param>
 public sealed record LogPiece(LogTime Time, byte[] Bytes)
 {
-    /// <summary>The Engine writes the time, a space, and then what was written.</summary>
-    /// <exception cref="EngineException">There is no time before it.</exception>
+    /// <summary>Parses a log frame, which consists of a timestamp, a space and the output.</summary>
+    /// <exception cref="EngineException">The timestamp is missing.</exception>
     internal static LogPiece Parse(ReadOnlyMemory<byte> frame)
     {
         var space = frame.Span.IndexOf((byte)' ');

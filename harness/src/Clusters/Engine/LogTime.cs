@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine;
 
-/// <summary>A moment on the Engine's clock, to the nanosecond, so that a log can be read on from exactly there.</summary>
+/// <summary>A Docker log timestamp with nanosecond precision, which allows resuming a log exactly.</summary>
 /// <param name="Seconds">Whole seconds since 1970.</param>
 /// <param name="Nanoseconds">0 to 999,999,999.</param>
 public readonly record struct LogTime(long Seconds, int Nanoseconds)
@@ -28,7 +28,9 @@ public readonly record struct LogTime(long Seconds, int Nanoseconds)
         return true;
     }
 
-    /// <summary>The next nanosecond, as <c>seconds.nanoseconds</c>: what the Engine takes for <c>since</c>, which includes its own moment.</summary>
+    /// <summary>
+    /// Formats the next nanosecond as <c>seconds.nanoseconds</c>, for Docker's inclusive <c>since</c> parameter.
+    /// </summary>
     public string AfterAsUnixTime()
     {
         var (seconds, nanoseconds) = Nanoseconds + 1 < NanosecondsPerSecond ? (Seconds, Nanoseconds + 1) : (Seconds + 1, 0);

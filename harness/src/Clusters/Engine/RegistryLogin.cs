@@ -45,7 +45,9 @@ internal sealed class RegistryLogin(Func<string, string?> variable)
         }
     }
 
-    /// <summary>As in Docker, the first part of a name is a registry only if it looks like a host.</summary>
+    /// <summary>
+    /// Returns an image's registry. As in Docker, the first path segment counts only if it looks like a host name.
+    /// </summary>
     private static string RegistryOf(string image) =>
         image.Split('/') is [var host, _, ..] && (host == "localhost" || host.AsSpan().ContainsAny('.', ':'))
             ? Normalize(host)
@@ -70,7 +72,10 @@ internal sealed class RegistryLogin(Func<string, string?> variable)
             : null;
     }
 
-    /// <summary>Null if the helper has no credentials for the registry, or is not installed: a public image needs none.</summary>
+    /// <summary>
+    /// Queries a credential helper. Returns null if it is not installed or has no entry, since public images need no
+    /// credentials.
+    /// </summary>
     private async Task<AuthConfig?> AskHelperAsync(string helper, string registry, CancellationToken cancellationToken)
     {
         var program = (variable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)

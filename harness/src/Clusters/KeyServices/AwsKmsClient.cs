@@ -6,7 +6,8 @@ using Amazon.Runtime;
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>
-/// <c>aws-kms://KEY-ARN</c>, with the access key in the usual variables and optionally <c>AWS_ENDPOINT_URL_KMS</c>.
+/// The client for <c>aws-kms://KEY-ARN</c>. Reads the standard AWS credential variables and the optional
+/// <c>AWS_ENDPOINT_URL_KMS</c>.
 /// </summary>
 internal sealed class AwsKmsClient : KeyServiceClient
 {

@@ -8,7 +8,8 @@ using Grpc.Core;
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>
-/// <c>gcp-kms://RESOURCE</c>, with <c>GOOGLE_APPLICATION_CREDENTIALS</c>, or an emulator and its bearer token.
+/// The client for <c>gcp-kms://RESOURCE</c>. Uses <c>GOOGLE_APPLICATION_CREDENTIALS</c>, or an emulator's endpoint and
+/// bearer token.
 /// </summary>
 internal sealed class GcpKmsClient : KeyServiceClient
 {

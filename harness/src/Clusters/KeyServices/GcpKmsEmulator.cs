@@ -5,16 +5,16 @@ using Grpc.Core;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>
-/// Encrypt and Decrypt of Cloud KMS for one symmetric key, on the service base that Google publishes.
-/// </summary>
+/// <summary>Emulates the Encrypt and Decrypt calls of Google Cloud KMS for one symmetric key.</summary>
 internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyManagementServiceBase
 {
     public const string KeyName = "projects/jepsen/locations/global/keyRings/elastickv/cryptoKeys/kek";
 
     private const int NonceSize = 12, TagSize = 16;
 
-    /// <summary>Stands for the key version, and makes a ciphertext longer than one of a KEK file.</summary>
+    /// <summary>
+    /// The size of a dummy key version header, which makes ciphertexts longer than those wrapped with a KEK file.
+    /// </summary>
     private const int HeaderSize = 8;
 
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
@@ -64,7 +64,7 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
         }
     }
 
-    /// <summary>Returns whether there was a checksum.</summary>
+    /// <summary>Throws if an optional CRC32C checksum is wrong. Returns whether one was supplied.</summary>
     private static bool Verify(ByteString bytes, long? checksum) =>
         checksum is null || checksum == GcpKmsClient.Crc32C(bytes)
         ? checksum is not null

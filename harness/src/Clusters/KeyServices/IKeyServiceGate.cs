@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>What stands between the nodes and their key service. The suite's own calls do not pass it.</summary>
+/// <summary>A fault-injecting proxy between the nodes and their key service. The suite's own calls bypass it.</summary>
 public interface IKeyServiceGate
 {
-    /// <summary>Setting it resets <see cref="Affected"/>.</summary>
+    /// <summary>The simulated state of the service. Setting it resets <see cref="Affected"/>.</summary>
     KeyServiceState State { get; set; }
 
-    /// <summary>How many requests have met the present state.</summary>
+    /// <summary>The number of requests received since the state was last set.</summary>
     long Affected { get; }
 }

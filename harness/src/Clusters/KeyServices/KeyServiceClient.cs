@@ -22,7 +22,7 @@ public abstract class KeyServiceClient
     /// <exception cref="ClusterException">The service is unreachable or denies access.</exception>
     public Task<byte[]> WrapAsync(byte[] key) => CallAsync(() => EncryptAsync(key));
 
-    /// <summary>Returns null if the service rejects the ciphertext.</summary>
+    /// <summary>Unwraps a data key. Returns null if the service rejects the ciphertext.</summary>
     /// <inheritdoc cref="WrapAsync"/>
     public Task<byte[]?> UnwrapAsync(ReadOnlyMemory<byte> wrapped) => CallAsync(() => DecryptAsync(wrapped.ToArray()));
 
@@ -35,7 +35,7 @@ public abstract class KeyServiceClient
 
     private protected abstract Task<byte[]?> DecryptAsync(byte[] wrapped);
 
-    /// <summary>Each library has its own exceptions.</summary>
+    /// <summary>Runs a call, converting any library's exception to <c>ClusterException</c>.</summary>
     private static async Task<T> CallAsync<T>(Func<Task<T>> call)
     {
         try

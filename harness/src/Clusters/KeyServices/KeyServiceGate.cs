@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
-/// <summary>A listener in front of a key service, which fails as it is told to.</summary>
+/// <summary>An HTTP proxy in front of a key service that can drop, delay or deny requests.</summary>
 internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
 {
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(400);
@@ -30,10 +30,10 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
 
     public long Affected => Interlocked.Read(ref _affected);
 
-    /// <summary>Where it listens, as <c>http://host:port</c>.</summary>
+    /// <summary>The listen address, as <c>http://host:port</c>.</summary>
     public string Url => _server.Urls.First();
 
-    /// <summary>A gate that passes HTTP requests on to a service.</summary>
+    /// <summary>Starts a proxy that forwards HTTP requests to a backend.</summary>
     public static Task<KeyServiceGate> OpenAsync(IPAddress address, string backend) =>
         OpenAsync(
             address,
@@ -41,7 +41,7 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
             _ => { },
             gate => gate._server.Run(context => gate.ForwardAsync(backend, context)));
 
-    /// <summary>A gate that serves the emulator itself.</summary>
+    /// <summary>Starts a proxy that hosts the Cloud KMS emulator in-process.</summary>
     public static Task<KeyServiceGate> OpenAsync(IPAddress address, GcpKmsEmulator emulator) => OpenAsync(
         address,
         HttpProtocols.Http2,
@@ -110,7 +110,7 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         await response.Content.CopyToAsync(context.Response.Body, stop);
     }
 
-    /// <summary>The suite handles signals itself.</summary>
+    /// <summary>A host lifetime that registers no signal handlers, since the suite has its own.</summary>
     private sealed class NoSignals : IHostLifetime
     {
         public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

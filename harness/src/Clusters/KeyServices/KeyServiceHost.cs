@@ -30,8 +30,8 @@ public sealed class KeyServiceHost : IAsyncDisposable
     private KeyServiceHost(KeyServiceKind kind) => (_kind, _emulator) = (kind, new GcpKmsEmulator(_token));
 
     /// <summary>
-    /// Variables with which a node reaches no service of any kind, and does not search for credentials. Nothing can
-    /// listen on port 0.
+    /// Environment variables that keep a node from reaching any key service or searching for credentials. They point to
+    /// port 0.
     /// </summary>
     public static ImmutableDictionary<string, string> NoServiceVariables => Enum.GetValues<KeyServiceKind>()
         .SelectMany(kind => VariablesFor(kind, "http://127.0.0.1:0", "none"))
@@ -41,13 +41,13 @@ public sealed class KeyServiceHost : IAsyncDisposable
     /// <summary>The value of <c>--kekUri</c>.</summary>
     public string KekUri { get; private set; } = "";
 
-    /// <summary>The variables that lead straight to the service.</summary>
+    /// <summary>The environment variables for direct access to the service, bypassing the fault proxy.</summary>
     public ImmutableDictionary<string, string> Variables => VariablesFor(_kind, _url, _token);
 
-    /// <summary>What the nodes' requests pass; null before <see cref="OpenGateAsync"/>.</summary>
+    /// <summary>The fault-injecting proxy for the nodes' requests; null before <see cref="OpenGateAsync"/>.</summary>
     public IKeyServiceGate? Gate => _gate;
 
-    /// <summary>The program that a service needs and the <c>PATH</c> lacks; null if nothing is missing.</summary>
+    /// <summary>Returns the name of the service's executable if it is not on the <c>PATH</c>; otherwise null.</summary>
     public static string? FindMissingProgram(KeyServiceKind kind) =>
         ProgramOf(kind) is { } name && Locate(name) is null ? name : null;
 
@@ -73,7 +73,8 @@ public sealed class KeyServiceHost : IAsyncDisposable
     public KeyServiceClient Connect() => KeyServiceClient.Open(KekUri, Variables.GetValueOrDefault);
 
     /// <summary>
-    /// Opens the gate at an address of this machine, and returns the variables that lead a node through it.
+    /// Starts the fault-injecting proxy at a local address, and returns the environment variables that point a node to
+    /// it.
     /// </summary>
     public async Task<ImmutableDictionary<string, string>> OpenGateAsync(IPAddress address)
     {
@@ -148,7 +149,7 @@ public sealed class KeyServiceHost : IAsyncDisposable
     }
 
     /// <summary>
-    /// The result completes when the program has said that it is set up. Vault listens before it is unsealed.
+    /// Starts the service process. The inner task completes once Vault is unsealed, which is after it starts listening.
     /// </summary>
     private async Task<Task> StartProgramAsync(IPEndPoint address)
     {
@@ -165,7 +166,10 @@ public sealed class KeyServiceHost : IAsyncDisposable
         return _kind == KeyServiceKind.Vault ? ready.Task : Task.CompletedTask;
     }
 
-    /// <summary>A user's own settings, such as <c>VAULT_AGENT_ADDR</c>, must not redirect a node under test.</summary>
+    /// <summary>
+    /// Returns empty overrides for the user's service variables, so that <c>VAULT_AGENT_ADDR</c> and the like cannot
+    /// redirect a node.
+    /// </summary>
     private static ImmutableDictionary<string, string> BlankInheritedVariables(KeyServiceKind kind)
     {
         var prefix = kind switch { KeyServiceKind.Vault => "VAULT_", KeyServiceKind.Aws => "AWS_", _ => "GOOGLE_" };

@@ -5,12 +5,12 @@ public enum KeyServiceState
 {
     Up,
 
-    /// <summary>It drops every connection.</summary>
+    /// <summary>The service drops every connection.</summary>
     Down,
 
-    /// <summary>It answers late.</summary>
+    /// <summary>The service delays its responses.</summary>
     Slow,
 
-    /// <summary>It answers with HTTP 403.</summary>
+    /// <summary>The service responds with HTTP 403.</summary>
     Denied,
 }

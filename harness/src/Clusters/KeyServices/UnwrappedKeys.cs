@@ -6,14 +6,14 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>
-/// Data keys as a key service has unwrapped them, by their wrapped form in base64. A run stores them, as it stores a KEK
-/// file, so that it can be checked when the service is gone.
+/// Stores plaintext data keys, indexed by their base64 wrapped form, so that a run can be checked after its key service
+/// is gone.
 /// </summary>
 public static class UnwrappedKeys
 {
     public const string FileName = "data-keys.json";
 
-    /// <summary>Those of the wrapped keys that the service opens.</summary>
+    /// <summary>Unwraps the sidecars' keys through the service, omitting those that it rejects.</summary>
     /// <exception cref="ClusterException">The service is unreachable or denies access.</exception>
     public static async Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(
         KeyServiceClient service, IEnumerable<Sidecar> sidecars)
@@ -29,14 +29,15 @@ public static class UnwrappedKeys
         return keys.ToImmutable();
     }
 
-    /// <summary>The same for every readable sidecar on some disks.</summary>
+    /// <summary>Unwraps the keys of every readable sidecar in the disk images.</summary>
     public static Task<ImmutableDictionary<string, byte[]>> UnwrapAsync(
         KeyServiceClient service, IEnumerable<DiskImage> disks) =>
         UnwrapAsync(service, disks.Select(SidecarFile.Of).OfType<DiskFile>()
             .Select(file => SidecarReader.Read(file, out _)).OfType<Sidecar>());
 
     /// <summary>
-    /// Empty if the file is missing or damaged; the checkers then report the keys that they cannot unwrap.
+    /// Loads the stored keys. Returns none if the file is missing or corrupt; the checkers then report the keys that
+    /// they cannot unwrap.
     /// </summary>
     internal static ImmutableDictionary<string, byte[]> Read(string path)
     {

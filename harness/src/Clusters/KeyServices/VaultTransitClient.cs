@@ -12,7 +12,7 @@ using VaultSharp.V1.SecretsEngines.Transit;
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>
-/// <c>vault-transit://MOUNT/KEY</c>, with <c>VAULT_ADDR</c> and <c>VAULT_TOKEN</c>, and optionally
+/// The client for <c>vault-transit://MOUNT/KEY</c>. Reads <c>VAULT_ADDR</c> and <c>VAULT_TOKEN</c>, and optionally
 /// <c>VAULT_AGENT_ADDR</c>, <c>VAULT_NAMESPACE</c> and <c>VAULT_CACERT</c>.
 /// </summary>
 internal sealed class VaultTransitClient : KeyServiceClient
@@ -67,7 +67,9 @@ internal sealed class VaultTransitClient : KeyServiceClient
         return Encoding.ASCII.GetBytes(sealedKey.Data.CipherText);
     }
 
-    /// <summary>Earlier releases of the suite wrapped keys without associated data.</summary>
+    /// <summary>
+    /// Unwraps a key, retrying without associated data for keys wrapped by earlier releases of the suite.
+    /// </summary>
     private protected override async Task<byte[]?> DecryptAsync(byte[] wrapped) =>
         await TryDecryptAsync(new Decryption { CipherText = Encoding.ASCII.GetString(wrapped) })
         ?? await TryDecryptAsync(new DecryptRequestOptions { CipherText = Encoding.ASCII.GetString(wrapped) });

@@ -3,10 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
-/// <summary>
-/// A data key (DEK) as the caller of the admin service makes it: the node never makes keys itself (spec §1.5). It carries only the
-/// wrapped form; whoever holds the KEK can unwrap it.
-/// </summary>
+/// <summary>A data key (DEK) in wrapped form, as supplied by the caller of the admin service (spec §1.5).</summary>
 /// <param name="Id">The key id, never 0.</param>
 /// <param name="Wrapped">Nonce 12 ‖ AES-256-GCM ciphertext 32 ‖ tag 16, no AAD (spec §1.4).</param>
 public sealed record DataKey(uint Id, ReadOnlyMemory<byte> Wrapped)
@@ -14,7 +11,10 @@ public sealed record DataKey(uint Id, ReadOnlyMemory<byte> Wrapped)
     private const int NonceSize = 12;
     private const int TagSize = KeyWrap.WrappedSize - NonceSize - KeyWrap.KeySize;
 
-    /// <summary>A new random key under <paramref name="kek"/>. Its bytes come from the system and not from the run's seed: a key must not be guessable.</summary>
+    /// <summary>
+    /// Generates a key and wraps it under <paramref name="kek"/>. Uses the system's secure generator, not the run's
+    /// seed.
+    /// </summary>
     public static DataKey Create(uint id, ReadOnlySpan<byte> kek)
     {
         ArgumentOutOfRangeException.ThrowIfZero(id);

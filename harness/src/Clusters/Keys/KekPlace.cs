@@ -1,15 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
-/// <summary>What stands where a node is told that its KEK file is.</summary>
+/// <summary>The kind of file system entry at a node's KEK path.</summary>
 public enum KekPlace
 {
     File,
 
-    /// <summary>Nothing.</summary>
+    /// <summary>The path does not exist.</summary>
     Empty,
 
     Folder,
 
-    /// <summary>A pipe (FIFO) that nobody writes to: whoever reads from it without a look waits for ever.</summary>
+    /// <summary>A FIFO with no writer, which blocks a node that reads it without checking the file type.</summary>
     Pipe,
 }

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
-/// <summary>What the sidecars of all nodes have in common between two steps of the rollout.</summary>
+/// <summary>The sidecar fields on which all nodes agree between rollout steps.</summary>
 internal sealed record KeyState(uint Storage, uint Raft, bool HasStorageEnvelope, ulong RaftCutover, string Keys)
 {
     public static KeyState Of(Sidecar sidecar) => new(

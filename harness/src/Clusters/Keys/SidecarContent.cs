@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 /// <summary>Reads the bytes of a <c>keys.json</c>.</summary>
 internal static class SidecarContent
 {
-    /// <summary>Returns null if there are none, or if they are no sidecar.</summary>
+    /// <summary>Parses a sidecar. Returns null if the content is null or invalid.</summary>
     public static Sidecar? Parse(byte[]? content) => content is null
         ? null
         : SidecarReader.Read(new DiskFile(SidecarReader.FileName, content.Length, () => new MemoryStream(content)), out _);

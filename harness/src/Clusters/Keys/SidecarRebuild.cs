@@ -5,22 +5,24 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Harness.Clusters.Keys;
 
 /// <summary>
-/// Makes a node's sidecar from its leader's, for a build that has no command for that. An unchanged copy is refused: it
-/// has the leader's epochs, and an index behind the node's compacted log.
+/// Derives a node's sidecar from the leader's, for builds without <c>resync-sidecar</c>. A plain copy is refused,
+/// because it has the leader's epochs and an index older than the node's compacted log.
 /// </summary>
 internal static class SidecarRebuild
 {
-    /// <summary>More than the starts that a node makes without registering.</summary>
+    /// <summary>
+    /// The amount added to epochs, chosen to exceed the number of times that a node starts without registering.
+    /// </summary>
     private const int EpochMargin = 8;
 
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <summary>
-    /// Returns null if the node has missed a step of the rollout. The leader's file would then be ahead of the node's
-    /// log and writer registry, which a node may rightly refuse.
+    /// Builds a node's sidecar from the leader's. Returns null if the node missed a rollout step, because it may
+    /// rightly refuse a file ahead of its log and writer registry.
     /// </summary>
     /// <param name="leaders">The leader's <c>keys.json</c>.</param>
-    /// <param name="own">The last one that the node wrote, if it is known.</param>
+    /// <param name="own">The node's last sidecar, if known.</param>
     /// <param name="registered">The epochs under which the leader has registered the node.</param>
     /// <param name="applied">An index that the leader had applied before its file was read.</param>
     public static byte[]? Create(byte[] leaders, byte[]? own, IReadOnlyDictionary<uint, uint> registered, ulong applied)
@@ -42,7 +44,7 @@ internal static class SidecarRebuild
         return JsonSerializer.SerializeToUtf8Bytes(file, Indented);
     }
 
-    /// <summary>The same sidecar with another <c>raft_applied_index</c>.</summary>
+    /// <summary>Returns a copy of the sidecar with a different <c>raft_applied_index</c>.</summary>
     public static byte[] WithIndex(byte[] sidecar, ulong index)
     {
         var file = JsonNode.Parse(sidecar)!;
@@ -51,8 +53,8 @@ internal static class SidecarRebuild
     }
 
     /// <summary>
-    /// The same sidecar with its epochs a margin above the highest one. Before the raft cutover, the raft key keeps its
-    /// epoch: it has encrypted nothing, and a node that starts then uses epoch 0 whatever the file says.
+    /// Returns a copy of the sidecar with its epochs raised safely above the highest used. Skips the Raft key before
+    /// the cutover: it has encrypted nothing, and a starting node uses epoch 0 regardless.
     /// </summary>
     /// <param name="sidecar">A rebuilt sidecar.</param>
     /// <param name="used">An epoch that the node is known to have had.</param>

@@ -31,10 +31,10 @@ internal sealed class Link(string from, string to, TimeProvider time)
         Delayed = Interlocked.Read(ref _delayed),
     };
 
-    /// <summary>The moment bytes arrive, for <see cref="PassAsync"/>.</summary>
+    /// <summary>The current timestamp, used as an arrival time for <see cref="PassAsync"/>.</summary>
     public long Now => time.GetTimestamp();
 
-    /// <summary>Replaces the state; everything that waits looks again.</summary>
+    /// <summary>Updates the link's state and wakes all waiters.</summary>
     public void Change(Func<LinkState, LinkState> change)
     {
         TaskCompletionSource changed;
@@ -48,7 +48,7 @@ internal sealed class Link(string from, string to, TimeProvider time)
         changed.SetResult();
     }
 
-    /// <summary>Notes bytes that were read from the sender.</summary>
+    /// <summary>Counts received bytes as blocked or delayed, according to the link's state.</summary>
     public void Arrived(int bytes)
     {
         if (_state.Cut)
@@ -66,7 +66,10 @@ internal sealed class Link(string from, string to, TimeProvider time)
 
     public void WasReset() => Interlocked.Increment(ref _reset);
 
-    /// <summary>Waits until <paramref name="bytes"/> that arrived at <paramref name="arrivedAt"/> may go on. A clear link costs one read of a field.</summary>
+    /// <summary>
+    /// Waits until the link's cut, delay and rate limit allow the bytes to be forwarded. A healthy link returns
+    /// immediately.
+    /// </summary>
     public ValueTask PassAsync(long arrivedAt, int bytes, CancellationToken cancellationToken) =>
         _state.IsClear ? ValueTask.CompletedTask : WaitTurnAsync(arrivedAt, bytes, cancellationToken);
 
@@ -84,7 +87,9 @@ internal sealed class Link(string from, string to, TimeProvider time)
         }
     }
 
-    /// <summary>Zero if the bytes may go, and then they have taken their share of the rate; else how long to wait at most before asking again.</summary>
+    /// <summary>
+    /// Returns zero and charges the bytes to the rate limit if they may pass now; otherwise returns how long to wait.
+    /// </summary>
     private TimeSpan TryPass(long arrivedAt, int bytes, out Task changed)
     {
         lock (_lock)

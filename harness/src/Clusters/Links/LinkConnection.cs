@@ -4,8 +4,7 @@ using System.Net.Sockets;
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
 /// <summary>
-/// One connection that a node opened towards another, spliced in two: what the opener sends obeys the link towards the other node, what the
-/// other answers obeys the link back.
+/// A proxied TCP connection between two nodes. Each direction is subject to the faults of its own directed link.
 /// </summary>
 internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forward, Link back, Link port) : IDisposable
 {
@@ -16,7 +15,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
     private readonly CancellationTokenSource _end = new();
     private volatile bool _reset;
 
-    /// <summary>The link from the node that opened it.</summary>
+    /// <summary>The link from the connecting node to the accepting node.</summary>
     public Link Forward => forward;
 
     /// <summary>Runs until both directions are done, the connection is reset, or <paramref name="cancellationToken"/> ends it.</summary>
@@ -36,7 +35,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         }
         catch (SocketException)
         {
-            // Nobody listens there: the opener shall learn it as it would without a link.
+            // The target is not listening. Reset the client, as a direct connection would.
             _reset = true;
         }
         catch (OperationCanceledException)
@@ -48,7 +47,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         Abort(opener, _reset);
     }
 
-    /// <summary>Ends it with RST towards both nodes.</summary>
+    /// <summary>Aborts the connection, sending RST to both nodes.</summary>
     public void Reset()
     {
         if (!_reset)
@@ -60,15 +59,15 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         }
         catch (ObjectDisposedException)
         {
-            // It ended by itself at this moment.
+            // The connection has just closed.
         }
     }
 
     public void Dispose() => _end.Dispose();
 
     /// <summary>
-    /// A handshake needs packets in both directions. Returns false if the opener gave up during a cut: a real network
-    /// would never have opened that connection, so its bytes must not reach whichever process listens by now.
+    /// Waits until both directions are open, as a TCP handshake requires. Returns false if the client gave up during a
+    /// cut, since a real network would never have opened that connection.
     /// </summary>
     private async Task<bool> WaitForHandshakeAsync(CancellationToken cancellationToken)
     {
@@ -84,7 +83,9 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
         return !isHeld || IsOpenerConnected();
     }
 
-    /// <summary>Reading cannot tell, since the end of the stream comes after the bytes.</summary>
+    /// <summary>
+    /// Checks the client's TCP state. A read would not reveal a close until all buffered data was consumed.
+    /// </summary>
     private bool IsOpenerConnected()
     {
         Span<byte> state = stackalloc byte[1];

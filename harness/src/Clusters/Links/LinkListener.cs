@@ -4,10 +4,10 @@ using System.Net.Sockets;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
-/// <summary>An address under which one port of a node is known to others: accepts connections and splices each to the real port.</summary>
+/// <summary>A proxy listener that accepts peer connections and forwards them to one port of a node.</summary>
 internal sealed class LinkListener : IAsyncDisposable
 {
-    /// <summary>Beyond this, connections wait in the system's backlog until an earlier one ends.</summary>
+    /// <summary>The maximum number of concurrent connections. Further ones wait in the listen backlog.</summary>
     private const int MaxConnections = 512;
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(10);
 
@@ -21,8 +21,8 @@ internal sealed class LinkListener : IAsyncDisposable
     private readonly Task _accepting;
 
     /// <param name="target">The real port.</param>
-    /// <param name="port">What delays the connections to that port alone.</param>
-    /// <param name="route">Finds the links that an accepted connection obeys; null closes it.</param>
+    /// <param name="port">The link that applies per-port delays.</param>
+    /// <param name="route">Finds the links for an accepted connection; null closes it.</param>
     public LinkListener(IPEndPoint target, Link port, Func<Socket, Task<(Link Forward, Link Back)?>> route)
     {
         (_target, _port, _route) = (target, port, route);
@@ -67,7 +67,9 @@ internal sealed class LinkListener : IAsyncDisposable
         }
     }
 
-    /// <summary>An opener may hang up before it is accepted, or the system be short of descriptors for a moment.</summary>
+    /// <summary>
+    /// Accepts a connection, retrying after errors such as an early disconnect or a lack of descriptors.
+    /// </summary>
     private Task<Socket> AcceptAsync() =>
         Repeat.TryAsync(async stop => await _socket.AcceptAsync(stop), failure => failure is SocketException, int.MaxValue, PauseAfterFailure, TimeProvider.System, _end.Token);
 
@@ -87,7 +89,9 @@ internal sealed class LinkListener : IAsyncDisposable
         start.SetResult();
     }
 
-    /// <summary>Starts only once it is listed, so that it cannot end before that and stay listed.</summary>
+    /// <summary>
+    /// Runs a connection and then unregisters it. Waits for the registration first, so that no stale entry remains.
+    /// </summary>
     private async Task RunAsync(LinkConnection connection, Task listed)
     {
         await listed;

@@ -5,9 +5,8 @@ using System.Net.Sockets;
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
 /// <summary>
-/// Links between nodes on loopback as TCP connections spliced in this process. Every ordered pair of nodes has its own listeners, because
-/// connections on loopback cannot be told apart by their source address. A node that joins needs one address for all
-/// members, and there the opener is found by its process; see <see cref="OpenShared"/>.
+/// Injects network faults between local nodes through in-process TCP proxies. Each ordered pair of nodes has its own
+/// listeners, because loopback connections share a source address. Joining nodes use <see cref="OpenShared"/> instead.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LinkNetwork : INetwork, IAsyncDisposable
@@ -26,7 +25,10 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
 
     public IReadOnlyList<LinkTraffic> Traffic => [.. _links.Values.Select(link => link.Traffic)];
 
-    /// <summary>A new address on loopback that leads <paramref name="from"/> to <paramref name="target"/>, a port of <paramref name="to"/>.</summary>
+    /// <summary>
+    /// Opens a loopback proxy through which <paramref name="from"/> reaches <paramref name="target"/>, a port of
+    /// <paramref name="to"/>.
+    /// </summary>
     public IPEndPoint Open(string from, string to, IPEndPoint target)
     {
         var links = Task.FromResult<(Link, Link)?>((Find(from, to), Find(to, from)));
@@ -34,9 +36,8 @@ public sealed class LinkNetwork : INetwork, IAsyncDisposable
     }
 
     /// <summary>
-    /// A new address that leads every node to <paramref name="target"/>, a port of <paramref name="to"/>. Each
-    /// connection obeys the links of the node that opened it. One that no node owns is closed, so that nothing can
-    /// bypass a partition.
+    /// Opens a proxy through which all nodes reach <paramref name="target"/>, a port of <paramref name="to"/>. Each
+    /// connection uses the links of the node that opened it. Others are closed, so that nothing bypasses a partition.
     /// </summary>
     /// <param name="findOpener">Returns the id of the node that owns the other end of an accepted socket.</param>
     internal IPEndPoint OpenShared(string to, IPEndPoint target, Func<Socket, Task<string?>> findOpener)

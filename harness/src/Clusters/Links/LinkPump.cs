@@ -5,8 +5,8 @@ using System.Net.Sockets;
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
 /// <summary>
-/// One direction of one connection: reads from the sender into a bounded buffer, and passes on what the link lets through. When the buffer is full
-/// it stops reading, and the sender's own socket fills up, as with a network that drops packets.
+/// Forwards one direction of a connection through a bounded buffer, as the link permits. A full buffer applies
+/// backpressure to the sender, as packet loss would.
 /// </summary>
 internal sealed class LinkPump(Socket source, Socket target, Link link, Link port)
 {
@@ -23,12 +23,15 @@ internal sealed class LinkPump(Socket source, Socket target, Link link, Link por
 
     private readonly Pipe _pipe = new(Bounded);
 
-    // What came when. At most one entry for each byte in the buffer, so the buffer's limit holds for it as well.
+    // The size and arrival time of each read. The buffer's limit also bounds this queue.
     private readonly Queue<(int Bytes, long At)> _arrivals = new();
 
     private volatile bool _broken;
 
-    /// <summary>Runs until the sender is done and everything is passed on. True if the sender's side broke, so that the connection must be reset.</summary>
+    /// <summary>
+    /// Forwards data until the stream ends. Returns true if the sender's socket failed, so that the connection must be
+    /// reset.
+    /// </summary>
     public async Task<bool> RunAsync(CancellationToken cancellationToken)
     {
         await Task.WhenAll(ReadAsync(cancellationToken), WriteAsync(cancellationToken));
@@ -73,7 +76,7 @@ internal sealed class LinkPump(Socket source, Socket target, Link link, Link por
         }
         catch (SocketException)
         {
-            // The receiver is gone. Its own direction will say so; this one has nothing left to do.
+            // The receiver is gone. The opposite pump handles that.
         }
         finally
         {

@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Links;
 
-/// <summary>What a link does to bytes now.</summary>
+/// <summary>The faults currently applied to a proxied link.</summary>
 internal sealed record LinkState(bool Cut, TimeSpan Delay, long BytesPerSecond)
 {
     public static readonly LinkState Clear = new(Cut: false, TimeSpan.Zero, BytesPerSecond: 0);
 
-    /// <summary>How many of its two nodes the suite has isolated for its own purposes.</summary>
+    /// <summary>How many of the link's two nodes the suite has isolated independently of faults.</summary>
     public int Isolations { get; init; }
 
     public bool IsBlocked => Cut || Isolations > 0;

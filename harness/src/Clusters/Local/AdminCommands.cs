@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>Runs the operator's commands on this machine, so that they work with every driver.</summary>
+/// <summary>Runs the admin CLI locally, so that it works with every driver.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AdminCommands
 {

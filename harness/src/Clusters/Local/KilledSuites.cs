@@ -3,13 +3,16 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>What suites that were killed left on this machine. The next one removes it before it starts anything, and <c>clean</c> does so at once.</summary>
-/// <param name="Processes">How many processes had to be ended.</param>
-/// <param name="Volumes">How many file systems were taken down.</param>
-/// <param name="Folders">How many temporary folders were removed.</param>
+/// <summary>
+/// The counts of orphaned resources removed after killed suite processes. Cleanup runs before each cluster starts, and
+/// on <c>clean</c>.
+/// </summary>
 public sealed record KilledSuites(int Processes, int Volumes, int Folders)
 {
-    /// <summary>In this order: who waits for a disk cannot end, who runs holds mounts, and a mount its folder.</summary>
+    /// <summary>
+    /// Thaws orphaned file systems, kills orphaned processes, unmounts, and deletes temporary folders. Each step
+    /// unblocks the next.
+    /// </summary>
     /// <param name="registryFolder">See <see cref="ProcessRegistry"/>.</param>
     public static async Task<KilledSuites> CleanUpAsync(string registryFolder)
     {

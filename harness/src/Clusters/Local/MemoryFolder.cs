@@ -3,12 +3,14 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>
-/// Keeps the nodes' folders on tmpfs while they run, so that syncs cost nothing. A link stands in the run's folder
-/// meanwhile, and the files take its place at the end.
+/// Keeps the nodes' folders on tmpfs to make syncs cheap. The run folder holds a symlink, which disposal replaces with
+/// the files.
 /// </summary>
 internal sealed class MemoryFolder : IAsyncDisposable
 {
-    /// <summary>A node that fills the file system would be blamed for it.</summary>
+    /// <summary>
+    /// The minimum free space for using tmpfs, so that running out of it is not reported as a node failure.
+    /// </summary>
     public const long LeastFreeBytes = 3L << 30;
 
     private readonly TemporaryFolder _folder;
@@ -18,8 +20,10 @@ internal sealed class MemoryFolder : IAsyncDisposable
 
     public string Path => _folder.Path;
 
-    /// <summary>Returns null on a machine without such a file system, or with little room in it.</summary>
-    /// <param name="link">The folder that it stands for, which must not exist.</param>
+    /// <summary>
+    /// Creates the tmpfs folder and a symlink to it. Returns null if tmpfs is unavailable or too small.
+    /// </summary>
+    /// <param name="link">The path of the symlink, which must not exist.</param>
     public static MemoryFolder? TryCreate(string link)
     {
         TemporaryFolder folder;
@@ -38,7 +42,10 @@ internal sealed class MemoryFolder : IAsyncDisposable
         return new MemoryFolder(folder, link);
     }
 
-    /// <summary>The nodes must have stopped. If the run's disk is full, it still has the captures.</summary>
+    /// <summary>
+    /// Copies the stopped nodes' files to the run folder. Ignores I/O errors such as a full disk, since the captures
+    /// are already saved.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         using var folder = _folder;

@@ -2,12 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>Copies a node's folder as it is now to <c>LABEL/NODE</c> below the captures' root, so that the node may go on changing its own.</summary>
+/// <summary>Captures a node's folder by copying it to <c>LABEL/NODE</c> under the capture root.</summary>
 internal sealed class NodeCapture(string root)
 {
-    /// <param name="node">The node's id.</param>
     /// <param name="label">Unique in the run, and a plain folder name.</param>
-    /// <param name="folder">The node's folder.</param>
     /// <param name="pid">Its process if it runs: files it has deleted but holds open are copied, too.</param>
     /// <param name="cancellationToken">Removes what is copied so far.</param>
     public async Task<DiskImage> TakeAsync(string node, string label, string folder, int? pid, CancellationToken cancellationToken)
@@ -32,7 +30,10 @@ internal sealed class NodeCapture(string root)
             await CopyAsync(file, Path.Combine(copy, Path.GetRelativePath(folder, file)), cancellationToken);
     }
 
-    /// <summary>Keeps the folder it was in, which says what kind of file it was; two deleted files may have had the same name.</summary>
+    /// <summary>
+    /// Returns the capture path of a deleted file. The path keeps the original folder, which identifies the file's
+    /// kind, and adds the descriptor for uniqueness.
+    /// </summary>
     private static string DeletedName(string folder, string name, string handle)
     {
         var relative = Path.GetRelativePath(folder, name);

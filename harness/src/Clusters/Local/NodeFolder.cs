@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>
-/// The folder of one node, its working folder, with everything it leaves on disk: <c>data/</c>, <c>encryption/keys.json</c> and its log. Made beforehand,
-/// because the real node wants the sidecar's directory to exist.
+/// A node's working folder, containing <c>data/</c>, <c>encryption/keys.json</c> and the log. Created in advance,
+/// because elastickv requires the sidecar's directory to exist.
 /// </summary>
 internal sealed class NodeFolder
 {
@@ -25,7 +25,10 @@ internal sealed class NodeFolder
 
     public string Log => Path.Combine(Root, "node.log");
 
-    /// <summary>Leads what a node writes outside its data into this folder, where captures see it.</summary>
+    /// <summary>
+    /// Environment variables that redirect the node's home and temporary files into this folder, so that captures
+    /// include them.
+    /// </summary>
     public Dictionary<string, string> Variables => new(StringComparer.Ordinal)
     {
         ["TMPDIR"] = Temporary,
@@ -40,7 +43,7 @@ internal sealed class NodeFolder
 
     private string Home => Path.Combine(Root, "home");
 
-    /// <summary>Removes its data and keys. The folders stay, for they may be mounted.</summary>
+    /// <summary>Deletes the node's data and sidecar. Keeps their folders, which may be mount points.</summary>
     public void Wipe()
     {
         foreach (var folder in new[] { Data, Path.GetDirectoryName(Sidecar)! })
@@ -52,7 +55,7 @@ internal sealed class NodeFolder
         }
     }
 
-    /// <summary>Replaces its data and keys by what an image of this node holds.</summary>
+    /// <summary>Replaces the node's data and sidecar with those of a disk image.</summary>
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
         Wipe();
@@ -81,7 +84,7 @@ internal sealed class NodeFolder
         }
     }
 
-    /// <summary>Null removes it.</summary>
+    /// <summary>Replaces the sidecar, or deletes it if the content is null.</summary>
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
         File.Delete(Sidecar);

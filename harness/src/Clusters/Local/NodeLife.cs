@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>One life of a node's process, from a start to its end.</summary>
+/// <summary>One execution of a node's process, from start to exit.</summary>
 internal sealed class NodeLife
 {
     private readonly ChildProcess _process;
@@ -22,7 +22,7 @@ internal sealed class NodeLife
 
     public bool Paused => _paused;
 
-    /// <summary>Complete when the process is gone and its last line is known.</summary>
+    /// <summary>A task that completes when the process has exited and its output has been read.</summary>
     public Task<NodeExit> Ended { get; }
 
     public void Pause()
@@ -37,7 +37,7 @@ internal sealed class NodeLife
         _paused = false;
     }
 
-    /// <summary>Sets its wall clock this far from the machine's. Nothing if it ends meanwhile.</summary>
+    /// <summary>Offsets the process's wall clock from the host's. Does nothing if it has exited.</summary>
     public Task SetClockAsync(TimeSpan offset) => ProcessClock.SetPatientlyAsync(
         anew =>
         {
@@ -46,7 +46,7 @@ internal sealed class NodeLife
         },
         Ended);
 
-    /// <summary>Null if it ends meanwhile.</summary>
+    /// <summary>Returns the process's clock offset, or null if the patched process has exited.</summary>
     public TimeSpan? ReadClockOffset()
     {
         try
@@ -59,7 +59,7 @@ internal sealed class NodeLife
         }
     }
 
-    /// <summary>SIGKILL works on a stopped process, too.</summary>
+    /// <summary>Kills the process, even if paused, and waits for its exit.</summary>
     public async Task KillAsync()
     {
         _requested = true;
@@ -67,7 +67,10 @@ internal sealed class NodeLife
         await Ended;
     }
 
-    /// <summary>SIGTERM, then SIGKILL after <paramref name="grace"/>. A stopped process is continued, or it would not see the first.</summary>
+    /// <summary>
+    /// Sends SIGTERM and resumes a paused process. Calls <c>DumpAndKillAsync</c> if it still runs after
+    /// <paramref name="grace"/>.
+    /// </summary>
     public async Task StopAsync(TimeSpan grace, TimeProvider time, CancellationToken cancellationToken)
     {
         _requested = true;
@@ -83,7 +86,10 @@ internal sealed class NodeLife
         }
     }
 
-    /// <summary>SIGQUIT, then SIGKILL. A core file would put the node's memory on the disk that is checked.</summary>
+    /// <summary>
+    /// Sends SIGQUIT for a goroutine dump, then SIGKILL. Disables core files first, since they would put the node's
+    /// memory on the checked disk.
+    /// </summary>
     public async Task DumpAndKillAsync(TimeProvider time)
     {
         _requested = true;
@@ -97,7 +103,9 @@ internal sealed class NodeLife
         await KillAsync();
     }
 
-    /// <summary>It must not run while its code is changed.</summary>
+    /// <summary>
+    /// Installs the clock stub with the process suspended, so that it cannot run the code being patched.
+    /// </summary>
     private ProcessClock TakeClock()
     {
         _process.Send(Signal.Stop);

@@ -2,7 +2,6 @@ using System.Net;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>The ports of one node.</summary>
 internal sealed class NodePorts : IDisposable
 {
     private const int Stride = 10;
@@ -24,13 +23,15 @@ internal sealed class NodePorts : IDisposable
 
     public IPEndPoint Sqs => _reserved[5].Address;
 
-    /// <summary>Always a free port, also with a base port.</summary>
+    /// <summary>The pprof endpoint, which uses an ephemeral port even if a base port is set.</summary>
     public IPEndPoint Pprof => _reserved[^1].Address;
 
-    /// <summary>Raft and gRPC of the groups from 2 on.</summary>
+    /// <summary>The Raft and gRPC endpoints of groups 2 and up.</summary>
     public IEnumerable<IPEndPoint> OtherGroups => _reserved[PortsPerNode..^1].Select(port => port.Address);
 
-    /// <summary>The ports of the node with this number, counted from 0; free ones without a base port.</summary>
+    /// <summary>
+    /// Reserves ports for the node with this zero-based number. Uses ephemeral ports if there is no base port.
+    /// </summary>
     /// <exception cref="ClusterException">One of them is in use.</exception>
     public static NodePorts Reserve(int? basePort, int number, int groups = 1)
     {

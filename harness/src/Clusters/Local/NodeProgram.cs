@@ -7,19 +7,22 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>The node's executable: starts it with its log followed, or runs it as an offline command.</summary>
+/// <summary>Runs the node's executable, either as a server with its output logged or as an offline command.</summary>
 internal sealed class NodeProgram(string path, ProcessRegistry registry, ImmutableDictionary<string, string> environment, TimeProvider time)
 {
     private const int MaxOutput = 256 * 1024;
 
-    // What setsid and setpriv answer when they cannot start a program.
+    // The exit codes of setsid and setpriv when they cannot start a program.
     private const int CannotRun = 126;
     private const int NotFound = 127;
 
-    /// <summary>Generous, for a loaded machine; a binary that takes a probe for a start would run on.</summary>
+    /// <summary>
+    /// The probe timeout, generous for loaded machines. It stops a binary that starts the node instead of printing
+    /// help.
+    /// </summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(60);
 
-    /// <summary>The working folder of every process of it that runs, offline commands included.</summary>
+    /// <summary>The working folder of each running process by PID, including offline commands.</summary>
     private ConcurrentDictionary<int, string> _folders = new();
 
     private int OutputLimit { get; init; } = MaxOutput;
@@ -42,7 +45,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return new NodeProgram(Path.GetFullPath(path), registry, environment, time).WithCoverFolder("");
     }
 
-    /// <summary>Starts a life of a node.</summary>
+    /// <summary>Starts a node process and appends its output to the log.</summary>
     public async Task<NodeLife> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log)
     {
         var output = new LifeOutput();
@@ -54,22 +57,24 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return new NodeLife(process, output);
     }
 
-    /// <summary>The same program with a <c>GOCOVERDIR</c>, unless the user has set one for the nodes.</summary>
+    /// <summary>Returns a copy with <c>GOCOVERDIR</c> set, unless the user has set it for the nodes.</summary>
     public NodeProgram WithCoverFolder(string folder) =>
         environment.GetValueOrDefault(GoRuntime.CoverVariable) is { Length: > 0 }
             ? this
             : With(GoRuntime.CoverVariable, folder);
 
-    /// <summary>The same program with one more variable.</summary>
+    /// <summary>Returns a copy with an additional environment variable.</summary>
     public NodeProgram With(string variable, string value) => new(path, registry, environment.SetItem(variable, value), time);
 
-    /// <summary>The same with more variables. Its processes still count as this program's.</summary>
+    /// <summary>
+    /// Returns a copy with additional environment variables, which shares this instance's process table.
+    /// </summary>
     public NodeProgram With(IEnumerable<KeyValuePair<string, string>> variables) =>
         new(path, registry, environment.SetItems(variables), time) { _folders = _folders };
 
     /// <summary>
-    /// The same with those of the variables that the user has not set for the nodes. A wrapper script keeps the user's
-    /// home, where it may look for the binary or for its interpreter.
+    /// Returns a copy with defaults for the variables that the user has not set. A wrapper script keeps the user's
+    /// home, which may hold the binary or its interpreter.
     /// </summary>
     public NodeProgram WithDefaults(IEnumerable<KeyValuePair<string, string>> variables) =>
         With(variables.Where(variable => !environment.ContainsKey(variable.Key)
@@ -81,11 +86,16 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return (file.ReadByte(), file.ReadByte()) is ('#', '!');
     }
 
-    /// <summary>The working folder of the process that opened a connection; null if it is none of this program.</summary>
+    /// <summary>
+    /// Returns the working folder of the process that opened a connection, or null if this program did not start that
+    /// process.
+    /// </summary>
     public async Task<string?> FindOpenerAsync(Socket accepted) =>
         await SocketOwner.FindAsync(accepted, () => _folders.Keys) is { } pid ? _folders.GetValueOrDefault(pid) : null;
 
-    /// <summary>Runs it to its end. After <paramref name="limit"/> it is killed, and the exit code says so.</summary>
+    /// <summary>
+    /// Runs the executable and returns its exit code and output. Kills it after <paramref name="limit"/>.
+    /// </summary>
     public async Task<CommandResult> RunAsync(ImmutableArray<string> arguments, string folder, TimeSpan limit, CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
@@ -107,7 +117,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             return new CommandResult(exitCode, output.ToString());
     }
 
-    /// <summary>Asks the binary what it can do (see <see cref="NodeCommandLine"/>).</summary>
+    /// <summary>Runs the binary's help commands to discover its flags and capabilities.</summary>
     /// <exception cref="ClusterException">It cannot be run on this machine.</exception>
     public async Task<NodeCommandLine> ProbeAsync(string folder, CancellationToken cancellationToken)
     {
@@ -129,7 +139,9 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
             .RunAsync(NodeCommandLine.HelpArguments, folder, ProbeLimit, cancellationToken);
     }
 
-    /// <summary>The shell reports a script as "not found" when it is the interpreter that is missing.</summary>
+    /// <summary>
+    /// Diagnoses a bad shebang line, which the shell reports only as "not found". Returns null if none is found.
+    /// </summary>
     private string? FindScriptError()
     {
         using var file = File.OpenRead(path);

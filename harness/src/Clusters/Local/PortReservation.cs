@@ -4,15 +4,15 @@ using System.Net.Sockets;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>
-/// A loopback port that stays a node's own for the whole run, also while the node is down. The port is bound here and never listened on: a node
-/// that sets SO_REUSEADDR, as Go and .NET do, may listen on it, while the system gives it to nobody who asks for just any port or connects.
+/// Reserves a loopback port for a node across restarts, by binding it without listening. A node that sets SO_REUSEADDR,
+/// as Go and .NET do, can still listen on it, but the OS never assigns it as an ephemeral port.
 /// </summary>
 internal sealed class PortReservation : IDisposable
 {
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
     /// <param name="port">0 for any free port.</param>
-    /// <exception cref="ClusterException">Somebody else has it.</exception>
+    /// <exception cref="ClusterException">The port is in use.</exception>
     public PortReservation(int port)
     {
         try

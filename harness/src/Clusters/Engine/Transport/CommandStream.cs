@@ -40,7 +40,9 @@ internal sealed class CommandStream : Stream
         }
     }
 
-    /// <exception cref="IOException">The program ended before it answered anything; the message is what it said.</exception>
+    /// <exception cref="IOException">
+    /// The program exited without any output. The message contains its standard error.
+    /// </exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         var read = await _process.StandardOutput.BaseStream.ReadAsync(buffer, cancellationToken);

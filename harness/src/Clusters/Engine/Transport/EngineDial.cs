@@ -4,19 +4,22 @@ using System.Net.Sockets;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>Opens a connection with an Engine.</summary>
+/// <summary>Opens connections to a Docker Engine over a Unix socket, TCP or SSH.</summary>
 internal static class EngineDial
 {
-    /// <summary>Some calls wait for hours, and a host that is gone says no farewell: it is asked after this long, in seconds, and again as often as stands below.</summary>
+    /// <summary>
+    /// TCP keep-alive idle time and interval in seconds, and probe count. They detect a dead host during long-running
+    /// calls.
+    /// </summary>
     private const int AskAfter = 5, AskEvery = 2, Asks = 3;
 
-    /// <exception cref="IOException">Nothing is there.</exception>
-    /// <exception cref="SocketException">Nobody listens.</exception>
+    /// <exception cref="IOException">The socket file or <c>ssh</c> is missing.</exception>
+    /// <exception cref="SocketException">The connection failed.</exception>
     public static async ValueTask<Stream> ConnectAsync(EngineAddress address, CancellationToken cancellationToken)
     {
         if (address.IsSsh)
             return CommandStream.Start("ssh", SshArguments(address));
-        // The runtime calls a socket that is not there an address that cannot be assigned, which helps nobody.
+        // .NET misleadingly reports a missing socket as "cannot assign requested address".
         if (address.Socket is { } file && !File.Exists(file))
             throw new FileNotFoundException("there is no such socket");
         EndPoint target = address.Socket is { } path ? new UnixDomainSocketEndPoint(path) : new DnsEndPoint(address.Host, address.Port);
@@ -45,7 +48,10 @@ internal static class EngineDial
         socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, Asks);
     }
 
-    /// <summary>As the <c>docker</c> command does it; but many connections are made, and nobody could type a password for each.</summary>
+    /// <summary>
+    /// Builds the <c>ssh</c> arguments as the Docker CLI does, but in batch mode, since there are too many connections
+    /// for password prompts.
+    /// </summary>
     internal static IEnumerable<string> SshArguments(EngineAddress address)
     {
         string[] user = address.Endpoint.UserInfo.Length > 0 ? ["-l", address.Endpoint.UserInfo] : [];

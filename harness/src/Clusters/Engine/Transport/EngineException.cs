@@ -4,7 +4,8 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>
-/// The Docker Engine refused a call, with its own message, or did not answer (<see cref="Status"/> is null). One line, with the remedy where there is one.
+/// Thrown when the Docker Engine rejects a call or does not respond (<see cref="Status"/> is then null). The message is
+/// one line, with a remedy if known.
 /// </summary>
 public sealed class EngineException : Exception
 {
@@ -25,7 +26,7 @@ public sealed class EngineException : Exception
     public EngineException(HttpStatusCode status, string message)
         : base(message) => Status = status;
 
-    /// <summary>The Engine's own words, in one line, from the body of a refusal; null if there are none.</summary>
+    /// <summary>Extracts the message from an error response as one line. Returns null if there is none.</summary>
     internal static string? MessageOf(string? body)
     {
         try
@@ -42,12 +43,12 @@ public sealed class EngineException : Exception
     private static string? OneLine(string? text) =>
         string.IsNullOrWhiteSpace(text) ? null : string.Join(' ', text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>What the Engine answered; null if it did not.</summary>
+    /// <summary>The HTTP status; null if the Engine sent no error response.</summary>
     public HttpStatusCode? Status { get; }
 
-    /// <summary>There is no such container, image, network, volume or path.</summary>
+    /// <summary>Whether the container, image, network, volume or path does not exist.</summary>
     public bool IsNotFound => Status == HttpStatusCode.NotFound;
 
-    /// <summary>The thing is in a state that rules the call out, or its name is taken.</summary>
+    /// <summary>Whether the resource's state forbids the call, or its name is taken.</summary>
     public bool IsConflict => Status == HttpStatusCode.Conflict;
 }

@@ -4,8 +4,8 @@ using Docker.DotNet;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>
-/// Finds the Engine that the <c>docker</c> command would speak to: <c>DOCKER_HOST</c> comes first, then the context that <c>DOCKER_CONTEXT</c> or
-/// <c>config.json</c> names, then the usual socket, and where that is missing the one of an Engine that runs without root.
+/// Locates the Engine as the <c>docker</c> CLI does: <c>DOCKER_HOST</c>, then the context from <c>DOCKER_CONTEXT</c> or
+/// <c>config.json</c>, then the default socket, then a rootless one.
 /// </summary>
 /// <param name="variable">Reads a variable of the environment.</param>
 internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliSettings
@@ -23,7 +23,7 @@ internal sealed class EngineFinder(Func<string, string?> variable) : IDockerCliS
 
     public string ConfigFolder => DockerConfig ?? Path.Combine(Variable("HOME") ?? "/", ".docker");
 
-    /// <exception cref="EngineException">What is configured cannot be used.</exception>
+    /// <exception cref="EngineException">The configuration is invalid.</exception>
     public EngineAddress Find()
     {
         if (DockerHost is { } host)

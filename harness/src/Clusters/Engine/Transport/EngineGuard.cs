@@ -4,13 +4,12 @@ using System.Net.Sockets;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>
-/// Stands between Docker's client library and an Engine, and adds what that lacks: a limit on every call and on every piece of an answer, one exception for every way in
-/// which an Engine may fail to answer, and the Engine's own words, in one line, for a refusal. What waits for something on purpose has no limit but its token.
+/// An HTTP handler for Docker calls that adds request and read timeouts and converts failures to
+/// <see cref="EngineException"/>. Calls that wait by design, such as pulls and builds, have no timeout.
 /// </summary>
-/// <param name="inner">The connection.</param>
-/// <param name="address">For messages.</param>
-/// <param name="time">The clock.</param>
-/// <param name="throwsRefusals">False leaves refusals to the library.</param>
+/// <param name="throwsRefusals">
+/// Whether error responses throw <see cref="EngineException"/> instead of the library's exception.
+/// </param>
 /// <param name="lost">Called when the Engine has stopped answering.</param>
 internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress address, TimeProvider time, bool throwsRefusals, Action lost) : DelegatingHandler(inner)
 {
@@ -26,7 +25,7 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
             || path.EndsWith("/images/create", StringComparison.Ordinal)
             || path.EndsWith("/build", StringComparison.Ordinal);
         var follows = path.EndsWith("/logs", StringComparison.Ordinal);
-        // What a container sends may break off with the container, or with a file that is replaced meanwhile: that is no end of the Engine.
+        // A stream may break when its container exits or its file is replaced. That does not mean the Engine is lost.
         var isStream = follows || path.EndsWith("/archive", StringComparison.Ordinal) || path.EndsWith("/start", StringComparison.Ordinal);
         using var timer = new CancellationTokenSource(waits ? Timeout.InfiniteTimeSpan : CallLimit, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);

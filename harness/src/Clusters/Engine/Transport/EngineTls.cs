@@ -4,7 +4,9 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>TLS as the <c>docker</c> command has it: a certificate of the user's, and an authority that must have signed the Engine's.</summary>
+/// <summary>
+/// Loads mutual TLS settings as the <c>docker</c> CLI does: a client certificate, and the CA that signed the Engine's.
+/// </summary>
 internal static class EngineTls
 {
     /// <param name="folder">Holds <c>ca.pem</c>, and <c>cert.pem</c> with <c>key.pem</c>.</param>

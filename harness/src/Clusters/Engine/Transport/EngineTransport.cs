@@ -4,17 +4,20 @@ using Microsoft.Extensions.Logging;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>What Docker's client library sends its calls through: every way to reach an Engine, and an <see cref="EngineGuard"/> on each.</summary>
-/// <param name="time">The clock.</param>
+/// <summary>
+/// The HTTP transport for the Docker client library. Supports Unix sockets, TCP, TLS and SSH, each wrapped in an
+/// <see cref="EngineGuard"/>.
+/// </summary>
 /// <param name="throwsRefusals">Whether a refusal is an <see cref="EngineException"/>, or the library's own exception.</param>
 /// <param name="lost">Called when the Engine has stopped answering.</param>
-/// <param name="returnLimit">How long its host may be down before that counts; null if no answer counts at once.</param>
+/// <param name="returnLimit">
+/// How long the host may be unreachable before it counts as lost; null for no grace period.
+/// </param>
 internal sealed class EngineTransport(TimeProvider time, bool throwsRefusals, Action lost, TimeSpan? returnLimit = null) : IDockerHandlerFactory<EngineAddress>
 {
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(5);
 
-    /// <param name="address">The Engine.</param>
-    /// <param name="version">Of its API; null before that is known.</param>
+    /// <param name="version">The API version; null before negotiation.</param>
     public DockerClientBuilder Builder(EngineAddress address, EngineVersion? version) => new DockerClientBuilder()
         .WithEndpoint(address.Endpoint)
         .WithApiVersion(version is null ? null : new Version(version.Major, version.Minor))
@@ -43,6 +46,8 @@ internal sealed class EngineTransport(TimeProvider time, bool throwsRefusals, Ac
     public ResolvedTransport CreateHandler(ResolvedClientOptions clientOptions, ILogger logger) =>
         CreateHandler(EngineAddress.Parse(clientOptions.Endpoint.OriginalString, "the library's options"), clientOptions, logger);
 
-    /// <summary>The guard makes every answer such a stream.</summary>
+    /// <summary>
+    /// Returns the response stream, which <see cref="EngineGuard"/> has already made a <c>WriteClosableStream</c>.
+    /// </summary>
     public async Task<WriteClosableStream> HijackStreamAsync(HttpContent content) => (WriteClosableStream)await content.ReadAsStreamAsync();
 }

@@ -5,10 +5,12 @@ namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 /// <summary>A version of the Engine's API, <c>1.41</c>.</summary>
 public sealed record EngineVersion(int Major, int Minor)
 {
-    /// <summary>The version that the client is written for. Later Engines speak it too, unless they say otherwise.</summary>
+    /// <summary>The API version that this client targets.</summary>
     public static readonly EngineVersion Spoken = new(1, 41);
 
-    /// <summary>The version for an Engine that speaks <paramref name="oldest"/> to <paramref name="newest"/>.</summary>
+    /// <summary>
+    /// Chooses the API version for an Engine that supports <paramref name="oldest"/> to <paramref name="newest"/>.
+    /// </summary>
     /// <exception cref="EngineException">The Engine is too old.</exception>
     public static EngineVersion Negotiate(EngineVersion oldest, EngineVersion newest)
     {
@@ -17,7 +19,7 @@ public sealed record EngineVersion(int Major, int Minor)
         return Spoken.IsOlderThan(oldest) ? oldest : Spoken;
     }
 
-    /// <exception cref="EngineException">It is no version.</exception>
+    /// <exception cref="EngineException">The text is malformed.</exception>
     public static EngineVersion Parse(string? text) =>
         text?.Split('.') is [var major, var minor]
         && int.TryParse(major, NumberStyles.None, CultureInfo.InvariantCulture, out var first)

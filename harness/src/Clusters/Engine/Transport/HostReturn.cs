@@ -1,13 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>
-/// Lets a run outlive the loss of one of several Docker hosts: a call that nobody answers is made again until the host is back. Only one that stays away for too long
-/// is lost.
+/// An HTTP handler that retries unanswered Docker calls until a timeout, so that a run survives a host's reboot.
 /// </summary>
 /// <param name="inner">Throws an <see cref="EngineException"/> without a status for no answer.</param>
-/// <param name="limit">How long a host may stay away.</param>
-/// <param name="time">The clock.</param>
-/// <param name="lost">Called when it has not come back.</param>
+/// <param name="limit">How long the host may be unreachable.</param>
+/// <param name="lost">Called when the limit has passed.</param>
 internal sealed class HostReturn(HttpMessageHandler inner, TimeSpan limit, TimeProvider time, Action lost) : DelegatingHandler(inner)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);

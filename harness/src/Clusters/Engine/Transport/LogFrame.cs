@@ -1,6 +1,4 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>A piece of what a container writes.</summary>
-/// <param name="IsError">Whether it went to standard error.</param>
-/// <param name="Bytes">What was written.</param>
+/// <summary>A chunk of a container's stdout or stderr.</summary>
 internal readonly record struct LogFrame(bool IsError, ReadOnlyMemory<byte> Bytes);

@@ -3,10 +3,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>Parts the two outputs of a command that share one connection: what it writes to standard output is read as a stream while it comes.</summary>
+/// <summary>Demultiplexes a command's stdout and stderr, exposing stdout as a stream.</summary>
 internal static class OutputPipe
 {
-    /// <param name="frames">Both outputs.</param>
     /// <param name="read">Reads standard output; need not read it to its end.</param>
     /// <param name="onError">Called with each piece of standard error.</param>
     public static async Task RunAsync(IAsyncEnumerable<LogFrame> frames, Func<Stream, Task> read, Action<string> onError)
@@ -31,13 +30,15 @@ internal static class OutputPipe
         }
         finally
         {
-            // The reader hears of a connection that broke off, and not of an end that was none.
+            // Pass a broken connection on as an error, so that the reader does not mistake it for the end.
             await pipe.Writer.CompleteAsync(broken);
             await reading.ConfigureAwait(broken is null ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    /// <summary>What nobody reads any more is let go, or the writer would wait for ever.</summary>
+    /// <summary>
+    /// Runs the consumer, then completes the pipe reader so that the writer never blocks on unread data.
+    /// </summary>
     private static async Task ReadAsync(PipeReader reader, Func<Stream, Task> read)
     {
         try

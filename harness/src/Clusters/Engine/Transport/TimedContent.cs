@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
-/// <summary>An answer of an Engine with its headers, read through a <see cref="TimedStream"/>.</summary>
+/// <summary>A Docker response body, with its headers, that is read through a <see cref="TimedStream"/>.</summary>
 internal sealed class TimedContent : HttpContent
 {
     private readonly HttpContent _inner;

@@ -3,13 +3,11 @@ using Docker.DotNet.Handler.Abstractions;
 namespace Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 /// <summary>
-/// An answer whose every piece must come in time: an Engine that falls silent in the middle of one must not hold a run up for ever. A read fills its buffer, unless the
-/// answer ends: so a frame of a log that the library asks for comes as one piece, with the one time that stands at its begin.
+/// A response stream with a timeout on each read. Reads fill the buffer unless the stream ends, so that a log frame is
+/// never separated from its timestamp.
 /// </summary>
-/// <param name="inner">The answer.</param>
 /// <param name="limit">How long one read may take.</param>
-/// <param name="time">The clock.</param>
-/// <param name="broken">Makes the exception for an answer that breaks off, or, given null, for one that took longer.</param>
+/// <param name="broken">Creates the exception for a failed read, or for a timeout if given null.</param>
 internal sealed class TimedStream(Stream inner, TimeSpan limit, TimeProvider time, Func<Exception?, Exception> broken) : WriteClosableStream
 {
     public override bool CanRead => true;
