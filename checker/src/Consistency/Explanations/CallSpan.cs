@@ -3,15 +3,17 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Explanations;
 
-/// <summary>From when to when a call ran, in words.</summary>
+/// <summary>Formats the event indices and times at which a call began and ended.</summary>
 internal static class CallSpan
 {
     private const double NanosecondsPerSecond = 1e9;
 
-    /// <summary>No test runs for 31 years, so such a time counts from 1970.</summary>
+    /// <summary>
+    /// The smallest time, in nanoseconds, that is read as a Unix timestamp: no test runs for 31 years.
+    /// </summary>
     private const long FirstDate = 1_000_000_000_000_000_000;
 
-    /// <summary>For example <c>from #3 to #5, 0.005000 to 0.008000 s</c>.</summary>
+    /// <summary>Returns text such as <c>from #3 to #5, 0.005000 to 0.008000 s</c>.</summary>
     public static string Of(in Call call)
     {
         var end = call.Outcome switch
@@ -22,7 +24,7 @@ internal static class CallSpan
         };
         var events = FormattableString.Invariant($"from #{call.InvokeIndex} {end}");
 
-        // Not every history knows the time.
+        // Some histories have no timestamps.
         if (call.InvokeTime == 0 && call.CompleteTime is 0 or long.MaxValue)
             return events;
         if (call.InvokeTime >= FirstDate)

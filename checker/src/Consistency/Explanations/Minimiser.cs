@@ -1,13 +1,15 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Explanations;
 
-/// <summary>Leaves out of a list what is not needed for something to hold: first halves, then ever smaller pieces; of a few parts one after the other.</summary>
+/// <summary>
+/// Shrinks a list while a predicate holds, by removing halves and then ever smaller chunks. Short lists are shrunk one
+/// item at a time.
+/// </summary>
 internal static class Minimiser
 {
     private const int Few = 16;
 
-    /// <param name="parts">With all of them it holds. The first are left out rather than the last.</param>
-    /// <param name="holds">Whether it still holds with some of them.</param>
-    /// <param name="isOver">Whether there will be no more answers.</param>
+    /// <param name="parts">A list that satisfies the predicate. Earlier items are removed first.</param>
+    /// <param name="isOver">Returns true to stop early.</param>
     public static List<T> Minimise<T>(List<T> parts, Func<List<T>, bool> holds, Func<bool> isOver)
     {
         for (var size = parts.Count <= Few ? Math.Min(1, parts.Count) : (parts.Count + 1) / 2; size > 0; size = size == 1 ? 0 : (size + 1) / 2)

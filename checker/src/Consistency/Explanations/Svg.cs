@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Explanations;
 /// <summary>Writes an SVG document. Lengths are pixels.</summary>
 internal sealed class Svg
 {
-    /// <summary>Room that a character takes at the font's size, about.</summary>
+    /// <summary>The approximate width of one character, in pixels.</summary>
     public const double CharacterWidth = 7.3;
 
     private const string Style = """
@@ -33,7 +33,7 @@ internal sealed class Svg
 
     public void Circle(double x, double y, double radius, string style) => Add($"<circle cx=\"{x:0.#}\" cy=\"{y:0.#}\" r=\"{radius:0.#}\" class=\"{style}\"/>");
 
-    /// <summary>A box that tells more when it is pointed at.</summary>
+    /// <summary>Draws a box with a tooltip.</summary>
     public void Box(double x, double y, double width, double height, string style, string hint) => Add(
         $"<rect x=\"{x:0.#}\" y=\"{y:0.#}\" width=\"{width:0.#}\" height=\"{height:0.#}\" rx=\"4\" class=\"{style}\"><title>{Escape(hint)}</title></rect>");
 
@@ -43,7 +43,7 @@ internal sealed class Svg
         Add($"<path d=\"M {x1:0.#} {y1:0.#} C {middle:0.#} {y1:0.#} {middle:0.#} {y2:0.#} {x2:0.#} {y2:0.#}\" class=\"{style}\"/>");
     }
 
-    /// <summary>An arrow from one place to another that swings out to a third.</summary>
+    /// <summary>Draws a curve between two points that bends towards the x coordinate <c>outer</c>.</summary>
     public void Loop(double x1, double y1, double x2, double y2, double outer, string style) =>
         Add($"<path d=\"M {x1:0.#} {y1:0.#} C {outer:0.#} {y1:0.#} {outer:0.#} {y2:0.#} {x2:0.#} {y2:0.#}\" class=\"{style}\"/>");
 
@@ -58,7 +58,7 @@ internal sealed class Svg
 
     private void Add(FormattableString element) => _body.Append(element.ToString(CultureInfo.InvariantCulture)).Append('\n');
 
-    /// <summary>A history may hold characters that XML cannot.</summary>
+    /// <summary>Escapes text for XML, and replaces characters that XML forbids with U+FFFD.</summary>
     private static string Escape(string text)
     {
         var escaped = new StringBuilder(text.Length);

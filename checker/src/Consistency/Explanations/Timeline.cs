@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 /// <summary>
-/// Calls as a picture: one lane a process, one box a call from its invocation to its completion, evenly spaced in the order of events; the
-/// guilty one in red, places in an order as numbers, and an arrow for each "had ended when … began".
+/// Draws calls as an SVG timeline, with one lane per process and evenly spaced events. The violating call is red,
+/// numbers show a candidate order, and arrows show real-time precedence.
 /// </summary>
 internal sealed class Timeline
 {
@@ -34,10 +34,9 @@ internal sealed class Timeline
 
     private double Bottom => Top + (_processes.Count * LaneHeight);
 
-    /// <param name="title">What is wrong.</param>
-    /// <param name="hint">How to read it.</param>
-    /// <param name="reasons">Why it is wrong; calls are numbered as they were given.</param>
-    /// <param name="legend">Other lines.</param>
+    /// <param name="hint">A subtitle on how to read the picture.</param>
+    /// <param name="reasons">The proof steps, which refer to calls by list index.</param>
+    /// <param name="legend">Extra lines below the proof.</param>
     public string Draw(string title, string hint, IReadOnlyList<Reason> reasons, params IEnumerable<string> legend)
     {
         _svg.Text(Margin, 24, title, "title");
@@ -101,7 +100,7 @@ internal sealed class Timeline
         _svg.Text(((x1 + x2) / 2) - 4, ((y1 + y2) / 2) + 16, letter.ToString(), "beforeText");
     }
 
-    /// <summary>A call of which nobody saw the invocation is as wide as its label.</summary>
+    /// <summary>Returns the horizontal extent of a call's box, which is always wide enough for its label.</summary>
     private (double Left, double Right) Span(TimelineCall shown) => (X(shown.Call.Start), Math.Max(X(shown.Call.Start) + _column, X(shown.Call.End)) - 8);
 
     private double X(int position) => Left + (_column * _events.BinarySearch(position));

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks whether transfers between accounts neither make nor lose money: every read of all accounts must show the same accounts and the same
-/// total, and none below zero. What most reads show is taken for right.
+/// Checks that transfers conserve money: every read must show the same accounts, the same total and no negative
+/// balance. The most common accounts and total count as correct.
 /// </summary>
 internal sealed class Bank : IInvariant
 {

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Checks, besides what <see cref="Bank"/> checks, that every balance lies between what was certainly and what was
-/// possibly moved before. So a transfer that is lost, done twice or seen too late shows although no money is missing.
+/// Runs the <see cref="Bank"/> check, and also checks each balance against the bounds set by definite and possible
+/// transfers. This detects lost, duplicated or late transfers that leave the total unchanged.
 /// </summary>
 /// <param name="opening">
 /// The opening balance of every account. If it is null, each account needs some opening balance that fits all reads.
@@ -28,7 +28,10 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
             Judge(read, table, observations);
     }
 
-    /// <summary>A read with a wrong total is reported already, and says nothing about opening balances.</summary>
+    /// <summary>
+    /// Returns the successful reads to check. If opening balances must be inferred, skips reads with a wrong total,
+    /// which are already reported.
+    /// </summary>
     private IEnumerable<int> Reads(CallTable table)
     {
         var reads = Enumerable.Range(0, table.Count)
@@ -94,7 +97,9 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
 
         public (long Opening, int Read) Most { get; private set; } = (opening ?? long.MaxValue, -1);
 
-        /// <summary>False if no opening balance fits both this read and the earlier ones.</summary>
+        /// <summary>
+        /// Narrows the bounds on the opening balance. Returns false if this read contradicts the current bounds.
+        /// </summary>
         public bool TryNarrow(long least, long most, int read)
         {
             if (most < Least.Opening || least > Most.Opening)

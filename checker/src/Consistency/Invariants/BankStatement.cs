@@ -2,14 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>What one read of all accounts showed.</summary>
+/// <summary>A summary of one read of all accounts.</summary>
 /// <param name="Call">The read, by number.</param>
 /// <param name="Accounts">The names of the accounts, in order.</param>
-/// <param name="Total">The sum of all balances.</param>
 /// <param name="Least">The lowest balance.</param>
 internal sealed record BankStatement(int Call, string Accounts, long Total, long Least)
 {
-    /// <summary>Reads a list of pairs of account and balance; null if it is none.</summary>
+    /// <summary>Parses a list of account and balance pairs. Returns null if it is malformed.</summary>
     public static BankStatement? TryRead(int call, OperationValue value)
     {
         if (value.Count <= 0)

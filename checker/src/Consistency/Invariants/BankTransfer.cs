@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 /// <summary>A transfer, written <c>[from to amount]</c> or, as in Jepsen, <c>{:from a :to b :amount n}</c>.</summary>
 internal readonly record struct BankTransfer(OperationValue From, OperationValue To, long Amount)
 {
-    /// <summary>Null if the value has neither form.</summary>
+    /// <summary>Parses a transfer in list or map form. Returns null if it is malformed.</summary>
     public static BankTransfer? TryRead(OperationValue value)
     {
         if (value.Count < 3)

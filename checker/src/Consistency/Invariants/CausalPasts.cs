@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>What each call follows from: of each process a beginning of what it did, kept as a vector clock.</summary>
+/// <summary>The causal past of each call, stored as a vector clock.</summary>
 internal sealed class CausalPasts
 {
     private readonly Call[] _calls;
@@ -10,11 +10,11 @@ internal sealed class CausalPasts
     private readonly int[] _place;
     private readonly int[][] _clocks;
 
-    /// <summary>For each process and key its writes, by place.</summary>
+    /// <summary>The writes of each process to each key, in program order.</summary>
     private readonly Dictionary<(int Process, string Key), List<(int Place, int Call)>> _writes = [];
 
-    /// <param name="calls">In the order of their invocations, so that those of a process are in its order.</param>
-    /// <param name="sources">The write that each read; -1 for none.</param>
+    /// <param name="calls">The calls in invocation order.</param>
+    /// <param name="sources">For each call, the write that it read; -1 for none.</param>
     /// <param name="numberOfProcess">Numbers the processes from 0 on.</param>
     public CausalPasts(Call[] calls, int[] sources, Dictionary<int, int> numberOfProcess)
     {
@@ -27,13 +27,13 @@ internal sealed class CausalPasts
             Follow(call, before, sources, numberOfProcess.Count);
     }
 
-    /// <summary>A read that its own source follows from, if there is one.</summary>
+    /// <summary>A read and its source write, if that write causally depends on the read; otherwise null.</summary>
     public (int Write, int Read)? Cycle { get; private set; }
 
-    /// <summary>Whether one call follows from another.</summary>
+    /// <summary>Checks whether <c>later</c> causally depends on <c>earlier</c>.</summary>
     public bool Follows(int later, int earlier) => later != earlier && _clocks[later][_process[earlier]] >= _place[earlier];
 
-    /// <summary>Of each process the last write to a read's key that the read follows from.</summary>
+    /// <summary>Returns each process's last write to the read's key within the read's causal past.</summary>
     public IEnumerable<int> LastWrites(int read)
     {
         for (var process = 0; process < _clocks[read].Length; process++)
@@ -46,7 +46,7 @@ internal sealed class CausalPasts
         }
     }
 
-    /// <summary>Numbers the calls of each process from 1 on. Returns the call of the same process before each, or -1.</summary>
+    /// <summary>Numbers each process's calls from 1. Returns each call's predecessor in its process, or -1.</summary>
     private int[] PlaceAll(int processes)
     {
         var last = Enumerable.Repeat(-1, processes).ToArray();
@@ -67,7 +67,9 @@ internal sealed class CausalPasts
         return before;
     }
 
-    /// <summary>Finds the clock of a call, after those of the calls that it follows from directly.</summary>
+    /// <summary>
+    /// Computes the vector clocks of a call and its causal predecessors, depth first. Stops at a cycle.
+    /// </summary>
     private void Follow(int root, int[] before, int[] sources, int processes)
     {
         var (open, entered) = (new Stack<int>([root]), new HashSet<int>());
@@ -82,7 +84,7 @@ internal sealed class CausalPasts
             var missing = new[] { before[call], sources[call] }.Where(other => other >= 0 && _clocks[other] is null).ToArray();
             if (missing.Length > 0 && !entered.Add(call))
             {
-                // Only a read of something that follows from it leads back: the nearest of this process whose source is still open.
+                // Every cycle contains a read: find this process's nearest read whose source has no clock yet.
                 while (sources[call] < 0 || _clocks[sources[call]] is not null)
                     call = before[call];
                 Cycle = (sources[call], call);

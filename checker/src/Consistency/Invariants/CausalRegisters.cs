@@ -4,13 +4,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks whether registers whose writes are unique are causally consistent: an operation comes after all that its process did before, and after the
-/// write that it read, and so on; and nobody reads a value of which another write that it follows from knew already (Bouajjani, Enea, Guerraoui
-/// and Hamza 2017). Jepsen's causal asks that of one process and key at a time; its first read, <c>read-init</c>, may see 0.
+/// Checks causal consistency of registers with unique writes: program order and reads-from must be acyclic, and no read
+/// may return a value overwritten in its causal past (Bouajjani, Enea, Guerraoui and Hamza 2017). Jepsen's causal test
+/// checks one process and key at a time; its first read, <c>read-init</c>, may see 0.
 /// </summary>
 internal sealed class CausalRegisters : IInvariant
 {
-    /// <summary>No more clocks than this: each call has one of each process.</summary>
+    /// <summary>The maximum number of vector clock entries (calls times processes).</summary>
     private const long MostClocks = 1L << 28;
 
     private readonly Dictionary<(string Key, OperationValue Value), int> _writers = [];
@@ -77,7 +77,7 @@ internal sealed class CausalRegisters : IInvariant
             return;
         }
 
-        // Of each process the last write of the key that the read follows from is enough: the ones before it are older.
+        // Checking each process's last write suffices, because its earlier writes precede that one.
         foreach (var write in pasts.LastWrites(read))
         {
             if (write == source || (source is { } from && !pasts.Follows(write, from)))

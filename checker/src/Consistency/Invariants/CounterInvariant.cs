@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Asks whether every value of a counter that was seen lies between what was certainly and what was possibly added before.</summary>
+/// <summary>
+/// Checks that every observed counter value lies within the bounds set by definite and possible additions.
+/// </summary>
 internal sealed class CounterInvariant(long initial = 0) : IInvariant
 {
     private static readonly CounterModel Model = new();
@@ -38,7 +40,9 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         observations.Violation(HistoryKinds.OutOfBounds, $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));
     }
 
-    /// <summary>The fewest certain changes before a read with which it saw too little or too much.</summary>
+    /// <summary>
+    /// Returns an out-of-bounds read with the fewest completed changes that prove it too low or too high.
+    /// </summary>
     private static Call[] Proof(CallTable table, Call read, long least, long most)
     {
         var seen = read.Value.Integer ?? 0;
@@ -47,7 +51,7 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
             .OrderByDescending(call => Math.Abs(Amount(call)))
             .ToList();
 
-        // What is not certain counts in full; the certain changes make up for the rest.
+        // Start from the bound without the definite changes, and add them until the read falls outside.
         var rest = (isLow ? least : most) - before.Sum(Amount);
         var proof = new List<Call>();
         while (proof.Count < before.Count && (isLow ? rest <= seen : rest >= seen))

@@ -1,27 +1,29 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>What happened to one element of a set. Positions are those of events; -1 is none.</summary>
+/// <summary>The adds and reads of one set element. Positions are event positions; -1 means none.</summary>
 internal sealed class ElementStory
 {
-    /// <summary>The add, by number: the first one acknowledged, or the first one at all.</summary>
+    /// <summary>The call number of the first acknowledged add, or else of the first add.</summary>
     public int Add { get; set; } = -1;
 
-    /// <summary>The add that began first, by number.</summary>
+    /// <summary>The call number of the add that was invoked first.</summary>
     public int FirstAdd { get; init; }
 
-    /// <summary>From where on it may be there: the first add of it began.</summary>
+    /// <summary>The earliest position at which the element can be present: the invocation of its first add.</summary>
     public int PossibleFrom { get; init; }
 
-    /// <summary>From where on it is known to be there: an add of it was acknowledged, or a read saw it.</summary>
+    /// <summary>
+    /// The position from which the element must be present, because an add was acknowledged or a read saw it.
+    /// </summary>
     public int KnownFrom { get; set; } = int.MaxValue;
 
-    /// <summary>The event, by time of the run in nanoseconds, from which it is known.</summary>
+    /// <summary>The time at which the element was first confirmed, in nanoseconds of the run.</summary>
     public long KnownTime { get; set; }
 
-    /// <summary>The read by which it is known, by its place among all reads; -1 where an acknowledged add tells.</summary>
+    /// <summary>The index of the read that first confirmed the element; -1 if no read was first.</summary>
     public int KnownBy { get; set; } = -1;
 
-    /// <summary>The reads that saw it, by their place among all reads, in rising order.</summary>
+    /// <summary>The indices of the reads that saw the element, ascending.</summary>
     public List<int> SeenBy { get; } = [];
 
     public bool IsKnown => KnownFrom != int.MaxValue;

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks whether writes become visible in the order in which they were made (Jepsen's causal-reverse, and the comments of its CockroachDB tests):
-/// who sees one sees each that was acknowledged before that one began. Where every write has a key, a read of a key is about the writes of that key alone.
+/// Checks that a read that sees a write also sees every write acknowledged before that write began (Jepsen's
+/// causal-reverse and CockroachDB comments tests). If every write has a key, a keyed read covers only that key.
 /// </summary>
 internal sealed class InsertOrder : IInvariant
 {
@@ -31,7 +31,7 @@ internal sealed class InsertOrder : IInvariant
 
     private static void Judge(IEnumerable<Call> reads, List<Call> all, Observations observations, CancellationToken cancellationToken)
     {
-        // Who sees a value that was written several times may have seen the first of these writes.
+        // A value written several times is attributed to its first write.
         var writes = all.Where(write => write.Outcome != OperationType.Fail).DistinctBy(write => write.Value).ToDictionary(write => write.Value);
         var acknowledged = all.Where(write => write.IsOk).OrderBy(write => write.End).ToArray();
         foreach (var read in reads)

@@ -2,11 +2,11 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>How times are named in a finding.</summary>
+/// <summary>Formats times for findings.</summary>
 internal static class InvariantText
 {
     private const double NanosecondsPerSecond = 1e9;
 
-    /// <summary>Nanoseconds of the run in seconds.</summary>
+    /// <summary>Formats nanoseconds as seconds with three decimals.</summary>
     public static string Seconds(long nanoseconds) => (nanoseconds / NanosecondsPerSecond).ToString("0.000 s", CultureInfo.InvariantCulture);
 }

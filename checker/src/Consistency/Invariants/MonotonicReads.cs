@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Asks whether no process saw a key's number go back.</summary>
+/// <summary>Checks that the values that each process reads from a key never decrease.</summary>
 internal sealed class MonotonicReads : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)

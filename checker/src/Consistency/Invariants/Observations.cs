@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>What an invariant saw: counts, violations, and how often there was something to judge.</summary>
+/// <summary>Collects the violations, inconclusive findings and counts of one invariant check.</summary>
 internal sealed class Observations
 {
-    /// <summary>More are counted, but not told.</summary>
+    /// <summary>The maximum number of violations reported. Further ones are only counted.</summary>
     private const int MaxFindings = 100;
 
     private readonly ImmutableArray<Finding>.Builder _violations = ImmutableArray.CreateBuilder<Finding>();
@@ -16,20 +16,20 @@ internal sealed class Observations
     private Finding? _doubt;
     private Call[] _proof = [];
 
-    /// <summary>Completed calls that said something.</summary>
+    /// <summary>The number of observations checked. With none, the history cannot be called valid.</summary>
     public long Reads { get; set; }
 
     public bool HasViolations => _violations.Count > 0;
 
-    /// <summary>Where violations are not proven, because an unknown operation may explain them.</summary>
+    /// <summary>The keys on which no violation is provable, because an unsupported operation may explain it.</summary>
     public UnknownCalls Unknown { get; } = new();
 
-    /// <summary>The consistency model that the history itself implied; null if it is the one asked for.</summary>
+    /// <summary>The consistency model inferred from the history; null if the requested model applies.</summary>
     public string? Consistency { get; set; }
 
     public void Count(string name, long by = 1) => _counts[name] = _counts.GetValueOrDefault(name) + by;
 
-    /// <summary>Something that must not be.</summary>
+    /// <summary>Records a violation with the calls that prove it. The last call supplies the key and node.</summary>
     public void Violation(string kind, string message, params ReadOnlySpan<Call> calls)
     {
         Count(kind);
@@ -52,10 +52,12 @@ internal sealed class Observations
         });
     }
 
-    /// <summary>Something that makes it impossible to call the history valid.</summary>
+    /// <summary>Records an inconclusive finding, which prevents a valid verdict. Only the first is kept.</summary>
     public void Doubt(string kind, string message) => _doubt ??= new Finding(kind, message) { IsDoubt = true };
 
-    /// <summary>An operation that the model does not know. One that failed changed nothing.</summary>
+    /// <summary>
+    /// Records an unsupported operation as inconclusive. Unless it failed, violations on its key become unprovable.
+    /// </summary>
     public void NotInModel(in Call call, string message)
     {
         if (call.Outcome == OperationType.Fail)
@@ -64,7 +66,7 @@ internal sealed class Observations
             Unprovable(call.Key, HistoryKinds.NotInModel, message);
     }
 
-    /// <summary>Something because of which a key can be called neither valid nor invalid.</summary>
+    /// <summary>Records an inconclusive finding that makes a key neither valid nor invalid.</summary>
     public void Unprovable(string? key, string kind, string message)
     {
         Doubt(kind, message);

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Counts how the operations of each kind ended, and asks whether each kind succeeded at least once (Jepsen's stats).</summary>
+/// <summary>
+/// Counts outcomes per operation type, and checks that each type succeeded at least once (Jepsen's stats).
+/// </summary>
 internal sealed class OperationStatistics : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)

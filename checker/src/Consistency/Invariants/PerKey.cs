@@ -2,8 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Checks an invariant of one object on each independent key by itself.</summary>
-/// <param name="create">Makes the invariant for one key.</param>
+/// <summary>Checks a single-object invariant separately for each key.</summary>
 internal sealed class PerKey(Func<IInvariant> create) : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)

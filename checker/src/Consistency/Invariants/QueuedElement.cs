@@ -1,20 +1,19 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>What happened to one value of a queue; calls by number.</summary>
+/// <summary>The enqueues and dequeues of one value, as call numbers.</summary>
 internal sealed class QueuedElement
 {
-    /// <summary>The enqueues that were acknowledged.</summary>
     public List<int> Acknowledged { get; } = [];
 
-    /// <summary>Where the enqueues began that may have put it in, in rising order.</summary>
+    /// <summary>The start positions of the enqueues that did not fail, ascending.</summary>
     public List<int> Begun { get; } = [];
 
-    /// <summary>These enqueues, by number.</summary>
+    /// <summary>The call numbers of the enqueues that did not fail.</summary>
     public List<int> PutBy { get; } = [];
 
-    /// <summary>How many of them there are.</summary>
+    /// <summary>The number of enqueues that did not fail.</summary>
     public int Attempts => Begun.Count;
 
-    /// <summary>The dequeues and drains that took it out.</summary>
+    /// <summary>The dequeues and drains that returned the value.</summary>
     public List<int> TakenBy { get; } = [];
 }

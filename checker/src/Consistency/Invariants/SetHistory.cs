@@ -3,13 +3,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>All that was added to one set and seen of it. Calls are added in the order of their invocations.</summary>
+/// <summary>The adds and reads of one set. Calls must be added in invocation order.</summary>
 internal sealed class SetHistory
 {
     private readonly Dictionary<OperationValue, ElementStory> _elements = [];
     private readonly List<Call> _reads = [];
 
-    /// <summary>Adds a call. False if it is none on a set.</summary>
+    /// <summary>Adds a call. Returns false if it is not a set operation.</summary>
     public bool TryAdd(int number, in Call call)
     {
         var isAdd = call.Function is FunctionName.Add or FunctionName.Broadcast;
@@ -97,7 +97,7 @@ internal sealed class SetHistory
             Stale(element, story, table, missing, allowStale, observations);
     }
 
-    /// <summary>The last read to begin after the element was known that did not see it, or -1.</summary>
+    /// <summary>Returns the last read that missed the element despite starting after it was confirmed, or -1.</summary>
     private int LastMissing(ElementStory story)
     {
         var seen = story.SeenBy.Count - 1;
@@ -136,13 +136,13 @@ internal sealed class SetHistory
             observations.Violation(HistoryKinds.Stale, $"{CallText.InFull(element)} was stale for {late}: {CallText.Of(add)} added it, but {Name(read)}, which began at {At(read)}, did not see it yet.", [_reads[story.SeenBy[^1]], .. Proof(story, table, missing)]);
     }
 
-    /// <summary>How it is known to be there, and the read that missed it.</summary>
+    /// <summary>Returns the calls that confirm the element, followed by the read that missed it.</summary>
     private Call[] Proof(ElementStory story, CallTable table, int missing) => table[story.Add].Precedes(_reads[missing])
         ? [table[story.Add], _reads[missing]]
         : [table[story.FirstAdd], _reads[story.KnownBy], _reads[missing]];
 
     private static string At(in Call read) => InvariantText.Seconds(read.InvokeTime);
 
-    /// <summary>Without the value: it is the whole set.</summary>
+    /// <summary>Formats a read without its value, which would be the whole set.</summary>
     private static string Name(in Call read) => $"#{read.Index} (read by process {read.Process})";
 }

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks whether of the transactions that insert a row of a key only if they find none, at most one succeeded (Jepsen's adya): two are an
-/// anti-dependency cycle of predicates, Adya's G2.
+/// Checks that at most one insert-if-absent transaction succeeds per key (Jepsen's adya). Two form a predicate
+/// anti-dependency cycle, Adya's G2.
 /// </summary>
 internal sealed class SingleInsert : IInvariant
 {

@@ -4,12 +4,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Leaves out of violations the calls without which they are there as well.</summary>
-/// <param name="table">The history.</param>
-/// <param name="kinds">The violations that are none the less there when more happens.</param>
-/// <param name="needs">What it tells.</param>
-/// <param name="judge">Judges a history.</param>
-/// <param name="budget">What it may take; beyond that violations stay as they are.</param>
+/// <summary>Minimizes violations by removing the calls that are not needed to prove them.</summary>
+/// <param name="kinds">The kinds to minimize: those that additional calls cannot explain away.</param>
+/// <param name="needs">The information that the history provides.</param>
+/// <param name="judge">Checks an excerpt of the history.</param>
+/// <param name="budget">Minimization stops when its time runs out.</param>
 internal sealed class SmallestViolations(CallTable table, IReadOnlyCollection<string> kinds, HistoryNeeds needs, Func<CallTable, CheckResult> judge, CheckBudget budget)
 {
     public CheckResult Of(CheckResult result)
@@ -24,11 +23,13 @@ internal sealed class SmallestViolations(CallTable table, IReadOnlyCollection<st
         return result with { Findings = [.. told], Explanation = explanation };
     }
 
-    /// <summary>Whether a violation of the same kind shows by some of the calls alone that another one names.</summary>
+    /// <summary>
+    /// Checks whether <c>part</c> has the same kind as <c>whole</c> and a proper subset of its calls.
+    /// </summary>
     private static bool IsPart(Finding part, Finding whole) => string.Equals(part.Kind, whole.Kind, StringComparison.Ordinal)
         && !part.Operations.IsEmpty && part.Operations.Length < whole.Operations.Length && part.Operations.All(whole.Operations.Contains);
 
-    /// <summary>The same kind of violation among ever fewer calls.</summary>
+    /// <summary>Removes calls from a finding as long as the rest still show the same kind of violation.</summary>
     private Finding Shrink(Finding finding, Dictionary<long, Call> calls)
     {
         for (var left = kinds.Contains(finding.Kind) ? 0 : int.MaxValue; left < finding.Operations.Length && finding.Operations.Length > 1 && !budget.TimeIsUp;)

@@ -5,11 +5,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
 /// <summary>
-/// Asks whether what went into a queue came out of it, once, and in order (Jepsen's total-queue, with the order): nothing is lost that was
-/// acknowledged before the queue was last found empty, nothing comes out that did not go in, or more often than it did, and no element is
-/// overtaken by one that came after it. Where every call has a key, each key is a queue of its own.
+/// Checks a queue for lost, unexpected, duplicated and optionally reordered elements (Jepsen's total-queue, plus
+/// order). An element counts as lost only if it was acknowledged before the queue was last found empty. If every call
+/// has a key, each key is a separate queue.
 /// </summary>
-/// <param name="inOrder">Whether the order counts.</param>
+/// <param name="inOrder">Whether to check FIFO order.</param>
 internal sealed class TotalQueue(bool inOrder) : IInvariant
 {
     private readonly Dictionary<OperationValue, QueuedElement> _elements = [];
@@ -108,7 +108,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             observations.Count("recovered");
     }
 
-    /// <summary>A take that was over before as many enqueues had begun as there were takes by then.</summary>
+    /// <summary>Returns a dequeue that completed before enough enqueues of the value had begun, or null.</summary>
     private static Call? TakenTooEarly(QueuedElement element, CallTable table)
     {
         var takes = element.TakenBy.Select(taken => table[taken]).OrderBy(call => call.End).ToList();
@@ -130,7 +130,10 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         observations.Violation(HistoryKinds.Duplicated, message, [.. element.PutBy.Concat(element.TakenBy.TakeLast(element.Attempts + 1)).Select(number => table[number])]);
     }
 
-    /// <summary>What was acknowledged before the queue was last found empty, and never came out; unless a dequeue of unknown result may have taken it.</summary>
+    /// <summary>
+    /// Reports elements that were acknowledged before the queue was last found empty but never dequeued, unless
+    /// indeterminate dequeues can account for them.
+    /// </summary>
     private void JudgeLosses(CallTable table, Observations observations)
     {
         var missing = _elements.Where(entry => entry.Value.Acknowledged.Count > entry.Value.TakenBy.Count).ToList();
@@ -142,7 +145,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
             return;
         }
 
-        // A value that was put in several times must have been acknowledged by then once more than it came out.
+        // A repeated value is lost only if it had more acknowledged enqueues by then than dequeues.
         missing.RemoveAll(entry => PutBefore(entry.Value).Count <= entry.Value.TakenBy.Count);
         observations.Count("perhaps-taken", Math.Min(missing.Count, _unknownTakes));
         if (missing.Count <= _unknownTakes)
@@ -170,7 +173,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         List<Call> PutBefore(QueuedElement element) => [.. element.Acknowledged.Select(put => table[put]).Where(put => put.Precedes(table[_lastEmpty]))];
     }
 
-    /// <summary>What one drain returns stands in the order in which it was put in.</summary>
+    /// <summary>Checks that each drain returns its elements in enqueue order.</summary>
     private void JudgeDrains(IEnumerable<int> calls, CallTable table, Observations observations)
     {
         foreach (var drain in calls.Select(number => table[number]).Where(call => call.IsOk && call.Function is FunctionName.Drain))

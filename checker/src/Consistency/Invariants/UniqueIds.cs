@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 
-/// <summary>Asks whether every <c>generate</c> returned another value.</summary>
+/// <summary>Checks that no two <c>generate</c> calls returned the same value.</summary>
 internal sealed class UniqueIds : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)

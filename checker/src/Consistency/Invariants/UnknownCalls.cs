@@ -14,8 +14,6 @@ internal sealed class UnknownCalls
 
     public bool IsEmpty => _first is null;
 
-    /// <param name="key">The key of the operation.</param>
-    /// <param name="reason">The inconclusive finding that names it.</param>
     public void Add(string? key, Finding reason)
     {
         _keys.Add(key);
@@ -24,7 +22,9 @@ internal sealed class UnknownCalls
 
     public bool Affects(string? key) => !IsEmpty && (key is null || _keys.Contains(null) || _keys.Contains(key));
 
-    /// <summary>The calls on the other keys. Without a key on every call, keys cannot be told apart.</summary>
+    /// <summary>
+    /// Returns the calls on keys that no unsupported operation touched. Returns none if any call lacks a key.
+    /// </summary>
     public CallTable Unaffected(CallTable table)
     {
         var rest = new CallTable();
@@ -35,7 +35,7 @@ internal sealed class UnknownCalls
         return rest;
     }
 
-    /// <summary>The result for the whole history, given the result for the unaffected keys.</summary>
+    /// <summary>Derives the result for the whole history from the result for the unaffected keys.</summary>
     public CheckResult Complete(CheckResult unaffected, long operations)
     {
         if (unaffected.Verdict == Verdict.Invalid)

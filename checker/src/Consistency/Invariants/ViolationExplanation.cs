@@ -11,8 +11,7 @@ internal static class ViolationExplanation
 {
     private const int MostCalls = 14;
 
-    /// <param name="violation">What is wrong.</param>
-    /// <param name="proof">The calls that prove it; the last is the one with which it shows.</param>
+    /// <param name="proof">The calls that prove the violation, ending with the one that exposes it.</param>
     public static Explanation Of(Finding violation, IReadOnlyList<Call> proof)
     {
         var calls = proof.DistinctBy(call => call.InvokeIndex).TakeLast(MostCalls).OrderBy(call => call.Start).ToList();

@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 
-/// <summary>Keeps the limits of one check.</summary>
+/// <summary>Enforces the time and memory limits of one check.</summary>
 internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, CancellationToken cancellationToken)
 {
-    /// <summary>How many steps of a loop may pass between two looks at the clock.</summary>
+    /// <summary>The number of loop steps between two time checks.</summary>
     private const int StepsBetweenLooks = 1 << 16;
 
     private readonly long _started = clock.GetTimestamp();
@@ -14,7 +14,9 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
 
     public bool TimeIsUp => clock.GetElapsedTime(_started) >= limits.Time;
 
-    /// <summary>Half of the time and all of the memory that are left, for an attempt that may fail.</summary>
+    /// <summary>
+    /// Returns a budget with half the remaining time and all remaining memory, for an attempt that may fail.
+    /// </summary>
     public CheckBudget Half()
     {
         var left = limits.Time - clock.GetElapsedTime(_started);
@@ -30,7 +32,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
             throw new UndecidedException("time-limit", $"Inconclusive: the check reached {LimitText.OfTime(limits)}.");
     }
 
-    /// <summary>Looks at the clock once in many calls.</summary>
+    /// <summary>Counts loop steps, and periodically checks the time limit.</summary>
     /// <exception cref="UndecidedException">There is no time left.</exception>
     public void CountSteps(int steps)
     {
@@ -41,7 +43,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
         CheckTime();
     }
 
-    /// <exception cref="UndecidedException">There is no such memory left.</exception>
+    /// <exception cref="UndecidedException">The memory limit is exceeded.</exception>
     public void Reserve(long bytes)
     {
         _usedBytes += bytes;

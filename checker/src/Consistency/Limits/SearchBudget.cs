@@ -1,10 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 
-/// <summary>Keeps <see cref="SearchLimits"/> for all searches of one check. Used by many threads.</summary>
-/// <param name="limits">What may be used.</param>
-/// <param name="clock">Measures the time.</param>
-/// <param name="cancellationToken">Ends everything at once.</param>
-/// <param name="whole">The budget that this one is a part of: what it reserves is reserved there, too.</param>
+/// <summary>Enforces <see cref="SearchLimits"/> across all searches of one check. Thread-safe.</summary>
+/// <param name="whole">The parent budget, which is also charged for each reservation.</param>
 internal sealed class SearchBudget(SearchLimits limits, TimeProvider clock, CancellationToken cancellationToken, SearchBudget? whole = null)
 {
     private readonly long _started = clock.GetTimestamp();
@@ -18,13 +15,12 @@ internal sealed class SearchBudget(SearchLimits limits, TimeProvider clock, Canc
 
     private TimeSpan Left => limits.Time - clock.GetElapsedTime(_started);
 
-    /// <summary>What is left of it, but no more time than said.</summary>
+    /// <summary>Returns a child budget whose time is capped at <c>most</c>.</summary>
     public SearchBudget ShortenTo(TimeSpan most) => Part(most, limits.MemoryBytes, cancellationToken);
 
-    /// <summary>A part of it, for one search among several.</summary>
-    /// <param name="most">No more time than this.</param>
-    /// <param name="memoryBytes">No more memory than this.</param>
-    /// <param name="stop">Ends the part.</param>
+    /// <summary>
+    /// Returns a child budget with its own time cap, memory cap and cancellation, for one of several searches.
+    /// </summary>
     public SearchBudget Part(TimeSpan most, long memoryBytes, CancellationToken stop)
     {
         var left = Left;

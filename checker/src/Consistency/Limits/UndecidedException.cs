@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 
-/// <summary>A check cannot go on; if it found nothing until then, its answer is <c>unknown</c> for this reason.</summary>
+/// <summary>
+/// Thrown when a check cannot continue. Unless it has already found a violation, its verdict is <c>unknown</c>.
+/// </summary>
 internal sealed class UndecidedException(string kind, string reason) : Exception(reason)
 {
     /// <summary>The kind of finding: <c>time-limit</c>, <c>memory-limit</c> or <c>written-twice</c>.</summary>

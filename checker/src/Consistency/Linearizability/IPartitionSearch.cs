@@ -2,12 +2,16 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
-/// <summary>A search for an order of one partition's calls that can be interrupted, so that several take turns.</summary>
+/// <summary>
+/// A resumable search for a linearization of one partition, so that several searches can be time-sliced.
+/// </summary>
 internal interface IPartitionSearch : IDisposable
 {
-    /// <summary>Goes on. The answer is <c>unknown</c> where the turn was too short or the memory too little: see <see cref="IsOver"/>.</summary>
+    /// <summary>
+    /// Resumes the search. Returns <c>unknown</c> if the time slice or the memory ran out: see <see cref="IsOver"/>.
+    /// </summary>
     PartitionOutcome Continue(SearchBudget turn);
 
-    /// <summary>Whether another turn would bring nothing new.</summary>
+    /// <summary>Whether the search has ended, so that resuming it cannot change the outcome.</summary>
     bool IsOver { get; }
 }

@@ -5,6 +5,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 /// <summary>A way to decide whether a partition is linearizable.</summary>
 internal interface IProcedure
 {
-    /// <summary>The answer, or null if this way does not apply to such a partition.</summary>
+    /// <summary>Returns the outcome, or null if this procedure cannot decide the partition.</summary>
     PartitionOutcome? Decide(Partition partition, SearchBudget budget);
 }

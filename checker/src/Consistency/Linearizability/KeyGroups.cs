@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
 /// <summary>
-/// Numbers the parts of a history that can be judged apart: one a key, or, where calls name several keys, one for all keys that are
-/// directly or indirectly named together.
+/// Assigns calls to groups that can be checked independently: one per key, or one per connected set of keys if calls
+/// span several.
 /// </summary>
 internal sealed class KeyGroups
 {
@@ -22,9 +22,11 @@ internal sealed class KeyGroups
 
     public static KeyGroups ByKey(CallTable table) => new(null, [null, .. Enumerable.Range(0, table.Keys.Count).Select(key => table.Keys[key])]);
 
-    /// <summary>By the keys that the steps of multi-register operations name; independent keys share none.</summary>
-    /// <param name="table">The history.</param>
-    /// <param name="accepts">Whether the model knows a call. The others count as naming no key.</param>
+    /// <summary>
+    /// Groups keys that multi-register operations access together. Calls under different Jepsen independent keys share
+    /// no registers.
+    /// </summary>
+    /// <param name="accepts">Whether the model supports a call. Unsupported calls count as keyless.</param>
     public static KeyGroups ByKeysInValues(CallTable table, Func<Call, bool>? accepts = null)
     {
         var keys = new Dictionary<(string? Scope, OperationValue Name), int>();
@@ -49,10 +51,10 @@ internal sealed class KeyGroups
 
     public int GroupOf(in CallRow row, int id) => _groupOf is null ? row.Key + 1 : _groupOf[id];
 
-    /// <summary>The key, or the keys, of a group; null for calls that name none.</summary>
+    /// <summary>Returns a group's comma-separated keys, or null for the group of keyless calls.</summary>
     public string? NameOf(int group) => _names[group];
 
-    /// <summary>Joins the keys of a call. Returns one of them, or -1 if it names none.</summary>
+    /// <summary>Merges a call's keys in the union-find forest. Returns one of them, or -1 if it has none.</summary>
     private static int Join(in Call call, Dictionary<(string?, OperationValue), int> keys, List<int> parents)
     {
         var first = -1;

@@ -9,19 +9,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
 /// <summary>
-/// Asks whether every key behaved as if each operation took effect at one moment between its invocation and its completion. An <c>info</c>
-/// operation may take effect at any later time or never; a <c>fail</c> never did. Keys are judged in parallel. Unknown when no read
-/// completed, when a limit is hit, or when an operation is none of the model's.
+/// Checks that on every key each operation appears to take effect atomically between its invocation and completion. An
+/// <c>info</c> operation may take effect at any later time or never; a <c>fail</c> never does. The verdict is unknown
+/// if no read completed, a limit is reached, or the model does not support an operation.
 /// </summary>
-/// <param name="model">What each key is; a register if not said.</param>
-/// <param name="limits">What it may use.</param>
-/// <param name="clock">Measures the time it takes.</param>
+/// <remarks>
+/// <see cref="Partitioner"/> splits the history by key. The keys are checked in parallel, first by the model's
+/// polynomial-time procedures and then by backtracking search. The smallest invalid key is reduced to a short proof.
+/// </remarks>
+/// <param name="model">Defaults to a register.</param>
 public sealed class LinearizabilityChecker(LinearizableModel? model = null, SearchLimits? limits = null, TimeProvider? clock = null) : IChecker
 {
-    /// <summary>What an explanation may take of the time that is left: a longer one is not worth the wait.</summary>
+    /// <summary>The maximum time spent on building an explanation.</summary>
     private static readonly TimeSpan TimeToExplain = TimeSpan.FromSeconds(3);
 
-    /// <summary>Of a long history little time is enough for what can be explained at all.</summary>
+    /// <summary>The shorter explanation time limit for large partitions, where more time rarely helps.</summary>
     private static readonly TimeSpan TimeToExplainMany = TimeSpan.FromSeconds(1);
     private const int Many = 500;
 
@@ -44,14 +46,14 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         return CheckAndExplain(table, cancellationToken);
     }
 
-    /// <summary>Whether one key that is wrong is enough, and the others need not be judged.</summary>
+    /// <summary>Whether to stop at the first non-linearizable key and skip the rest.</summary>
     public bool StopsAtProof { get; init; }
 
-    /// <summary>Judges calls that are already paired.</summary>
+    /// <summary>Checks calls that are already paired, without building an explanation.</summary>
     public CheckResult Check(CallTable table, CancellationToken cancellationToken) => Decide(table, StartBudget(cancellationToken)).Result;
 
-    /// <summary>The same, with an explanation of the smallest key that is wrong.</summary>
-    /// <param name="decided">Is given the answer before the explanation is looked for.</param>
+    /// <summary>Checks paired calls, and explains the non-linearizable key with the fewest calls.</summary>
+    /// <param name="decided">Receives the result before the explanation is built.</param>
     public CheckResult CheckAndExplain(CallTable table, CancellationToken cancellationToken, Action<CheckResult>? decided = null)
     {
         var budget = StartBudget(cancellationToken);
@@ -60,12 +62,12 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         return wrong is null ? result : Explain(result, wrong.Value, budget.ShortenTo(wrong.Value.Partition.Count < Many ? TimeToExplain : TimeToExplainMany));
     }
 
-    /// <summary>Puts a proof in the place of what was found so far.</summary>
+    /// <summary>Replaces the partition's finding with a minimized proof, and attaches its text and picture.</summary>
     private CheckResult Explain(CheckResult result, (Partition Partition, Finding? Finding) wrong, SearchBudget budget)
     {
         var proof = new LinearizabilityExplainer(_model, budget).Prove(wrong.Partition);
 
-        // Of a call that is wrong by itself, whatever the others did, what was found at first says more.
+        // If a single call is invalid on its own, the original finding is more informative.
         var isTold = proof is { Core.Count: 1, Pattern: null } && wrong.Finding?.Operations.Contains(proof.Core.Full(0).Index) == true;
         var proven = isTold ? wrong.Finding! : ProofFinding.Of(proof);
         if (wrong.Finding is { Subject: not null } named)
@@ -131,7 +133,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         return new CheckResult(Name, verdict, findings, looked);
     }
 
-    /// <summary>Completed calls that say something about the state.</summary>
+    /// <summary>Counts the successful calls that observe the state.</summary>
     private long CountReads(CallTable table)
     {
         var reads = 0L;
@@ -140,7 +142,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         {
             foreach (ref readonly var row in table.Rows.Chunk(chunk))
             {
-                // Almost every history is one of reads and writes: they need no closer look.
+                // Fast path: plain reads and writes need no call to the model.
                 if (row.IsOk && row.Function != FunctionCode.Write && (row.Function == FunctionCode.Read || IsObservation(table[id])))
                     reads++;
                 id++;

@@ -10,7 +10,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
-/// <summary>A model with everything that deciding it takes.</summary>
+/// <summary>
+/// A sequential model together with the procedures and the search that check linearizability against it.
+/// </summary>
 public sealed class LinearizableModel
 {
     private LinearizableModel(
@@ -31,29 +33,29 @@ public sealed class LinearizableModel
 
     public string Name { get; }
 
-    /// <summary>Whether the keys stand in the values, where one call can name several.</summary>
+    /// <summary>Whether keys appear inside operation values, so that one call can access several.</summary>
     internal bool HasKeysInValues { get; private set; }
 
-    /// <summary>What a register begins as.</summary>
+    /// <summary>The initial value, for the register model.</summary>
     internal OperationValue Initial { get; private set; }
 
-    /// <summary>Whether the model knows a call.</summary>
+    /// <summary>Tests whether the model supports a call.</summary>
     internal Func<Call, bool> Accepts { get; private init; } = _ => true;
 
     internal Func<Call, bool> IsReadOnly { get; }
 
     internal Func<Call, bool> IsObservation { get; }
 
-    /// <summary>The fast ways to decide it, the fastest first. Where none applies, a search is left.</summary>
+    /// <summary>The polynomial-time decision procedures, fastest first. The search is the fallback.</summary>
     internal IReadOnlyList<IProcedure> Procedures { get; }
 
-    /// <summary>Begins a search, which decides every partition if it may take what it needs.</summary>
+    /// <summary>Starts a search, which can decide any partition given enough time and memory.</summary>
     internal Func<Partition, SearchBudget, IPartitionSearch> BeginSearch { get; }
 
-    /// <summary>Finds an order of a partition's calls, if there is one and the budget lasts.</summary>
+    /// <summary>Finds a linearization of a partition. Returns null if there is none or the budget runs out.</summary>
     internal Func<Partition, SearchBudget, PlacedOrder?> FindOrder { get; }
 
-    /// <summary>A register of each key; <c>cas</c> included.</summary>
+    /// <summary>Creates a model with one read/write/<c>cas</c> register per key.</summary>
     public static LinearizableModel Register(OperationValue initial = default)
     {
         var model = Of(new RegisterModel(initial), () => new RegisterOrigins(initial), [new ZoneProcedure(initial)], new StaleProcedure(initial));
@@ -81,21 +83,21 @@ public sealed class LinearizableModel
 
     public static LinearizableModel UnorderedQueue() => Of(new UnorderedQueueModel(), () => new ElementOrigins(), [new QueueProcedure(inOrder: false)]);
 
-    /// <summary>A message group of a FIFO queue, each under a key of its own.</summary>
+    /// <summary>Creates a model in which each key is one message group of a FIFO queue.</summary>
     public static LinearizableModel MessageGroup() => Of(new MessageGroupModel(), () => new ElementOrigins(), []);
 
     public static LinearizableModel Mutex() => Of(new MutexModel(), () => new NoOrigins(), []);
 
-    /// <summary>Any other model; there is no quick way to decide it, only the search.</summary>
+    /// <summary>Wraps a custom model, which is checked by search only.</summary>
     public static LinearizableModel Of<TState>(IModel<TState> model)
         where TState : notnull, IEquatable<TState> => Of(model, () => new NoOrigins(), []);
 
-    /// <summary>The same model without its fast procedures, to compare them with the search.</summary>
+    /// <summary>Returns a copy without the fast procedures, for comparing them with the search.</summary>
     public LinearizableModel BySearch() =>
         new(Name, IsReadOnly, IsObservation, [], BeginSearch, FindOrder)
         { HasKeysInValues = HasKeysInValues, Initial = Initial, Accepts = Accepts };
 
-    /// <summary>The answer of the first fast procedure that applies, or null.</summary>
+    /// <summary>Returns the outcome of the first fast procedure that applies, or null.</summary>
     internal PartitionOutcome? DecideFast(Partition partition, SearchBudget budget)
     {
         foreach (var procedure in Procedures)
@@ -107,7 +109,7 @@ public sealed class LinearizableModel
         return null;
     }
 
-    /// <summary>Decides a partition by itself.</summary>
+    /// <summary>Checks one partition with the fast procedures, falling back to the search.</summary>
     internal PartitionOutcome Decide(Partition partition, SearchBudget budget)
     {
         if (DecideFast(partition, budget) is { } outcome)
@@ -116,10 +118,8 @@ public sealed class LinearizableModel
         return search.Continue(budget);
     }
 
-    /// <param name="model">The specification.</param>
-    /// <param name="createOrigins">Where its values come from.</param>
-    /// <param name="fast">What decides some partitions quickly.</param>
-    /// <param name="afterOrigins">What is only worth trying where every value has an origin.</param>
+    /// <param name="createOrigins">Creates the tracker that detects values that were never written.</param>
+    /// <param name="fast">Procedures that run before the origin check.</param>
     private static LinearizableModel Of<TState>(IModel<TState> model, Func<IOrigins> createOrigins, IProcedure[] fast, params IProcedure[] afterOrigins)
         where TState : notnull, IEquatable<TState>
     {

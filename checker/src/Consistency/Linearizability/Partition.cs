@@ -5,12 +5,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
 /// <summary>
-/// The calls on one key that constrain anything, in the order of their invocations: everything that is certain to have happened, and
-/// what may have happened and would have changed something. Linearizability is local: a history is linearizable if every key's part is.
+/// The calls on one key in invocation order: the successful ones, and the indeterminate ones that could change state.
+/// Linearizability is local, so partitions are checked independently.
 /// </summary>
-/// <param name="table">The whole history.</param>
 /// <param name="key">The key; null when the calls name none.</param>
-/// <param name="calls">Each either certain or indeterminate.</param>
 internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<PartitionCall> calls)
 {
     public string? Key => key;
@@ -21,7 +19,9 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
 
     public int Count => calls.Length;
 
-    /// <summary>A call with all that is known about it.</summary>
+    /// <summary>
+    /// Returns the full record of a call, marked indeterminate if this partition treats it as unfinished.
+    /// </summary>
     public Call Full(int call)
     {
         ref readonly var mine = ref calls.Span[call];
@@ -29,7 +29,7 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
         return mine.IsOk || !full.IsOk ? full : full with { Outcome = OperationType.Info, End = Call.Never };
     }
 
-    /// <summary>The same key with other calls, in the order of their invocations.</summary>
+    /// <summary>Returns a partition of the same key with other calls, which must be in invocation order.</summary>
     public Partition With(ReadOnlyMemory<PartitionCall> others) => new(table, key, others);
 
     /// <summary>The call that ends at a position; -1 if there is none.</summary>
@@ -46,10 +46,11 @@ internal sealed class Partition(CallTable table, string? key, ReadOnlyMemory<Par
 
     public string Describe(int call) => CallText.Of(Full(call));
 
-    /// <summary>What is wrong, with the calls that prove it.</summary>
-    /// <param name="kind">The finding's kind.</param>
+    /// <summary>Creates a finding for this key that lists the given calls as evidence.</summary>
     /// <param name="message">Without the key's name.</param>
-    /// <param name="calls">A negative one is none: the initial value, which nobody wrote. The last, or else the first, shows on its node what is wrong.</param>
+    /// <param name="calls">
+    /// Negative numbers stand for the initial value. The last call, or else the first, supplies the node.
+    /// </param>
     public Finding FindingOf(string kind, string message, params ReadOnlySpan<int> calls)
     {
         var indices = new SortedSet<long>();

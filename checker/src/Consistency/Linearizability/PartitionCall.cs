@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
-/// <summary>A call of a partition, as its procedures need it.</summary>
+/// <summary>A compact copy of the fields of a call that the decision procedures use.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly struct PartitionCall
 {
@@ -11,7 +11,7 @@ internal readonly struct PartitionCall
     public readonly int Start;
     public readonly int End;
 
-    /// <summary>Its number in the <see cref="CallTable"/>.</summary>
+    /// <summary>The call's index in the <see cref="CallTable"/>.</summary>
     public readonly int Id;
     public readonly FunctionCode Function;
 
@@ -35,10 +35,10 @@ internal readonly struct PartitionCall
 
     public bool IsOk => End != Call.Never;
 
-    /// <summary>The same call as it looked before it ended.</summary>
+    /// <summary>Returns a copy without a completion, which is therefore indeterminate.</summary>
     public PartitionCall Unfinished() => new(this, Call.Never);
 
-    /// <summary>The same call, taken for another that does as much.</summary>
+    /// <summary>Returns a copy with the same timing and id but another function and value.</summary>
     public PartitionCall As(FunctionCode function, OperationValue value) => new(this, function, value);
 
     public bool IsRead => Function == FunctionCode.Read;

@@ -4,24 +4,24 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
 /// <summary>
-/// Decides the partitions of a history so that a hard one hides no other: first all that a fast procedure decides, then the others by searches
-/// that take turns, ever longer ones, each with its share of the memory; and what lacked memory once more, alone.
+/// Schedules partition checks so that a hard partition cannot starve the others. Fast procedures run first, then
+/// searches with growing time slices and a share of the memory each. Searches that ran out of memory are retried alone.
 /// </summary>
-/// <param name="model">What each partition is to keep to.</param>
-/// <param name="budget">For all together.</param>
-/// <param name="stopsAtProof">Whether one partition that is wrong is enough.</param>
+/// <param name="budget">Shared by all partitions.</param>
+/// <param name="stopsAtProof">Whether to stop at the first invalid partition.</param>
 internal sealed class PartitionJudge(LinearizableModel model, SearchBudget budget, bool stopsAtProof) : IDisposable
 {
     private const int Growth = 4;
 
-    /// <summary>No more searches than this share the memory; others only get what these leave.</summary>
+    /// <summary>
+    /// The maximum number of shares into which the memory is divided. Further searches compete for what is left.
+    /// </summary>
     private const int MostShares = 8;
     private static readonly TimeSpan FirstTurn = TimeSpan.FromMilliseconds(50);
     private readonly CancellationTokenSource _stop = CancellationTokenSource.CreateLinkedTokenSource(budget.CancellationToken);
     private volatile bool _isProven;
 
-    /// <summary>An outcome for each partition; null for those that were not looked at, because another one is wrong.</summary>
-    /// <exception cref="OperationCanceledException">The caller cancelled it.</exception>
+    /// <summary>Returns each partition's outcome, or null for those abandoned because another was invalid.</summary>
     public PartitionOutcome?[] Decide(Partition[] partitions)
     {
         var outcomes = new PartitionOutcome?[partitions.Length];
@@ -35,7 +35,7 @@ internal sealed class PartitionJudge(LinearizableModel model, SearchBudget budge
                 ForEach([partition], i => Note(outcomes, i, Search(partitions[i], outcomes[i]!)));
         }
 
-        // What a proof ended had no time to be decided, and none is asked for: that is no limit that was hit.
+        // Searches abandoned after a violation did not hit a limit, so do not report them as unknown.
         return IsDone ? Array.ConvertAll(outcomes, outcome => outcome is { Verdict: Verdict.Unknown } ? null : outcome) : outcomes;
     }
 
@@ -98,7 +98,7 @@ internal sealed class PartitionJudge(LinearizableModel model, SearchBudget budge
         budget.CancellationToken.ThrowIfCancellationRequested();
     }
 
-    /// <summary>Where a proof or the caller ended the others, that is no failure of theirs.</summary>
+    /// <summary>Runs one partition's check, ignoring cancellation by the caller or by a violation elsewhere.</summary>
     private void Guard(int partition, Action<int> decide)
     {
         if (_stop.IsCancellationRequested)

@@ -2,12 +2,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability;
 
-/// <summary>Splits a history by key, and leaves out what constrains nothing.</summary>
+/// <summary>Splits a history by key, dropping failed calls and indeterminate read-only calls.</summary>
 internal static class Partitioner
 {
-    /// <param name="table">The history.</param>
-    /// <param name="groups">Which part each call belongs to.</param>
-    /// <param name="isReadOnly">Whether an indeterminate call could have changed nothing.</param>
     public static Partition[] Split(CallTable table, KeyGroups groups, Func<Call, bool> isReadOnly)
     {
         var positions = CountByGroup(table, groups, isReadOnly);
@@ -36,7 +33,7 @@ internal static class Partitioner
         return counts;
     }
 
-    /// <summary>Puts each call where its group's calls stand; afterwards each position is the end of its group's calls.</summary>
+    /// <summary>Copies each call into its group's range, advancing each position to the end of that range.</summary>
     private static void Distribute(CallTable table, KeyGroups groups, Func<Call, bool> isReadOnly, PartitionCall[] calls, int[] positions)
     {
         var id = 0;

@@ -5,11 +5,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.MessageQueues;
 
 /// <summary>
-/// A history of FIFO queues as one of their message groups, each under the key <c>queue.group</c>. A queue that is drained drains each of its groups, in the same span of time. Whoever receives
-/// nothing learns nothing: others may have the first message of every group.
+/// Splits a history of FIFO queues by message group, under keys of the form <c>queue.group</c>. A drain becomes one
+/// drain per group. Empty receives are dropped, since every group's head may be in flight.
 /// </summary>
-/// <param name="calls">The history.</param>
-/// <param name="observations">Takes what no order of operations can explain.</param>
+/// <param name="observations">Receives the violations found while splitting.</param>
 internal sealed class MessageGroups(CallTable calls, Observations observations)
 {
     private readonly Dictionary<(string Queue, OperationValue Message), string> _groups = [];
@@ -29,7 +28,7 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
         return table;
     }
 
-    /// <summary>Takes note of the group that a message is sent to.</summary>
+    /// <summary>Records the group to which a message is sent.</summary>
     private void Learn(in Call call)
     {
         if (call.Function is not FunctionName.Send || call.Outcome == OperationType.Fail || call.Value.Count != 2)
@@ -42,7 +41,7 @@ internal sealed class MessageGroups(CallTable calls, Observations observations)
         groups.Add(group);
     }
 
-    /// <summary>What a call does to which groups.</summary>
+    /// <summary>Returns the groups that a call affects, each with its part of the call's value.</summary>
     private IEnumerable<(string Group, OperationValue Value)> PartsOf(Call call)
     {
         var queue = call.Key ?? "";

@@ -2,11 +2,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>What a check of a history answers.</summary>
-/// <param name="Result">The verdict, with its findings.</param>
-/// <param name="Explanation">The shortest explanation that was found, where the history is wrong.</param>
+/// <summary>The result of a history check, with an optional explanation.</summary>
+/// <param name="Explanation">The shortest explanation found, if the history is invalid.</param>
 public sealed record CheckReport(CheckResult Result, Explanation? Explanation = null)
 {
-    /// <summary>The consistency model that was checked, where the history implied another than the usual one.</summary>
+    /// <summary>The consistency model that was checked, if the history implied a non-default one.</summary>
     public string? Consistency { get; init; }
 }

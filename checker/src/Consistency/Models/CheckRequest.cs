@@ -3,30 +3,36 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>What is asked of a history besides the model.</summary>
+/// <summary>The options of a history check, other than the model.</summary>
 public sealed record CheckRequest
 {
-    /// <summary>One of the model's <see cref="IHistoryModel.Consistencies"/>; null for its usual one.</summary>
+    /// <summary>
+    /// The consistency model to check, from <see cref="IHistoryModel.Consistencies"/>; null for the default.
+    /// </summary>
     public string? Consistency { get; init; }
 
-    /// <summary>Measures the time it takes.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
-    /// <summary>What each register begins as, where the model <see cref="IHistoryModel.HasInitial"/>.</summary>
+    /// <summary>
+    /// The initial value of each register. Applies only if <see cref="IHistoryModel.HasInitial"/> is true.
+    /// </summary>
     public OperationValue Initial { get; init; }
 
-    /// <summary>What else is known, or asked, where the model <see cref="IHistoryModel.HasTransactions"/>.</summary>
+    /// <summary>
+    /// Assumptions and options for transaction checks. Applies only if <see cref="IHistoryModel.HasTransactions"/> is
+    /// true.
+    /// </summary>
     public TransactionOptions Transactions { get; init; } = new();
 
-    /// <summary>Whether a wrong key is explained; that can take longer than the verdict.</summary>
+    /// <summary>Whether to explain a violation, which can take longer than finding it.</summary>
     public bool Explains { get; init; } = true;
 
-    /// <summary>Whether every key is judged, also once it is proven that one is wrong.</summary>
+    /// <summary>Whether to keep checking the other keys after one is proven invalid.</summary>
     public bool All { get; init; }
 
     /// <summary>Whether a nil that was read may stand for any value, as in Knossos' histories, and not for a missing one.</summary>
     public bool NilIsUnknown { get; init; }
 
-    /// <summary>Until when nobody set the clock of a node, in nanoseconds of the run; null where nobody says.</summary>
+    /// <summary>The time of the first clock fault, in nanoseconds of the run; null if unknown.</summary>
     public long? ClocksUntil { get; init; }
 }

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A model that somebody else wrote: what it throws is told as its failure, not as one of the suite.</summary>
+/// <summary>
+/// Wraps a user-supplied model so that its exceptions are reported as failures of that model, not of the suite.
+/// </summary>
 internal sealed class ForeignModel<TState>(IModel<TState> model) : IModel<TState>
     where TState : notnull, IEquatable<TState>
 {

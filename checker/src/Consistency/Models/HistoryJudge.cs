@@ -8,34 +8,30 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>
-/// Reads a recorded history and judges it, within limits for both together: when the time is up or the memory used up, the answer is
-/// <c>unknown</c> with that reason, whatever the model was doing; but what was proven by then stays proven.
+/// Reads and checks a recorded history under shared time and memory limits. At a limit the verdict is <c>unknown</c>,
+/// unless a violation was already proven.
 /// </summary>
-/// <param name="model">What the history is checked against.</param>
-/// <param name="limits">How long it all may take, and how much memory the process may have for it.</param>
-/// <param name="clock">Measures the time.</param>
+/// <param name="limits">The total time and the process memory allowed.</param>
 public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeProvider clock)
 {
     private const int EventsBetweenLooks = 1 << 12;
 
-    /// <summary>What a model gets on top to end by itself, before it is told to stop; and then once more, before it is left behind.</summary>
+    /// <summary>The extra time that a model gets before it is cancelled, and again before it is abandoned.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(200);
 
-    /// <param name="input">The history; is read, not closed.</param>
-    /// <param name="consistency">One of the model's; null for its usual one.</param>
-    /// <param name="cancellationToken">Ends it without an answer.</param>
+    /// <param name="input">The history, which is left open.</param>
+    /// <param name="consistency">The consistency model; null for the default.</param>
     /// <exception cref="MalformedInputException">Something in the input is not an operation.</exception>
-    /// <exception cref="MalformedHistoryException">The operations cannot be a history.</exception>
-    /// <exception cref="OperationCanceledException">The caller cancelled it.</exception>
+    /// <exception cref="MalformedHistoryException">The operations do not form a valid history.</exception>
     public Task<Judgement> JudgeAsync(HistoryInput input, string? consistency, CancellationToken cancellationToken) =>
         JudgeAsync(input, new CheckRequest { Consistency = consistency }, cancellationToken);
 
-    /// <param name="input">The history; is read, not closed.</param>
-    /// <param name="request">What is asked; its clock and the meaning of nil are those of this judge and of the input.</param>
-    /// <param name="cancellationToken">Ends it without an answer.</param>
+    /// <param name="input">The history, which is left open.</param>
+    /// <param name="request">
+    /// The options. This instance overrides their clock, and the input their meaning of nil.
+    /// </param>
     /// <exception cref="MalformedInputException">Something in the input is not an operation.</exception>
-    /// <exception cref="MalformedHistoryException">The operations cannot be a history.</exception>
-    /// <exception cref="OperationCanceledException">The caller cancelled it.</exception>
+    /// <exception cref="MalformedHistoryException">The operations do not form a valid history.</exception>
     public async Task<Judgement> JudgeAsync(HistoryInput input, CheckRequest request, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

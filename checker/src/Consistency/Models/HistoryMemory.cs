@@ -1,15 +1,15 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>How much of a memory limit a history has left.</summary>
+/// <summary>Computes the memory left for checking once a history is loaded.</summary>
 internal static class HistoryMemory
 {
-    /// <summary>An eighth stays free, for what nobody counts.</summary>
+    /// <summary>The divisor of the memory limit that gives the headroom for untracked allocations.</summary>
     private const int FreeShare = 8;
 
-    /// <param name="limit">What the process may have, in bytes.</param>
+    /// <param name="limit">The process memory limit, in bytes.</param>
     public static long LeftOf(long limit)
     {
-        // Parsing leaves garbage behind: whether much of the memory is really taken is only known after a collection.
+        // Parsing leaves garbage, so collect before trusting a high reading.
         var taken = GC.GetTotalMemory(forceFullCollection: GC.GetTotalMemory(forceFullCollection: false) > limit / 4);
         return Math.Max(0, limit - (limit / FreeShare) - taken);
     }

@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Every model a history can be checked against. A new one needs a line here and nothing else.</summary>
+/// <summary>
+/// The built-in models that a history can be checked against. Adding a model takes only an entry here.
+/// </summary>
 public static class HistoryModelCatalogue
 {
     private const string Linearizable = "linearizable";
@@ -103,6 +105,6 @@ public static class HistoryModelCatalogue
         new InvariantModel("total-queue", "enqueue v, dequeue, drain: lost, duplicated, out of order", request => new TotalQueue(inOrder: request.Consistency is not Unordered), "fifo", Unordered),
     ];
 
-    /// <summary>The model of a name, or null.</summary>
+    /// <summary>Returns the model with the given name, or null.</summary>
     public static IHistoryModel? Find(string name) => All.FirstOrDefault(model => string.Equals(model.Name, name, StringComparison.Ordinal));
 }

@@ -4,13 +4,13 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A check that can read a recorded history by itself, faster than one event after the other.</summary>
+/// <summary>A check that can load a recorded history in bulk, which is faster than adding events one by one.</summary>
 public interface IFileHistoryCheck : IHistoryCheck
 {
-    /// <summary>Takes all events of a history; instead of <see cref="IHistoryCheck.Add"/>.</summary>
-    /// <param name="input">The history; is read, not closed.</param>
-    /// <param name="progressed">Is told now and then, and in the end, how many events were taken so far; may throw to end it.</param>
+    /// <summary>Loads all events of a history, as an alternative to <see cref="IHistoryCheck.Add"/>.</summary>
+    /// <param name="input">The history, which is left open.</param>
+    /// <param name="progressed">Receives the event count periodically and at the end. May throw to abort.</param>
     /// <exception cref="MalformedInputException">Something is not an operation.</exception>
-    /// <exception cref="MalformedHistoryException">The events cannot be a history.</exception>
+    /// <exception cref="MalformedHistoryException">The events do not form a valid history.</exception>
     void ReadAll(HistoryInput input, Action<long> progressed);
 }

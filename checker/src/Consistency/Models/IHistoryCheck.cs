@@ -3,18 +3,23 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>One check of one history: takes its events in order, then decides once. Used by one thread at a time.</summary>
+/// <summary>
+/// A check of one history, which receives the events in order and then returns one verdict. Not thread-safe.
+/// </summary>
 public interface IHistoryCheck
 {
-    /// <summary>Takes the next event and keeps what it needs of it.</summary>
-    /// <exception cref="MalformedHistoryException">The events so far cannot be a history.</exception>
+    /// <summary>Adds the next event of the history.</summary>
+    /// <exception cref="MalformedHistoryException">The events so far do not form a valid history.</exception>
     void Add(Operation operation);
 
-    /// <summary>What is certain so far, for the case that <see cref="Decide"/> does not come to its end; read by another thread.</summary>
+    /// <summary>
+    /// The partial result to use if <see cref="Decide"/> does not finish, or null. Another thread reads it.
+    /// </summary>
     CheckReport? Found => null;
 
-    /// <summary>Judges what was taken.</summary>
-    /// <param name="limits">What the decision may use before it answers <c>unknown</c>, besides the memory that the history takes.</param>
-    /// <param name="cancellationToken">Ends it at once.</param>
+    /// <summary>Checks the events that were added and returns the verdict.</summary>
+    /// <param name="limits">
+    /// The limits at which the verdict becomes <c>unknown</c>, excluding the history's own memory.
+    /// </param>
     CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken);
 }

@@ -2,27 +2,31 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A question that can be asked of a recorded history by name: what the store claims to be. Stateless; each check has its own <see cref="IHistoryCheck"/>.</summary>
+/// <summary>
+/// A named specification that a recorded history can be checked against. It is stateless; each check gets its own
+/// <see cref="IHistoryCheck"/>.
+/// </summary>
 public interface IHistoryModel
 {
-    /// <summary>As users spell it: <c>cas-register</c>, <c>list-append</c>, …</summary>
+    /// <summary>The name by which users select the model, such as <c>cas-register</c> or <c>list-append</c>.</summary>
     string Name { get; }
 
-    /// <summary>The operations it knows and what it asks of them, in one line.</summary>
+    /// <summary>A one-line description of the supported operations and the checked property.</summary>
     string Summary { get; }
 
-    /// <summary>The consistency models it can be held to, the usual one first; empty where there is no choice.</summary>
+    /// <summary>The supported consistency models, default first; empty if there is no choice.</summary>
     IReadOnlyList<string> Consistencies { get; }
 
-    /// <summary>Whether it has registers that may begin as something else than missing.</summary>
+    /// <summary>Whether the model supports a configurable initial value.</summary>
     bool HasInitial => false;
 
-    /// <summary>Whether a value can be the initial one, where the model <see cref="HasInitial"/>.</summary>
+    /// <summary>
+    /// Checks whether a value is a legal initial value. Applies only if <see cref="HasInitial"/> is true.
+    /// </summary>
     bool AcceptsInitial(OperationValue initial) => true;
 
-    /// <summary>Whether it judges transactions.</summary>
+    /// <summary>Whether the model checks transactional isolation, so that the transaction options apply.</summary>
     bool HasTransactions => false;
 
-    /// <summary>Begins a check.</summary>
     IHistoryCheck Begin(CheckRequest request);
 }

@@ -7,15 +7,18 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A check of an invariant.</summary>
-/// <param name="name">What the answer is called.</param>
-/// <param name="create">Makes the invariant, which judges one history.</param>
-/// <param name="needs">What a history must tell.</param>
-/// <param name="request">How it is asked.</param>
-/// <param name="lasting">The violations that some calls show whatever else happened, of which not all that are named may be needed.</param>
+/// <summary>
+/// Runs an invariant on a history, discards violations that unsupported operations could explain, and minimizes the
+/// rest where possible.
+/// </summary>
+/// <param name="name">The checker name in the result.</param>
+/// <param name="needs">The ordering information that the history must provide.</param>
+/// <param name="lasting">
+/// The violation kinds whose proofs can be minimized, because other calls cannot explain them away.
+/// </param>
 internal sealed class InvariantCheck(string name, Func<IInvariant> create, HistoryNeeds needs, CheckRequest request, IReadOnlyCollection<string> lasting) : IFileHistoryCheck
 {
-    /// <summary>How long it is looked for what of a violation is needed to prove it.</summary>
+    /// <summary>The time limit for minimizing violations.</summary>
     private static readonly TimeSpan TimeToProve = TimeSpan.FromSeconds(1);
 
     private readonly CallTable _table = new(needs);

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Asks whether something held all the time.</summary>
+/// <summary>A history model that checks an invariant instead of searching for an order.</summary>
 internal sealed class InvariantModel(string name, string summary, Func<CheckRequest, IInvariant> create, params IReadOnlyList<string> consistencies) : IHistoryModel
 {
     public string Name => name;
@@ -12,17 +12,19 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
 
     public IReadOnlyList<string> Consistencies => consistencies;
 
-    /// <summary>What a history must tell.</summary>
+    /// <summary>The ordering information (real time, process order) that the history must provide.</summary>
     public HistoryNeeds Needs { get; init; } = HistoryNeeds.OnlyTime;
 
-    /// <summary>The violations that some calls show whatever else happened, of which not all that are named may be needed.</summary>
+    /// <summary>
+    /// The violation kinds whose proofs can be minimized, because other calls cannot explain them away.
+    /// </summary>
     public IReadOnlyCollection<string> Lasting { get; init; } = [];
 
     public bool HasInitial { get; init; }
 
     public bool AcceptsInitial(OperationValue initial) => initial.IsNumber;
 
-    /// <summary>Whether a history without any value cannot be judged.</summary>
+    /// <summary>Whether to reject a history in which no operation has a value.</summary>
     public bool NeedsValues { get; init; } = true;
 
     public IHistoryCheck Begin(CheckRequest request) =>

@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>How far a judgement has come, for the one who waits for it. Written by one thread, read by another.</summary>
+/// <summary>
+/// The progress of reading and checking a history. The worker thread writes it, and the waiting thread reads it.
+/// </summary>
 internal sealed class JudgeProgress(TimeProvider clock)
 {
     private readonly long _started = clock.GetTimestamp();
@@ -8,7 +10,7 @@ internal sealed class JudgeProgress(TimeProvider clock)
     private long _parsed;
     private IHistoryCheck? _check;
 
-    /// <summary>The check, from when it began.</summary>
+    /// <summary>The running check; null until it has started.</summary>
     public IHistoryCheck? Check
     {
         get => Volatile.Read(ref _check);

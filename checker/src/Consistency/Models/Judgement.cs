@@ -1,8 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>The judgement of a recorded history, with what it took.</summary>
-/// <param name="Report">The answer.</param>
-/// <param name="Events">How many events of clients were read.</param>
-/// <param name="ParseTime">How long reading and gathering took.</param>
-/// <param name="CheckTime">How long the decision took.</param>
+/// <summary>The result of checking a recorded history, with its event count and timings.</summary>
+/// <param name="Events">The number of client events read.</param>
 public sealed record Judgement(CheckReport Report, long Events, TimeSpan ParseTime, TimeSpan CheckTime);

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories.Parsing;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A check of linearizability.</summary>
+/// <summary>Collects a history's calls and runs the linearizability checker on them.</summary>
 internal sealed class LinearizableHistoryCheck(
     LinearizableModel model, CheckRequest request, IReadOnlyList<(string Alias, string Name)> aliases) : IFileHistoryCheck
 {

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Asks whether each key of a history is linearizable; for single objects strict serializability is the same.</summary>
+/// <summary>
+/// A history model that checks each key for linearizability, which for single objects equals strict serializability.
+/// </summary>
 internal sealed class LinearizableHistoryModel(string name, string summary, Func<CheckRequest, LinearizableModel> create) : IHistoryModel
 {
     public string Name => name;
@@ -15,7 +17,7 @@ internal sealed class LinearizableHistoryModel(string name, string summary, Func
     /// <summary>Whether the state is a whole number.</summary>
     public bool IsNumeric { get; init; }
 
-    /// <summary>Other names of its operations, each with the name that it stands for.</summary>
+    /// <summary>Alternative operation names, each with its canonical name.</summary>
     public IReadOnlyList<(string Alias, string Name)> Aliases { get; init; } = [];
 
     public bool AcceptsInitial(OperationValue initial) => !IsNumeric || initial.IsNumber;

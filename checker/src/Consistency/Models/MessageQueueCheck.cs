@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Asks whether each message group of each queue behaved: its messages come in order, again and again until they are deleted, and then never more; and none is lost.</summary>
+/// <summary>
+/// Checks that each FIFO message group delivers its messages in order, loses none, and never redelivers a deleted one.
+/// </summary>
 internal sealed class MessageQueueCheck(CheckRequest request) : IFileHistoryCheck
 {
     private readonly CallTable _calls = new();

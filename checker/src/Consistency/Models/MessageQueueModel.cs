@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>FIFO queues as SQS has them.</summary>
+/// <summary>The history model for SQS FIFO queues.</summary>
 internal sealed class MessageQueueModel : IHistoryModel
 {
     public const string ModelName = "message-queue";

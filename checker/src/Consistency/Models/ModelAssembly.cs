@@ -7,14 +7,14 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>
-/// Finds the models in an assembly of the user's: public classes with a constructor without parameters that are an <see cref="IModel{TState}"/>,
-/// which is asked for linearizability, or a whole <see cref="IHistoryModel"/>.
+/// Loads custom models from a user's assembly: public classes with a parameterless constructor that implement
+/// <see cref="IModel{TState}"/> (checked for linearizability) or <see cref="IHistoryModel"/>.
 /// </summary>
 public static class ModelAssembly
 {
     private static readonly MethodInfo Wrapper = typeof(ModelAssembly).GetMethod(nameof(Wrap), BindingFlags.Static | BindingFlags.NonPublic)!;
 
-    /// <exception cref="MalformedInputException">The file is no such assembly, or has no model.</exception>
+    /// <exception cref="MalformedInputException">The file cannot be loaded or contains no model.</exception>
     public static IReadOnlyList<IHistoryModel> Load(string path)
     {
         if (!File.Exists(path))
@@ -39,7 +39,7 @@ public static class ModelAssembly
         }
     }
 
-    /// <summary>What it needs besides the suite lies beside it.</summary>
+    /// <summary>Loads the assembly in its own context, resolving its private dependencies from its folder.</summary>
     private static Assembly Open(string path)
     {
         var dependencies = new AssemblyDependencyResolver(path);

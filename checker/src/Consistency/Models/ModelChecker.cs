@@ -6,17 +6,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Asks a model of histories about a run, as <c>check</c> does about a file: both give the same answer.</summary>
-/// <param name="name">What the answer is called in the verdict.</param>
+/// <summary>
+/// Checks a test run against a history model, with the same result that <c>check</c> gives for its history file.
+/// </summary>
+/// <param name="name">The checker name in the result.</param>
 /// <param name="model">One of the names in <see cref="HistoryModelCatalogue"/>.</param>
-/// <param name="consistency">One of the model's; null for its usual one.</param>
+/// <param name="consistency">The consistency model; null for the default.</param>
 public sealed class ModelChecker(string name, string model, string? consistency = null) : IChecker
 {
     private readonly IHistoryModel _model = HistoryModelCatalogue.Find(model) ?? throw new ArgumentException($"there is no model {model}", nameof(model));
 
     public string Name => name;
 
-    /// <summary>What each key or account begins as, where the model <see cref="IHistoryModel.HasInitial"/>.</summary>
+    /// <summary>
+    /// The initial value of each key or account. Applies only if <see cref="IHistoryModel.HasInitial"/> is true.
+    /// </summary>
     public OperationValue Initial { get; init; }
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Checks a history against Redis.</summary>
+/// <summary>Checks a history's replies against a model of Redis.</summary>
 internal sealed class RedisCheck(CheckRequest request)
     : SpecificationCheck<Keyspace>(RedisHistory.ModelName, "Redis", Keyspace.Empty, request)
 {
@@ -33,8 +33,8 @@ internal sealed class RedisCheck(CheckRequest request)
     }
 
     /// <summary>
-    /// Shows a call to the search, such as <c>GET [k -> v]</c>. Where keys may expire, equal calls at different times
-    /// are not interchangeable, so each gets a value of its own.
+    /// Converts a call for the linearizability search, with a display value such as <c>GET [k -> v]</c>. If keys can
+    /// expire, the value is made unique, because equal calls at different times are not interchangeable.
     /// </summary>
     private static SharedCall<Keyspace> Share(RedisCall call, string group, bool isTimed)
     {
@@ -54,7 +54,10 @@ internal sealed class RedisCheck(CheckRequest request)
             .Concat(call.Call.IsOk ? [step.Reply] : []);
     }
 
-    /// <summary>Reports what is outside the model. Only a sequential check can go on past an unknown command.</summary>
+    /// <summary>
+    /// Reports unsupported operations, and returns whether the group can still be checked. Only a sequential check can
+    /// continue past an unknown command.
+    /// </summary>
     private bool CanCheck(string group, List<RedisCall> calls, bool isSequential)
     {
         var canCheck = true;

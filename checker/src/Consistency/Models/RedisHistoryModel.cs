@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Redis commands on keys of any type; see <see cref="RedisHistory"/>.</summary>
+/// <summary>The history model for Redis commands on keys of any type; see <see cref="RedisHistory"/>.</summary>
 internal sealed class RedisHistoryModel : IHistoryModel
 {
     public string Name => RedisHistory.ModelName;

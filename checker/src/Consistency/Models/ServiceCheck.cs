@@ -47,7 +47,10 @@ internal sealed class ServiceCheck(
     public static bool IsOutsideModel(Exception e) => e is NotSupportedException or JsonException or FormatException
         or InvalidOperationException or OverflowException or ArgumentException;
 
-    /// <summary>Each value ends with a number of its own, so that the search takes no two calls for equal.</summary>
+    /// <summary>
+    /// Converts a call for the linearizability search. Its value gets a unique suffix, so that no two calls count as
+    /// interchangeable.
+    /// </summary>
     private SharedCall<Rows> Share(ServiceCall call, string? group)
     {
         var value = OperationValue.Of(
@@ -65,8 +68,8 @@ internal sealed class ServiceCheck(
     }
 
     /// <summary>
-    /// The steps of a group. A request outside the model is reported. If it may have changed anything, a sequential
-    /// group is checked up to it, and the result for any other is null.
+    /// Parses a group's calls into steps, and reports unsupported requests. If such a request may have written, returns
+    /// the steps before it for a sequential group, and null otherwise.
     /// </summary>
     private List<ServiceCall>? Parse(string? group, List<Call> calls, bool isSequential)
     {

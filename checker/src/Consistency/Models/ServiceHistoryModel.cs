@@ -2,9 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Services;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Requests to an AWS service; see <see cref="ServiceHistory"/>.</summary>
-/// <param name="name">The name of the model.</param>
-/// <param name="service">What the service is called.</param>
+/// <summary>The history model for requests to an AWS service; see <see cref="ServiceHistory"/>.</summary>
 /// <param name="specify">Makes the specification for the requests of one group of keys.</param>
 internal sealed class ServiceHistoryModel(
     string name, string service, Func<IReadOnlyList<ServiceExchange>, IServiceSpecification> specify) : IHistoryModel

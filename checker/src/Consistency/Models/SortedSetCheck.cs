@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
 /// <summary>
-/// Asks whether sorted sets behaved: each answer is in order of score and then of member, holds nobody whom nobody added and everybody who was certainly in its range,
-/// and every score is explained by one order of the operations on its member.
+/// Checks sorted sets: each read must be ordered by score and member, contain only added members and omit none in its
+/// range, and each member's scores must be linearizable.
 /// </summary>
 internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
 {
@@ -35,7 +35,10 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
         return new CheckReport(result, result.Explanation);
     }
 
-    /// <summary>The events of the other sets. A completion need not repeat the key of its invocation.</summary>
+    /// <summary>
+    /// Returns the events of the sets that no unsupported operation touched. Completions are matched by process, since
+    /// they may lack the key.
+    /// </summary>
     private List<Operation> Unaffected(UnknownCalls unknown)
     {
         var open = new HashSet<int>();

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>Sorted sets as Redis has them, with whole numbers for scores.</summary>
+/// <summary>The history model for Redis sorted sets with integer scores.</summary>
 internal sealed class SortedSetModel : IHistoryModel
 {
     public const string ModelName = "sorted-set";

@@ -15,10 +15,8 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// reply may be a stale read or a lost write, even if no other operation overlaps it. In both, a reply that a
 /// <see cref="Deviation"/> explains exactly is reported under that name, and checking goes on.
 /// </summary>
-/// <param name="name">The name of the model.</param>
-/// <param name="store">What the store is called, such as Redis.</param>
-/// <param name="empty">The contents at the start.</param>
-/// <param name="request">How it is asked.</param>
+/// <param name="store">The store's display name, such as Redis.</param>
+/// <param name="empty">The initial contents.</param>
 internal abstract class SpecificationCheck<T>(string name, string store, T empty, CheckRequest request)
     : IFileHistoryCheck
     where T : IEquatable<T>
@@ -86,7 +84,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
     private LinearizabilityChecker CreateChecker(SpecificationModel<T> model, SearchBudget budget) =>
         new(LinearizableModel.Of(model), budget.ShortenTo(TimeSpan.MaxValue).Limits, request.Clock);
 
-    /// <summary>Checks the groups that are not linearizable again, as if the deviations were the rule.</summary>
+    /// <summary>Rechecks the non-linearizable groups with the known deviations allowed.</summary>
     private CheckResult CheckWithDeviations(CheckResult strict, SearchBudget budget)
     {
         Found = Report(strict);
@@ -105,7 +103,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
         if (unexplained.Count == 0)
             return strict with { Verdict = undecided.IsEmpty ? Verdict.Valid : Verdict.Unknown, Findings = undecided };
 
-        // The first proof may blame a deviation. It stays only where the time does not suffice for a better one.
+        // The strict proof may rest on a deviation, so keep it only if there is no time for a better one.
         var model = new SpecificationModel<T>(empty, unexplained.SelectMany(proof => groups[proof.Key]), _ => true);
         var checker = CreateChecker(model, budget);
         var again = request.Explains

@@ -10,7 +10,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A check of transactions, which can also read its file by itself, several times faster.</summary>
+/// <summary>
+/// Collects a transactional history, optionally with a faster bulk reader, and runs the isolation checker on it.
+/// </summary>
 internal sealed class TransactionHistoryCheck : IFileHistoryCheck
 {
     private const string NoReads = "no-reads";
@@ -40,7 +42,9 @@ internal sealed class TransactionHistoryCheck : IFileHistoryCheck
         return new CheckReport(report.Result, report.Explanation);
     }
 
-    /// <summary>The keys share the time limit. Only the first invalid key is explained.</summary>
+    /// <summary>
+    /// Checks each independent key under one shared time limit. Only the first invalid key is explained.
+    /// </summary>
     private CheckReport DecideEachKey(SearchLimits limits, CancellationToken cancellationToken)
     {
         var started = _request.Clock.GetTimestamp();
@@ -66,7 +70,9 @@ internal sealed class TransactionHistoryCheck : IFileHistoryCheck
         return result with { Findings = [.. result.Findings.Select(one => one with { Message = prefix + one.Message })] };
     }
 
-    /// <summary>A key that was never read leaves the verdict open only if no key was read.</summary>
+    /// <summary>
+    /// Combines the per-key results. Keys without reads make the verdict unknown only if no key was read.
+    /// </summary>
     private static CheckResult Merge(List<CheckResult> results)
     {
         var looked = results.SelectMany(result => result.Looked)

@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Models;
 
-/// <summary>A model of transactions by its name.</summary>
+/// <summary>Exposes a list-append or read-write register transaction model as a named history model.</summary>
 internal sealed class TransactionHistoryModel(TransactionModel model, string summary) : IHistoryModel
 {
     public string Name { get; init; } = model.Name();
 
-    /// <summary>The consistency model it is held to if nothing else is said.</summary>
+    /// <summary>The default consistency model.</summary>
     public string Usual { get; init; } = TransactionChecker.UsualConsistency;
 
     public string Summary => summary;

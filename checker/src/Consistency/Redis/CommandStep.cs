@@ -7,9 +7,11 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
-/// <summary>A command in its place in an operation, with all that expiry and deviations may make of it.</summary>
-/// <param name="call">The operation.</param>
-/// <param name="position">Which of its commands.</param>
+/// <summary>
+/// One Redis command of an operation, as a specification step whose possible outcomes allow for key expiry and known
+/// deviations.
+/// </summary>
+/// <param name="position">The command's index in the operation.</param>
 internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep<Keyspace>
 {
     /// <summary>The label of an entry that the running operation has found expired.</summary>
@@ -17,10 +19,16 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
 
     private const string Original = "original";
 
-    /// <summary>Deviations multiply with the keys, so those of a command on more keys get general names.</summary>
+    /// <summary>
+    /// Limits on the keys and outcomes for which deviations are enumerated, since combinations grow exponentially.
+    /// Beyond them, differences get generic names.
+    /// </summary>
     private const int MaxKeys = 4, MaxEnds = 64;
 
-    /// <summary>On shared keys, an emptied collection that still exists is not reported.</summary>
+    /// <summary>
+    /// Whether the command's keys are used concurrently. If so, an emptied collection that still exists is not
+    /// reported.
+    /// </summary>
     public bool IsShared { get; init; }
 
     public RedisCommand Command { get; } = call.Steps[position].Command;
@@ -38,7 +46,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
         .Where(outcome => outcome.Deviations.All(admits))
         .Select(outcome => (outcome.Keyspace, outcome.Deviations));
 
-    /// <summary>How it ends in Redis, if no key has expired that need not have.</summary>
+    /// <summary>Returns the outcome in real Redis, assuming that keys expire as late as possible.</summary>
     public Outcome Expect(Keyspace contents) => FindOutcomes(contents).First();
 
     public Mismatch Describe(Keyspace contents)
@@ -61,7 +69,10 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
             ? outcome with { Keyspace = outcome.Keyspace.With(emptied.Key, emptied.Entry) }
             : outcome;
 
-    /// <summary>Lua has doubles. On x86, one that is rounded beyond the largest integer becomes the smallest.</summary>
+    /// <summary>
+    /// Checks whether a script's reply is the expected integer rounded to a Lua double. On x86, overflow yields the
+    /// minimum integer.
+    /// </summary>
     private bool IsRoundedByLua(RedisReply expected) =>
         call.Call.Function == RedisHistory.Script && (double?)expected.Value.Integer is { } rounded
         && (Reply.Integer == long.CreateSaturating(rounded)
@@ -109,7 +120,10 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
             yield return MarkEmptied(outcome);
     }
 
-    /// <summary>Time stands still in a transaction, so only its first use of a key can find it expired.</summary>
+    /// <summary>
+    /// Runs the command on each possible state of a key: live, expired or emptied. Time is frozen in a transaction, so
+    /// only a key's first use can find it expired.
+    /// </summary>
     private IEnumerable<Outcome> RunOnViews(Keyspace before, string key, Func<Keyspace, IEnumerable<Outcome>> run)
     {
         var entry = before[key]!;
@@ -133,8 +147,8 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     }
 
     /// <summary>
-    /// Resolves what was set aside. Seeing a key as expired does not delete it: a node whose clock is a little behind
-    /// may still serve it.
+    /// Ends an operation by resolving its temporary entries into the possible final keyspaces. Expired keys are kept,
+    /// since a node with a lagging clock may still serve them.
     /// </summary>
     private List<Outcome> Commit(Outcome outcome)
     {

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 /// Compares the replies that one process got, on keys of its own, with those of Redis. After a difference that no
 /// deviation explains, or a command outside the model, its keys are not compared until they are deleted or overwritten.
 /// </summary>
-/// <param name="group">The name of the keys.</param>
+/// <param name="group">The key group's name, for findings.</param>
 internal sealed class CompatibilityCheck(string group)
 {
     private const int ShownWrites = 5;
@@ -19,10 +19,9 @@ internal sealed class CompatibilityCheck(string group)
     private readonly Suspects _suspects = new();
     private readonly SequentialRun<Keyspace> _run = new(Keyspace.Empty, RedisHistory.Incompatible, group);
 
-    /// <summary>Every difference, in order.</summary>
+    /// <summary>The differences from Redis found so far, in order.</summary>
     public List<Finding> Findings => _run.Findings;
 
-    /// <summary>How many replies were compared.</summary>
     public long Compared { get; private set; }
 
     /// <param name="call">The next operation that completed.</param>

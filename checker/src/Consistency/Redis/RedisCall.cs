@@ -6,13 +6,12 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
-/// <summary>An operation of a history, parsed.</summary>
-/// <param name="Call">The operation.</param>
+/// <summary>A history operation parsed into Redis commands and their replies.</summary>
 /// <param name="Steps">Its commands, without those that the node does not support; default if it is malformed.</param>
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
 internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, TimeRange Time)
 {
-    /// <summary>What reverse scans may skip among the keys of its group.</summary>
+    /// <summary>The model of elastickv's reverse-scan deviation for this call's key group.</summary>
     public ReverseScans? Scans { get; init; }
 
     public bool IsMalformed => Steps.IsDefault;
@@ -23,14 +22,13 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
 
     public bool IsReadOnly => !IsMalformed && Commands.All(command => command.IsReadOnly);
 
-    /// <summary>Whether it says or may change anything.</summary>
+    /// <summary>Whether the call must be checked, because it returned a result or may have changed data.</summary>
     public bool Matters =>
         Call.Outcome != OperationType.Fail && (IsMalformed || (!Steps.IsEmpty && (Call.IsOk || !IsReadOnly)));
 
     /// <summary>Whether Redis refuses the whole transaction while queueing it.</summary>
     public bool IsAborted => Call.Function == RedisHistory.Multi && Commands.Any(command => command.HasWrongArity);
 
-    /// <param name="call">The operation.</param>
     /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
     public static RedisCall Parse(Call call, long? clocksUntil) =>
         new(call, ParseSteps(call), TimeRange.During(call, clocksUntil));
@@ -57,7 +55,7 @@ internal sealed record RedisCall(Call Call, ImmutableArray<RedisStep> Steps, Tim
         ];
     }
 
-    /// <summary>EDN histories may spell words as keywords or symbols.</summary>
+    /// <summary>Converts EDN keywords and symbols to strings, recursively.</summary>
     private static OperationValue WithTexts(OperationValue value) => value switch
     {
         { Items: { } items } => OperationValue.Of([.. items.Select(WithTexts)]),

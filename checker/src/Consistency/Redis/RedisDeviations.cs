@@ -40,17 +40,14 @@ internal static class RedisDeviations
 
     private static readonly Deviation CounterWraps = new("INCR in a script wraps around", "INCR wraps around.");
 
-    /// <summary>Whether a name of the general form is that of a deviation, and so cannot name anything else.</summary>
+    /// <summary>Checks whether a generated mismatch name collides with the name of a known deviation.</summary>
     public static bool IsReserved(string variant) => variant == OldValueHidden.Variant || variant == FieldWraps.Variant;
 
     public static Deviation EmptiedRemains(string type) =>
         new($"an emptied {type} is not deleted", $"A {type} still exists after its last element was removed.");
 
-    /// <summary>How else a command may end; null if no deviation applies.</summary>
-    /// <param name="call">Its operation.</param>
-    /// <param name="command">The command.</param>
-    /// <param name="before">The contents that it sees.</param>
-    /// <param name="right">How it ends in Redis.</param>
+    /// <summary>Returns the command's outcome under a known elastickv deviation, or null if none applies.</summary>
+    /// <param name="right">The outcome in real Redis.</param>
     public static Outcome? Find(RedisCall call, RedisCommand command, Keyspace before, Outcome right)
     {
         var (keys, isScript) = (command.Keys, call.Call.Function == RedisHistory.Script);
@@ -91,7 +88,10 @@ internal static class RedisDeviations
     private static Outcome Run(Keyspace before, TimeRange now, params string[] words) =>
         new RedisCommand([.. words]).Execute(before, now);
 
-    /// <summary>The least length that the store may have on record. Rewriting a collection corrects it.</summary>
+    /// <summary>
+    /// Returns the smallest length that elastickv may have recorded for a miscounted collection. Rewriting the
+    /// collection corrects it.
+    /// </summary>
     private static long StoredLength(RedisEntry entry) =>
         Math.Max(0, (entry.Items.Count / (entry.Type == RedisEntry.Hash ? 2 : 1)) - entry.Miscount);
 

@@ -7,7 +7,10 @@ internal sealed class RedisGroups
 
     private readonly Dictionary<string, string> _parents = new(StringComparer.Ordinal);
 
-    /// <summary>The key of an operation, if it has one, counts as one of the keys that it names.</summary>
+    /// <summary>
+    /// Groups calls that are connected through shared keys, counting the operation's own key. A call that can reach
+    /// every key merges all groups.
+    /// </summary>
     public static IEnumerable<IGrouping<string, RedisCall>> Split(List<RedisCall> calls)
     {
         if (calls.Exists(ReachesAllKeys))

@@ -13,17 +13,17 @@ public static class RedisHistory
     public const string ModelName = "redis";
 
     /// <summary>
-    /// The function of one command. One that changes nothing may use <see cref="FunctionName.Read"/>.
+    /// The operation name for a single command. A read-only command may use <see cref="FunctionName.Read"/> instead.
     /// </summary>
     public const string Command = "command";
 
-    /// <summary>The function of the commands between MULTI and EXEC.</summary>
+    /// <summary>The operation name for a MULTI/EXEC transaction.</summary>
     public const string Multi = "multi";
 
-    /// <summary>The function of the commands that one script calls with <c>redis.pcall</c>.</summary>
+    /// <summary>The operation name for the commands that one script runs with <c>redis.pcall</c>.</summary>
     public const string Script = "script";
 
-    /// <summary>The function of commands that are sent one by one, on keys that no other process uses.</summary>
+    /// <summary>The operation name for commands sent one by one, on keys that no other process uses.</summary>
     public const string Sequence = "sequence";
 
     /// <summary>The kind of finding for a reply that differs from Redis's without any concurrency.</summary>

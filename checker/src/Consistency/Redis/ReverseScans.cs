@@ -5,16 +5,18 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// <see cref="RedisDeviations.LongerNameSkipped"/>. After the row of a score and a name, even a deleted one, a reverse
-/// scan of elastickv skips the rows of that score whose names begin with that name.
+/// Models <see cref="RedisDeviations.LongerNameSkipped"/>: after a member's row, even a deleted one, elastickv's
+/// reverse scan skips members with the same score whose names have that name as a prefix.
 /// </summary>
-/// <param name="group">All commands on the keys, which tell what rows there may once have been.</param>
+/// <param name="group">All commands on the key group, used to infer which rows may have existed.</param>
 internal sealed class ReverseScans(IEnumerable<RedisCommand> group)
 {
-    /// <summary>The members that were ever sent, with their scores. After an increment, a score can be any.</summary>
+    /// <summary>
+    /// Every member and score that a command tried to add. A null score, from an increment, matches any.
+    /// </summary>
     private HashSet<(string Name, double? Score)> Sent => field ??= [.. group.SelectMany(FindMembers)];
 
-    /// <summary>How else a command that got this reply may end.</summary>
+    /// <summary>Returns the alternative outcomes of a ZREVRANGEBYSCORE in which members are skipped.</summary>
     public IEnumerable<Outcome> FindOutcomes(RedisCommand command, OperationValue reply, Keyspace view, TimeRange now)
     {
         if (command is not { Name: "ZREVRANGEBYSCORE", Keys: [var key] }

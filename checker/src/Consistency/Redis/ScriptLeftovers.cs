@@ -4,13 +4,11 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// <see cref="RedisDeviations.OldDeadlineReturns"/> and <see cref="RedisDeviations.OldMembersReturn"/>. A script of
-/// elastickv loads a key's deadline and members only when it needs them, and then from the store as it was before the
-/// script. So a key that the script has created can get those of its predecessor.
+/// Models <see cref="RedisDeviations.OldDeadlineReturns"/> and <see cref="RedisDeviations.OldMembersReturn"/>. An
+/// elastickv script loads a key's deadline and members lazily from the pre-script state, so a recreated key can inherit
+/// its predecessor's.
 /// </summary>
-/// <param name="command">A command of a script.</param>
-/// <param name="earlier">The commands before it.</param>
-/// <param name="call">The script.</param>
+/// <param name="earlier">The script's preceding commands.</param>
 internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCommand> earlier, RedisCall call)
 {
     /// <summary>The label of a sorted set as it was stored before the script.</summary>
@@ -18,14 +16,19 @@ internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCom
 
     private const string Deadline = "deadline";
 
-    /// <summary>The entry that the script stores for a key whose old deadline it has loaded; null for others.</summary>
+    /// <summary>
+    /// Returns a recreated key's entry with the expired deadline that the script inherited, or null if it inherited
+    /// none.
+    /// </summary>
     public static RedisEntry? FindExpired(Keyspace after, string key, RedisCall script) =>
         after.GetAside(Deadline, key) is { } old && after[key] is { Expiry: null } entry
         && !ResetsDeadline(script.Commands, key)
             ? entry with { Expiry = old.Expiry }
             : null;
 
-    /// <summary>How else the command may end.</summary>
+    /// <summary>
+    /// Returns the command's alternative outcomes if a recreated key inherits its old deadline or members.
+    /// </summary>
     public IEnumerable<Outcome> FindOutcomes(Keyspace view)
     {
         var keys = command.Keys.Distinct(StringComparer.Ordinal).ToList();
@@ -38,7 +41,10 @@ internal sealed class ScriptLeftovers(RedisCommand command, IEnumerable<RedisCom
     private static bool ResetsDeadline(IEnumerable<RedisCommand> commands, string key) =>
         commands.Any(one => one.Name is "SET" or "SETEX" && one.Keys.Contains(key));
 
-    /// <summary>A command of the key's own type uses the script's working copy, and does not look it up.</summary>
+    /// <summary>
+    /// Checks whether the command would load the expired deadline of a recreated key. Commands of the key's own type,
+    /// except SETNX, use the script's working copy instead.
+    /// </summary>
     private bool HasOldDeadline(Keyspace view, string key) =>
         view.GetAside(CommandStep.Expired, key) is not null
         && view[key] is { Expiry: null } entry

@@ -4,30 +4,32 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis;
 
 /// <summary>
-/// <see cref="RedisDeviations.TypeCheckedOnce"/>. A script of elastickv keeps a working copy of a key for each type
-/// that it has used it as, and checks the type only when it makes that copy. So a key can have values of several types
-/// until the script ends. Here one of them is the key's entry, and the others are set aside under their types.
+/// Models <see cref="RedisDeviations.TypeCheckedOnce"/>. An elastickv script keeps one working copy per key and type,
+/// and checks the type only when creating it, so a key can hold several types until the script ends. The model stores
+/// the extra values as temporary entries labelled by type.
 /// </summary>
-/// <param name="command">A command of a script.</param>
-/// <param name="earlier">The commands before it.</param>
+/// <param name="earlier">The script's preceding commands.</param>
 internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand> earlier)
 {
     private const string Replaced = "replaced";
 
-    /// <summary>A key with several values has the first of their types.</summary>
+    /// <summary>The priority order that determines the visible type of a key with values of several types.</summary>
     private static readonly List<string> Precedence =
         [RedisEntry.Text, RedisEntry.List, RedisEntry.Hash, RedisEntry.Set, RedisEntry.SortedSet, RedisEntry.Stream];
 
     /// <summary>
-    /// The older value that a key may have again after the script. Additions to a list, sorted set or stream are stored
-    /// without deleting it.
+    /// Returns a key's replaced value if it may reappear after the script, or null. Additions to a list, sorted set or
+    /// stream do not delete it.
     /// </summary>
     public static RedisEntry? FindSurvivor(Keyspace keyspace, string key) =>
         keyspace[key]?.Type is RedisEntry.List or RedisEntry.SortedSet or RedisEntry.Stream
             ? keyspace.GetAside(Replaced, key)
             : null;
 
-    /// <summary>The outcomes of <paramref name="run"/>, and then those without a check of the key's type.</summary>
+    /// <summary>
+    /// Returns the normal outcomes of <paramref name="run"/>, followed by those in which the key's type check is
+    /// skipped.
+    /// </summary>
     public IEnumerable<Outcome> Run(Keyspace before, string key, Func<Keyspace, IEnumerable<Outcome>> run)
     {
         var outcomes = run(before).ToList();
@@ -63,7 +65,10 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
         }
     }
 
-    /// <summary>Emptying a value uncovers the next one. Deleting or overwriting the key drops them all.</summary>
+    /// <summary>
+    /// Updates a key's hidden values of other types after a command: emptying exposes the next one, and deleting or
+    /// overwriting drops them all.
+    /// </summary>
     private Keyspace Settle(Outcome outcome, string key)
     {
         var after = outcome.Keyspace;

@@ -19,7 +19,10 @@ internal sealed class Suspects
         return (RedisDeviations.IsReserved(rule) ? $"{rule} in another case" : rule, null);
     }
 
-    /// <summary>Takes note of a command whose reply was right, and of the keys that it reached.</summary>
+    /// <summary>
+    /// Records a command with a correct reply. A write becomes the suspect for its keys, and a full read clears the
+    /// suspect.
+    /// </summary>
     public void Record(RedisCommand command, IEnumerable<string> keys, long operation)
     {
         foreach (var key in keys)

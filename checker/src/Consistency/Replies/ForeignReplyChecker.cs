@@ -14,7 +14,9 @@ public sealed class ForeignReplyChecker : IChecker
 {
     internal const string Kind = "foreign-reply";
 
-    /// <summary>Each suspect costs a pass over the history, and a few prove the bug.</summary>
+    /// <summary>
+    /// The maximum number of suspicious replies examined per category, since each can cost a pass over the history.
+    /// </summary>
     private const int MaxSuspects = 20;
 
     public string Name => "replies";
@@ -57,7 +59,7 @@ public sealed class ForeignReplyChecker : IChecker
         return exchanges;
     }
 
-    /// <summary>The keys that the request does not name, and whose values the reply holds.</summary>
+    /// <summary>Returns the keys whose values appear in the reply although the request did not access them.</summary>
     private static IEnumerable<string> FindForeignKeys(Exchange exchange, Dictionary<string, string> owners)
     {
         if (exchange.Completion.Type != OperationType.Ok)
@@ -69,7 +71,10 @@ public sealed class ForeignReplyChecker : IChecker
             .Select(text => owners[text]);
     }
 
-    /// <summary>Without a request that the reply fits, the value may as well be stored under the wrong key.</summary>
+    /// <summary>
+    /// Returns a finding if a request for the other key was in flight. Otherwise returns null, since the value may
+    /// simply be stored under the wrong key.
+    /// </summary>
     private static Finding? Attribute(Exchange suspect, string key, List<Exchange> exchanges)
     {
         var other = exchanges.FindLast(one =>
@@ -94,12 +99,12 @@ public sealed class ForeignReplyChecker : IChecker
     private static IEnumerable<string> Texts(OperationValue value) =>
         value.Text is { } text ? text.Split('"') : (value.Items ?? []).SelectMany(Texts);
 
-    /// <summary>What follows a dot names a part of a key, such as a field.</summary>
+    /// <summary>Strips a key's dotted suffix, which names a part such as a field.</summary>
     private static string RootOf(string key) => key.Split('.')[0];
 
     private sealed record Exchange(Operation Invocation, Operation Completion)
     {
-        /// <summary>Its key, or those of the steps of a transaction.</summary>
+        /// <summary>The operation's key, or the keys of its steps if it is a transaction.</summary>
         public IEnumerable<string> Keys => Invocation.Key is { } key
             ? [RootOf(key)]
             : (Invocation.Value.Items ?? []).Where(step => step.Count > 1).Select(step => RootOf($"{step[1]}"));

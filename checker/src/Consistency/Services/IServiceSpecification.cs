@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
-/// <summary>What the requests of a service do. An instance serves one group of keys, on one thread at a time.</summary>
+/// <summary>
+/// The sequential specification of an AWS service. An instance serves one key group and is not thread-safe.
+/// </summary>
 internal interface IServiceSpecification
 {
     /// <summary>The atomic steps of a request: one, or one for each entry of a batch.</summary>

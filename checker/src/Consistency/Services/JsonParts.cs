@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
 /// <summary>
-/// Reads the parts of a request. A part that is missing or of another type puts it outside the model.
+/// Typed accessors for request JSON. They throw on a missing or mistyped part, which marks the request as unsupported.
 /// </summary>
 internal static class JsonParts
 {

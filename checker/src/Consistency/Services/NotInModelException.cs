@@ -1,5 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
 /// <summary>A request has a parameter or value that the model does not implement.</summary>
-/// <param name="what">Its name, to follow "with".</param>
+/// <param name="what">A description that completes the phrase "(operation) with".</param>
 internal sealed class NotInModelException(string what) : NotSupportedException(what);

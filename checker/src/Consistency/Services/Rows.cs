@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
-/// <summary>What a service stores, as values by name. Immutable, and compared by value.</summary>
+/// <summary>The modelled state of a service: an immutable map from row names to values, compared by value.</summary>
 internal sealed class Rows : IEquatable<Rows>
 {
     private readonly ImmutableSortedDictionary<string, OperationValue> _rows;
@@ -14,14 +14,14 @@ internal sealed class Rows : IEquatable<Rows>
     public static Rows Empty { get; } =
         new(ImmutableSortedDictionary.Create<string, OperationValue>(StringComparer.Ordinal));
 
-    /// <summary>Nil if there is no such row.</summary>
+    /// <summary>Gets a row's value, or nil if it does not exist.</summary>
     public OperationValue this[string name] => _rows.GetValueOrDefault(name);
 
     /// <summary>Replaces a row; nil deletes it.</summary>
     public Rows With(string name, OperationValue value) =>
         new(value.IsNil ? _rows.Remove(name) : _rows.SetItem(name, value));
 
-    /// <summary>The rows whose names begin alike, in ordinal order.</summary>
+    /// <summary>Returns the rows whose names start with the prefix, in ordinal order.</summary>
     public IEnumerable<KeyValuePair<string, OperationValue>> Under(string prefix) =>
         _rows.Where(row => row.Key.StartsWith(prefix, StringComparison.Ordinal));
 

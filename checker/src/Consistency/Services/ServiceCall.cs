@@ -6,12 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
-/// <summary>A step with the operation and the request that it is part of.</summary>
-/// <param name="Call">The operation.</param>
-/// <param name="Exchange">The request and its reply.</param>
-/// <param name="Step">The step.</param>
+/// <summary>One atomic step of a service request, with its history operation, reply and timing.</summary>
 /// <param name="Time">What the server's clock may have shown while it ran.</param>
-/// <param name="Service">What the service is called.</param>
 internal sealed record ServiceCall(
     Call Call, ServiceExchange Exchange, ServiceStep Step, TimeRange Time, string Service)
     : ISpecifiedStep<Rows>

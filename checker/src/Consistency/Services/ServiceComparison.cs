@@ -8,18 +8,16 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services;
 /// blamed on the last write that no read has confirmed. After a difference that no deviation explains, the rows
 /// involved are not compared until they are overwritten.
 /// </summary>
-/// <param name="kind">The kind of its findings.</param>
-/// <param name="group">The name of the data.</param>
+/// <param name="group">The key group's name, for findings.</param>
 internal sealed class ServiceComparison(string kind, string? group)
 {
     private readonly HashSet<string> _unknown = new(StringComparer.Ordinal);
     private readonly List<ServiceCall> _unconfirmed = [];
     private readonly SequentialRun<Rows> _run = new(Rows.Empty, kind, group);
 
-    /// <summary>Every difference, in order.</summary>
+    /// <summary>The differences from the real service found so far, in order.</summary>
     public List<Finding> Findings => _run.Findings;
 
-    /// <summary>How many replies were compared.</summary>
     public long Compared { get; private set; }
 
     /// <param name="call">The next step that completed.</param>

@@ -19,7 +19,7 @@ internal sealed record ServiceExchange(string Operation, JsonObject Request, Jso
                     : null)
             : throw new FormatException("a step has an operation, a request and a reply");
 
-    /// <summary>JSON without its quotes, for people.</summary>
+    /// <summary>Formats JSON without quotes, for messages.</summary>
     public static string Show(JsonObject? json) =>
         json is null ? "?" : ServiceHistory.Format(json).Text!.Replace("\"", "", StringComparison.Ordinal);
 

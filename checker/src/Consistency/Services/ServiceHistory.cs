@@ -15,11 +15,11 @@ public static class ServiceHistory
     public const string DynamoModel = "dynamodb", S3Model = "s3", SqsModel = "sqs";
 
     /// <summary>
-    /// The function of one request. One that changes nothing may use <see cref="FunctionName.Read"/>.
+    /// The operation name for a single request. A read-only request may use <see cref="FunctionName.Read"/> instead.
     /// </summary>
     public const string Request = "request";
 
-    /// <summary>The function of requests that are sent one by one, on data that no other process uses.</summary>
+    /// <summary>The operation name for requests sent one by one, on data that no other process uses.</summary>
     public const string Sequence = "sequence";
 
     /// <summary>The member of a reply that holds the code of an error.</summary>
@@ -29,10 +29,10 @@ public static class ServiceHistory
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>
-    /// The reply to a request that was refused for what it asks, such as a condition that does not hold.
+    /// Creates the reply for a request that the service rejected, for example because of a failed condition.
     /// </summary>
     public static JsonObject Error(string code) => new() { [ErrorMember] = code };
 
-    /// <summary>A request or reply as a step holds it.</summary>
+    /// <summary>Serializes a request or reply to the JSON text stored in a history.</summary>
     public static OperationValue Format(JsonObject json) => OperationValue.Of(json.ToJsonString(Plain));
 }

@@ -4,23 +4,28 @@ using Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
-/// <summary>One run of a step. The step is run again for each deviation that it asks about.</summary>
+/// <summary>
+/// The context of one evaluation of a step. The step is evaluated again with each deviation that it queries enabled.
+/// </summary>
 /// <param name="now">What the server's clock may show.</param>
-/// <param name="isAnswered">Whether the reply must fit.</param>
-/// <param name="chosen">The deviations that this run follows.</param>
+/// <param name="isAnswered">Whether there is a reply to match.</param>
+/// <param name="chosen">The enabled deviations.</param>
 internal sealed class StepContext(TimeRange now, bool isAnswered, params IReadOnlyList<Deviation> chosen)
 {
     public TimeRange Now => now;
 
     public bool IsAnswered => isAnswered;
 
-    /// <summary>The deviations that would have applied and were not chosen.</summary>
+    /// <summary>The deviations that the step queried but that are disabled in this evaluation.</summary>
     public List<Deviation> Declined { get; } = [];
 
-    /// <summary>The reply, if it must fit.</summary>
+    /// <summary>Returns the reply to match, or null if the call is indeterminate.</summary>
     public JsonObject? Seen(JsonObject? reply) => isAnswered ? reply : null;
 
-    /// <summary>Whether this run follows a deviation. Ask only where its trigger is met.</summary>
+    /// <summary>
+    /// Checks whether a deviation is enabled, and otherwise records it to be tried later. Call it only where the
+    /// deviation applies.
+    /// </summary>
     public bool Follows(Deviation deviation)
     {
         if (chosen.Contains(deviation))

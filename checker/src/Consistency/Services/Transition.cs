@@ -2,21 +2,25 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services;
 
-/// <summary>What a step does.</summary>
-/// <param name="Next">The rows that it may leave; none if its reply is impossible.</param>
+/// <summary>The possible successor states of a service step.</summary>
+/// <param name="Next">Empty if the observed reply is impossible.</param>
 internal sealed record Transition(params IReadOnlyList<Rows> Next)
 {
-    /// <summary>A right reply, where the specification has a particular one.</summary>
+    /// <summary>A correct reply to quote in findings, if the specification gives one.</summary>
     public JsonObject? Expected { get; init; }
 
-    /// <summary>What an impossible reply does wrong, to follow the name of its call.</summary>
+    /// <summary>
+    /// A phrase that describes the violation and follows the API call's name, such as "is not rejected".
+    /// </summary>
     public string? Rule { get; init; }
 
     public static Transition Breaks(string rule) => new() { Rule = rule };
 
-    /// <summary>Keeps the outcomes that a reply fits. Members that an outcome does not name are not compared.</summary>
+    /// <summary>
+    /// Creates a transition from the outcomes that match the observed reply. Only the error and the expected members
+    /// are compared.
+    /// </summary>
     /// <param name="seen">The reply; null if there is none to compare.</param>
-    /// <param name="outcomes">The rows and the reply of each way in which the step may end.</param>
     public static Transition Of(JsonObject? seen, params IReadOnlyList<(Rows Rows, JsonObject Reply)> outcomes) =>
         new([.. outcomes.Where(outcome => seen is null || Fits(outcome.Reply, seen)).Select(outcome => outcome.Rows)])
         {

@@ -2,8 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
-/// <summary>What one operation on a sorted set does to one member.</summary>
-/// <param name="Member">The member.</param>
-/// <param name="Function">What is done to its score.</param>
-/// <param name="Score">The score that is written; nil where the member goes, or where nothing is written.</param>
+/// <summary>The part of a sorted set operation that concerns one member.</summary>
+/// <param name="Function">The operation on the member's score.</param>
+/// <param name="Score">The score written; nil for a removal, read or increment.</param>
 internal readonly record struct MemberCall(string Member, string Function, OperationValue Score);

@@ -6,24 +6,23 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
 /// <summary>
-/// A history of sorted sets as one of their members: a score is a register, or a counter where it is only incremented. A read that shows several members
-/// becomes a read of each, in the same span of time: if the set is linearizable, so is every member.
+/// Splits a sorted set history by member, treating each score as a register, or as a counter if it is only incremented.
+/// A read becomes one read per member. If the set is linearizable, so is every member.
 /// </summary>
-/// <param name="names">The members that there can be.</param>
-/// <param name="observations">Takes what no order of operations can explain.</param>
+/// <param name="observations">Receives the violations found while splitting.</param>
 internal sealed class MemberHistory(MemberNames names, Observations observations)
 {
     private readonly Dictionary<int, (Operation Invocation, List<(int Process, MemberCall Call)> Calls)> _open = [];
     private readonly Dictionary<(string? Set, string Member), PossibleScores> _scores = [];
     private int _processes;
 
-    /// <summary>Scores that are set and removed.</summary>
+    /// <summary>The calls on members whose scores are set or removed.</summary>
     public CallTable Registers { get; } = new();
 
-    /// <summary>Scores that are only incremented.</summary>
+    /// <summary>The calls on members whose scores are incremented.</summary>
     public CallTable Counters { get; } = new();
 
-    /// <exception cref="MalformedHistoryException">The events so far cannot be a history.</exception>
+    /// <exception cref="MalformedHistoryException">The events so far do not form a valid history.</exception>
     public void Add(Operation operation)
     {
         if (operation.Type == OperationType.Invoke)
@@ -95,7 +94,10 @@ internal sealed class MemberHistory(MemberNames names, Observations observations
         }
     }
 
-    /// <summary>A range does not tell the score of a member that it leaves out; but that must have been able to be out of the range, or absent.</summary>
+    /// <summary>
+    /// Handles a member that a range read omitted. Its score stays unknown, but it is a violation if the score was in
+    /// range throughout.
+    /// </summary>
     private void LeftOut(Operation invocation, Operation completion, int process, MemberCall call)
     {
         Record(completion, OperationType.Info, process, call, OperationValue.Nil);

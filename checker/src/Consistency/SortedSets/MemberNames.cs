@@ -2,21 +2,23 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
-/// <summary>Which members each sorted set of a history can have, and which of them are only incremented.</summary>
+/// <summary>
+/// Collects the possible members of each sorted set in a history, and whether each is set or incremented.
+/// </summary>
 internal sealed class MemberNames
 {
     private readonly Dictionary<string, SortedSet<string>> _members = new(StringComparer.Ordinal);
     private readonly HashSet<(string Set, string Member)> _written = [];
     private readonly HashSet<(string Set, string Member)> _counted = [];
 
-    /// <summary>A member that is both set and incremented, which no model here decides; null if there is none.</summary>
+    /// <summary>A member that is both set and incremented, which cannot be checked; null if there is none.</summary>
     public (string Set, string Member)? Mixed => _written.Intersect(_counted).ToList() is [var mixed, ..] ? mixed : null;
 
     public IReadOnlyCollection<string> Of(string set) => _members.TryGetValue(set, out var members) ? members : [];
 
     public bool IsCounter(string set, string member) => _counted.Contains((set, member));
 
-    /// <summary>Takes note of what an invocation may put into its set.</summary>
+    /// <summary>Records the member that an add, remove or increment targets.</summary>
     public void Add(Operation invocation)
     {
         var member = invocation.Function switch

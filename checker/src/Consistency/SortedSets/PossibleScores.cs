@@ -3,29 +3,32 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
 /// <summary>
-/// The scores that one member can have as a history goes on, by the times of its changes alone. A read of a range must show the member if all of them are in that range
-/// from its invocation to its completion. Calls are known by numbers that grow with each invocation.
+/// Tracks the scores that one member can have, from real-time order alone. A range read must return the member if all
+/// of them stay in range throughout the read. Calls are numbered in invocation order.
 /// </summary>
 internal sealed class PossibleScores
 {
     private const int Absent = -1;
 
-    /// <summary>The writes that can be the last, each with the newest call at its acknowledgement. At first the member is absent.</summary>
+    /// <summary>
+    /// The writes that may be the latest, each with the highest call number at its completion. Initially the member is
+    /// absent.
+    /// </summary>
     private readonly Dictionary<int, (long? Score, int EndedAfter)> _writes = new() { [Absent] = (null, Absent) };
 
-    /// <summary>The scores of writes without an answer, which may take effect at any time. Null, for a removal, is the least.</summary>
+    /// <summary>
+    /// The scores of indeterminate writes, which may take effect at any time. Null means a removal and sorts first.
+    /// </summary>
     private readonly SortedSet<long?> _unanswered = [];
 
-    /// <summary>The open reads whose range has had the member all the while.</summary>
+    /// <summary>The pending range reads whose range has contained the member ever since they began.</summary>
     private readonly Dictionary<int, ScoreRange> _owed = [];
     private int _newest;
     private long _fewestIncrements;
     private long _mostIncrements;
     private bool _isWritten;
 
-    /// <param name="number">The call's.</param>
-    /// <param name="call">What it does to the member.</param>
-    /// <param name="range">What it asks for, if it reads a range.</param>
+    /// <param name="range">The requested range, for a range read.</param>
     public void Invoke(int number, MemberCall call, ScoreRange? range)
     {
         _newest = number;
@@ -39,7 +42,7 @@ internal sealed class PossibleScores
             _owed.Remove(read.Key);
     }
 
-    /// <summary>Whether an open read must show the member.</summary>
+    /// <summary>Checks whether a pending range read must return the member.</summary>
     public bool IsOwedTo(int number) => _owed.ContainsKey(number);
 
     public void Complete(int number, MemberCall call, OperationType outcome)
@@ -68,7 +71,10 @@ internal sealed class PossibleScores
         }
     }
 
-    /// <summary>Of a member that is both set and incremented nothing is known.</summary>
+    /// <summary>
+    /// Checks whether every possible score is in the range. Returns false for a member that is both set and
+    /// incremented.
+    /// </summary>
     private bool AreAllIn(ScoreRange range) => _isWritten
         ? _mostIncrements == 0 && _writes.Values.All(write => range.Contains(write.Score)) && (_unanswered.Count == 0 || (range.Contains(_unanswered.Min) && range.Contains(_unanswered.Max)))
         : _fewestIncrements > 0 && range.Contains(_fewestIncrements) && range.Contains(_mostIncrements);

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
-/// <summary>The scores that a read asks for, both ends included.</summary>
+/// <summary>The inclusive score range of a sorted set read.</summary>
 internal readonly record struct ScoreRange(long Least, long Highest)
 {
-    /// <summary>Reads the text <c>5 9</c>; null for anything else.</summary>
+    /// <summary>Parses a range such as <c>5 9</c>. Returns null for any other value.</summary>
     public static ScoreRange? Of(OperationValue asked) =>
         asked.Text?.Split(' ') is [var least, var highest] && long.TryParse(least, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var from)
             && long.TryParse(highest, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var to)

@@ -2,14 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.SortedSets;
 
-/// <summary>What a read of a sorted set showed: members with their scores, as they stood in the answer.</summary>
+/// <summary>The parsed and validated result of a sorted set read.</summary>
 internal sealed class ShownMembers
 {
     private readonly Dictionary<string, OperationValue> _scores = new(StringComparer.Ordinal);
 
-    /// <summary>Reads the result of a read.</summary>
     /// <param name="result">The list <c>[[member score] …]</c>, or nil for an empty one.</param>
-    /// <param name="range">The least and the highest score that was asked for, as the text <c>5 9</c>; nil for all.</param>
+    /// <param name="range">The requested score range, such as <c>5 9</c>; nil for all.</param>
     public ShownMembers(OperationValue result, OperationValue range)
     {
         var (least, highest) = ScoreRange.Of(range) ?? new ScoreRange(long.MinValue, long.MaxValue);
@@ -33,12 +32,14 @@ internal sealed class ShownMembers
         }
     }
 
-    /// <summary>What no sorted set can answer; null if there is nothing of the kind.</summary>
+    /// <summary>
+    /// The reason why the result is invalid (malformed, duplicated, unsorted or out of range), or null.
+    /// </summary>
     public string? Fault { get; }
 
     public IEnumerable<string> Members => _scores.Keys;
 
-    /// <summary>The score that was shown; nil if the member was not there.</summary>
+    /// <summary>Gets a member's returned score, or nil if the result lacks it.</summary>
     public OperationValue this[string member] => _scores.GetValueOrDefault(member);
 
     public bool Has(string member) => _scores.ContainsKey(member);

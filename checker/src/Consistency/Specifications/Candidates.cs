@@ -1,13 +1,15 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 /// <summary>
-/// The contents that a store may have, those that need the fewest deviations first. There are several where replies
-/// leave an effect open. Only the contents count for equality.
+/// The possible states of a store when replies leave effects ambiguous, sorted by the number of deviations needed.
+/// Equality compares only the contents.
 /// </summary>
 internal sealed class Candidates<T>(IEnumerable<Candidate<T>> candidates) : IEquatable<Candidates<T>>
     where T : IEquatable<T>
 {
-    /// <summary>A deviation that is dropped for this limit is still reported, under a general name.</summary>
+    /// <summary>
+    /// The maximum number of deviating states kept. A dropped deviation is still reported, under a generic name.
+    /// </summary>
     private const int MaxDeviating = 64;
 
     public IReadOnlyList<Candidate<T>> All { get; } =
@@ -21,10 +23,9 @@ internal sealed class Candidates<T>(IEnumerable<Candidate<T>> candidates) : IEqu
 
     public T Likeliest => All[0].Contents;
 
-    /// <summary>What is possible after a step.</summary>
-    /// <param name="step">The step.</param>
+    /// <summary>Applies a step to every state and returns the possible successors.</summary>
     /// <param name="operation">The index of its operation.</param>
-    /// <param name="isAnswered">Whether its reply must fit.</param>
+    /// <param name="isAnswered">Whether there is a reply to match.</param>
     /// <param name="admits">Which deviations may be used.</param>
     public Candidates<T> After(ISpecifiedStep<T> step, long operation, bool isAnswered, Func<Deviation, bool> admits) =>
         new(All.SelectMany(

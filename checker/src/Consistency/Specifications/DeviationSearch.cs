@@ -4,16 +4,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
-/// <summary>Finds the deviations with which a group of calls that is not linearizable becomes so.</summary>
-/// <param name="empty">The contents at the start.</param>
-/// <param name="kind">The kind of its findings.</param>
-/// <param name="budget">For all groups together.</param>
+/// <summary>Finds the known deviations under which a non-linearizable group of calls becomes linearizable.</summary>
+/// <param name="empty">The initial contents.</param>
+/// <param name="budget">Shared by all groups.</param>
 internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budget)
     where T : IEquatable<T>
 {
     public const string SeveralMoments = "a read of several moments";
 
-    /// <summary>The findings that explain the whole group; null if something else is wrong with it.</summary>
+    /// <summary>
+    /// Returns findings for the deviations that explain the whole group, or null if none are found to.
+    /// </summary>
     public List<Finding>? Explain(List<SharedCall<T>> calls)
     {
         if (FindFewest(calls) is { } findings)
@@ -32,7 +33,10 @@ internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budg
         return [.. others, doubt];
     }
 
-    /// <summary>The first order that is found may use a deviation that another order does without.</summary>
+    /// <summary>
+    /// Finds a minimal set of deviations that allows a linearization, by retrying without each one. Returns null if
+    /// there is none.
+    /// </summary>
     private List<Finding>? FindFewest(List<SharedCall<T>> calls)
     {
         if (Find(calls, _ => true) is not { } findings)

@@ -3,19 +3,18 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
-/// <summary>A command or request with its reply, as a specification runs it.</summary>
+/// <summary>A command or request and its observed reply, executable against a store's specification.</summary>
 /// <typeparam name="T">The contents of the store.</typeparam>
 internal interface ISpecifiedStep<T>
 {
     bool IsReadOnly { get; }
 
-    /// <summary>Every way in which it may end, with the deviations that this way needs.</summary>
-    /// <param name="contents">The contents before.</param>
-    /// <param name="isAnswered">Whether its reply must fit.</param>
+    /// <summary>Returns every possible resulting state, with the deviations that it requires.</summary>
+    /// <param name="isAnswered">Whether there is a reply to match.</param>
     /// <param name="admits">Which deviations may be used.</param>
     IEnumerable<(T Contents, ImmutableArray<Deviation> Deviations)> Run(
         T contents, bool isAnswered, Func<Deviation, bool> admits);
 
-    /// <summary>Says how its reply differs from the right one for these contents.</summary>
+    /// <summary>Describes how the observed reply differs from the correct one for these contents.</summary>
     Mismatch Describe(T contents);
 }

@@ -3,10 +3,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
-/// <summary>Runs steps in one order, and reports each deviation as soon as the replies cannot do without it.</summary>
-/// <param name="empty">The contents at the start.</param>
-/// <param name="kind">The kind of its findings.</param>
-/// <param name="group">The name of the data.</param>
+/// <summary>
+/// Executes steps in a fixed order, and reports a deviation as soon as the replies cannot be explained without one.
+/// </summary>
+/// <param name="empty">The initial contents.</param>
+/// <param name="group">The key group's name, for findings.</param>
 internal sealed class SequentialRun<T>(T empty, string kind, string? group)
     where T : IEquatable<T>
 {
@@ -16,7 +17,9 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
 
     public List<Finding> Findings { get; } = [];
 
-    /// <summary>Returns false, and changes nothing, if not even a deviation explains the reply.</summary>
+    /// <summary>
+    /// Applies a step. Returns false and changes nothing if even the allowed deviations cannot explain its reply.
+    /// </summary>
     public bool TryRun(in Call call, ISpecifiedStep<T> step)
     {
         var next = State.After(step, call.Index, call.IsOk, Admits);
@@ -39,7 +42,6 @@ internal sealed class SequentialRun<T>(T empty, string kind, string? group)
 
     /// <param name="call">The operation whose reply is wrong.</param>
     /// <param name="variant">The name of the difference.</param>
-    /// <param name="message">Its proof.</param>
     /// <param name="write">The earlier operation that it is blamed on, if any.</param>
     public void Report(in Call call, string variant, string message, long? write) =>
         Findings.Add(new Finding(kind, message)

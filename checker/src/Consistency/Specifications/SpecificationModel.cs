@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
-/// <summary>A specification as the search for a linearization uses it.</summary>
+/// <summary>Adapts a store specification to the model interface of the linearizability search.</summary>
 internal sealed class SpecificationModel<T> : IModel<Candidates<T>>, IDescribesMismatch<Candidates<T>>
     where T : IEquatable<T>
 {
@@ -12,9 +12,8 @@ internal sealed class SpecificationModel<T> : IModel<Candidates<T>>, IDescribesM
     private readonly Dictionary<(string Function, OperationValue Value), IReadOnlyList<ISpecifiedStep<T>>> _steps = [];
     private readonly Func<Deviation, bool> _admits;
 
-    /// <param name="empty">The contents at the start.</param>
-    /// <param name="calls">The calls that it is to know.</param>
-    /// <param name="admits">Which deviations count as the rule.</param>
+    /// <param name="empty">The initial contents.</param>
+    /// <param name="admits">Which deviations are allowed.</param>
     public SpecificationModel(T empty, IEnumerable<SharedCall<T>> calls, Func<Deviation, bool> admits)
     {
         _admits = admits;
@@ -30,7 +29,9 @@ internal sealed class SpecificationModel<T> : IModel<Candidates<T>>, IDescribesM
 
     public Candidates<T> Initial { get; }
 
-    /// <summary>Whether a read rules out candidates for the calls after it. That is exact, and much slower.</summary>
+    /// <summary>
+    /// Whether a read narrows the set of possible states for later calls. This is exact but much slower.
+    /// </summary>
     public bool ReadsNarrow { get; init; }
 
     public CallTable Table { get; } = new();

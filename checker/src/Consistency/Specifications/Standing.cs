@@ -1,14 +1,16 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 
-/// <summary>What it means for the verdict that a history needs a <see cref="Deviation"/>.</summary>
+/// <summary>The effect of a <see cref="Deviation"/> on the verdict.</summary>
 internal enum Standing
 {
-    /// <summary>The service never does it.</summary>
+    /// <summary>The real service never behaves this way, so the history is invalid.</summary>
     Violation,
 
-    /// <summary>The service may do it, and the model cannot tell whether it was right to.</summary>
+    /// <summary>
+    /// The real service may behave this way, but the model cannot verify it, so the verdict is unknown.
+    /// </summary>
     Inconclusive,
 
-    /// <summary>The service may do it. It is not reported.</summary>
+    /// <summary>The behaviour is legal and is not reported.</summary>
     Allowed,
 }

@@ -20,10 +20,12 @@ internal sealed class RedisRows
         .Select(row => (Key: RowKey.Parse(row.Key), row.Value))
         .ToLookup(row => (row.Key.Family, row.Key.Layout?.Type), row => (row.Key.Split().Part, row.Value));
 
-    /// <summary>The deadline in the index of TTLs, which counts for a value that has none of its own.</summary>
+    /// <summary>
+    /// The key's deadline in the TTL index, or 0. It applies to values without a deadline in their header.
+    /// </summary>
     public long IndexedDeadline => Read(Find(RowFamily.Deadline), 0) ?? 0;
 
-    /// <summary>A value for each type that has a row. A correct key has at most one.</summary>
+    /// <summary>Decodes one value per Redis type that has rows. A correct key has at most one.</summary>
     /// <exception cref="InvalidDataException">A row has an unknown format.</exception>
     public List<StoredValue> ReadValues() =>
         _rows.Contains((RowFamily.Unlisted, null)) ? throw StoredMessage.Unknown() :
@@ -68,7 +70,7 @@ internal sealed class RedisRows
         return new RedisEntry(type, RedisReply.Of(sorted.SelectMany(one => one)).Value);
     }
 
-    /// <summary>The reference node stores each field of a stream's entry after its length.</summary>
+    /// <summary>Decodes a stream entry in the reference node's format of length-prefixed fields.</summary>
     private static List<string> SplitFields(ReadOnlySpan<byte> rest)
     {
         var fields = new List<string>();
@@ -143,7 +145,7 @@ internal sealed class RedisRows
         };
     }
 
-    /// <summary>Some commands store a whole collection in one row.</summary>
+    /// <summary>Decodes a collection that is stored in a single row, or returns null if there is none.</summary>
     private StoredValue? ReadWhole(
         string type, ReadOnlySpan<byte> mark, Func<StoredMessage, IEnumerable<string[]>> read) =>
         Find(RowFamily.Collection, type) is { } body && read(new StoredMessage(body, mark)).ToList() is var elements

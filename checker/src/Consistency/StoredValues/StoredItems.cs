@@ -10,7 +10,9 @@ internal static class StoredItems
     /// <exception cref="InvalidDataException">The row has an unknown format.</exception>
     public static JsonObject ReadItem(byte[] row) => DynamoValues.Map(ReadMap(new StoredMessage(row, "\0DI\u0001"u8)));
 
-    /// <summary>A table that is created again gets a new generation, which hides the items of the last.</summary>
+    /// <summary>
+    /// Decodes a table's generation, which changes when the table is recreated and so hides the old items.
+    /// </summary>
     public static string ReadGeneration(byte[] table) =>
         new StoredMessage(table, "\0DS\u0001"u8).Integer(7).ToString(CultureInfo.InvariantCulture);
 

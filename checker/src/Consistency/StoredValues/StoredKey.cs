@@ -4,10 +4,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
-/// <summary>What the rows of one Redis key mean to the model.</summary>
+/// <summary>The on-disk rows of one Redis key, decoded for comparison with the model.</summary>
 internal sealed class StoredKey
 {
-    /// <param name="rows">Its rows.</param>
     /// <param name="toRunTime">Converts a stored deadline.</param>
     public StoredKey(RedisRows rows, Func<long, TimeRange> toRunTime)
     {
@@ -26,10 +25,10 @@ internal sealed class StoredKey
 
     public List<TimeRange?> Deadlines { get; }
 
-    /// <summary>Whether the rows form a value that Redis can have, or none.</summary>
+    /// <summary>Whether the rows form exactly one intact value, or no value and no TTL.</summary>
     public bool IsLegal { get; }
 
-    /// <summary>That value. Where there are several, the one that most commands find.</summary>
+    /// <summary>The stored value, or null. If there are several, the one that most commands see.</summary>
     public RedisEntry? Entry { get; }
 
     /// <summary>Each name, value and score that a row holds.</summary>
@@ -43,7 +42,10 @@ internal sealed class StoredKey
 
     public bool HasContentsOf(RedisEntry? expected) => (Entry?.Type, Entry?.Items) == (expected?.Type, expected?.Items);
 
-    /// <summary>The rows of an expired key may stay or go, and so may those of an emptied collection.</summary>
+    /// <summary>
+    /// Checks whether the stored value and TTL match the expected entry. The rows of an expired key or emptied
+    /// collection may remain.
+    /// </summary>
     public bool Holds(RedisEntry? expected, TimeRange now)
     {
         if (expected is null || Entry is null)

@@ -19,12 +19,14 @@ internal sealed class StoredMessage
             throw Unknown();
     }
 
-    /// <summary>The number of its first field, which says what a <c>oneof</c> holds.</summary>
+    /// <summary>The number of the first field, which identifies the case of a <c>oneof</c>.</summary>
     public int Choice => _fields.FirstOrDefault().Number;
 
     public static InvalidDataException Unknown() => new("a row has an unknown format");
 
-    /// <summary>Whether it comes from a row or a request that cannot be read. A broken node can store anything.</summary>
+    /// <summary>
+    /// Checks whether an exception indicates an unparsable row or request, as a faulty node can store arbitrary bytes.
+    /// </summary>
     public static bool IsUnreadable(Exception exception) => exception is InvalidDataException or NotSupportedException
         or FormatException or JsonException or InvalidOperationException or ArgumentException or OverflowException;
 

@@ -10,27 +10,26 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>
-/// Makes anomalies show what proves them and nothing else: the transactions that are named contradict the anomaly's model also if the others had never
-/// been; and without any one of them, and what was read of it, they do not.
+/// Minimizes anomalies, so that the listed transactions violate the model on their own but not after any one of them,
+/// and the reads of its writes, is removed.
 /// </summary>
-/// <param name="index">The history.</param>
-/// <param name="contradictedBy">What the model forbids that anomalies of a name contradict.</param>
-/// <param name="analyse">Looks for what a model forbids.</param>
-/// <param name="budget">What all of it may take; beyond that anomalies stay as they are.</param>
+/// <param name="contradictedBy">Maps an anomaly name to the anomalies forbidden by the model that it violates.</param>
+/// <param name="analyse">Creates the analysis of an excerpt.</param>
+/// <param name="budget">Minimization stops when this runs out.</param>
 internal sealed class SmallestProofs(
     KeyIndex index, Func<string, ForbiddenAnomalies> contradictedBy, Func<TransactionTable, ForbiddenAnomalies, CheckBudget, Analysis> analyse, CheckBudget budget)
 {
-    /// <summary>How many transactions of the same keys are looked through for those that show in which order others wrote.</summary>
+    /// <summary>The maximum number of nearby transactions searched for evidence of the version order.</summary>
     private const int MostWitnesses = 1000;
 
     private readonly Excerpts _excerpts = new(index);
 
     /// <summary>
-    /// The anomalies with what proves them, the gravest first; of those that turn out to be the same, one. An anomaly can hold a smaller one of another name:
-    /// the first of all holds none that contradicts the model that was asked for.
+    /// Minimizes and deduplicates anomalies, most severe first. An anomaly can contain a smaller one of another type,
+    /// but the first contains none that the requested model forbids.
     /// </summary>
-    /// <param name="anomalies">What was found, the gravest first.</param>
-    /// <param name="asked">What the model forbids that was asked for.</param>
+    /// <param name="anomalies">Most severe first.</param>
+    /// <param name="asked">The anomalies that the requested model forbids.</param>
     public ImmutableArray<Anomaly> Of(IReadOnlyList<Anomaly> anomalies, ForbiddenAnomalies asked)
     {
         var numbers = Number(anomalies);
@@ -57,7 +56,7 @@ internal sealed class SmallestProofs(
             return null;
         var needed = Minimiser.Minimise(enough, isEnough, () => budget.TimeIsUp);
 
-        // An anomaly of one name can hide another: what was needed beside others may not be without them.
+        // One anomaly can mask another, so repeat until nothing more can be removed.
         for (var before = enough.Count; needed.Count < before;)
             (before, needed) = (needed.Count, Minimiser.Minimise(needed, isEnough, () => budget.TimeIsUp));
         return proof.Needed.ToHashSet().SetEquals(needed) ? proof : new Proof(Describe(proof.Anomaly, needed, Find(needed, forbidden), forbidden), needed);
@@ -77,7 +76,10 @@ internal sealed class SmallestProofs(
         return numbers;
     }
 
-    /// <summary>The transactions that are named, if need be with others that show what these wrote, and in which order.</summary>
+    /// <summary>
+    /// Extends the named transactions with the writers they read from, then with nearby transactions, until they prove
+    /// the anomaly. Returns null if they never do.
+    /// </summary>
     private List<int>? Enough(List<int> named, Func<List<int>, bool> isEnough)
     {
         if (isEnough(named))
@@ -97,7 +99,7 @@ internal sealed class SmallestProofs(
             .OrderBy(transaction => named.Min(one => Math.Abs(one - transaction))).Take(MostWitnesses);
     }
 
-    /// <summary>What is wrong with some transactions by themselves.</summary>
+    /// <summary>Analyzes a subset of the transactions in isolation, and returns its anomalies.</summary>
     private AnomalyLog Find(List<int> some, ForbiddenAnomalies forbidden)
     {
         var analysis = analyse(_excerpts.Of(some), forbidden, budget);
@@ -128,7 +130,6 @@ internal sealed class SmallestProofs(
         };
     }
 
-    /// <param name="Anomaly">What is wrong.</param>
     /// <param name="Needed">The transactions that it names, by number.</param>
     private sealed record Proof(Anomaly Anomaly, List<int> Needed);
 }

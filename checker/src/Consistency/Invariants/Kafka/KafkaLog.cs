@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
-/// <summary>What is known of one log: which message stood at which offset, who sent it, and who polled it. Offsets may have gaps.</summary>
+/// <summary>
+/// The observed contents of one log: the message at each offset, and the calls that sent and polled it. Offsets may
+/// have gaps.
+/// </summary>
 internal sealed class KafkaLog(OperationValue key)
 {
     private readonly SortedDictionary<long, KafkaMessage> _byOffset = [];
@@ -13,16 +16,19 @@ internal sealed class KafkaLog(OperationValue key)
 
     public OperationValue Key => key;
 
-    /// <summary>Each message that somebody tried to send, with the attempt.</summary>
+    /// <summary>The first send attempt of each message, by value.</summary>
     public Dictionary<OperationValue, KafkaMessage> Sent { get; } = [];
 
     /// <summary>The messages that were sent more than once, so that their sender is not known.</summary>
     public HashSet<OperationValue> Resent { get; } = [];
 
-    /// <summary>Each message that was polled, with the first call that did.</summary>
+    /// <summary>The first poll of each message, by value.</summary>
     public Dictionary<OperationValue, KafkaMessage> Polled { get; } = [];
 
-    /// <summary>Takes a message at its offset. Returns one that contradicts it: another at the same offset, or the same at another.</summary>
+    /// <summary>
+    /// Records a message at its offset. Returns any conflicting record: another message at that offset, or this message
+    /// at another.
+    /// </summary>
     public KafkaMessage? Place(in KafkaMessage message)
     {
         if (message.Offset is not { } offset)
@@ -36,7 +42,6 @@ internal sealed class KafkaLog(OperationValue key)
         return null;
     }
 
-    /// <summary>Takes note of a message that a call polled.</summary>
     public void Poll(in KafkaMessage message)
     {
         Polled.TryAdd(message.Value, message);
@@ -46,7 +51,10 @@ internal sealed class KafkaLog(OperationValue key)
             _lastOfCall[message.Call] = message;
     }
 
-    /// <summary>A message that was polled though it stands behind another; by the call that sent that, if it did.</summary>
+    /// <summary>
+    /// Returns a polled message with a higher offset than <c>sent</c>, preferably one polled by the sending call, or
+    /// null.
+    /// </summary>
     public KafkaMessage? PolledBehind(in KafkaMessage sent)
     {
         if (_lastOfCall.TryGetValue(sent.Call, out var own) && own.Offset > sent.Offset)
@@ -54,7 +62,10 @@ internal sealed class KafkaLog(OperationValue key)
         return _last is { } last && last.Offset > sent.Offset ? last : null;
     }
 
-    /// <summary>What is known to stand between two places, if there is something. Asked for once everything is placed.</summary>
+    /// <summary>
+    /// Returns the first known message strictly between two offsets, or null. Call it only after all messages are
+    /// recorded.
+    /// </summary>
     public KafkaMessage? FirstBetween(long earlier, long later)
     {
         _offsets ??= [.. _byOffset.Keys];

@@ -4,13 +4,16 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
 /// <summary>
-/// Asks whether logs behave as Kafka's do (Jepsen's kafka): each offset has one message and each message one offset, nobody polls what failed or was
-/// not committed yet, nothing is lost that was acknowledged, and neither senders nor consumers go back or leave something out. Where consumers
-/// subscribe, the store may assign them other logs at any time: then their polls may skip and go back.
+/// Checks Kafka-style logs (Jepsen's kafka) for inconsistent offsets, duplicates, aborted or uncommitted reads, lost
+/// writes, non-monotonic sends and polls, and skipping polls. Poll order is not checked if consumers subscribe, because
+/// they can be rebalanced at any time.
 /// </summary>
 internal sealed class KafkaLogs : IInvariant
 {
-    /// <summary>The violations that some calls show whatever the others did, and of whose two calls one may be enough.</summary>
+    /// <summary>
+    /// The violation kinds that other calls cannot explain away, so their proofs can be minimized, possibly to one
+    /// call.
+    /// </summary>
     public static readonly IReadOnlyCollection<string> Lasting =
         [HistoryKinds.InconsistentOffsets, HistoryKinds.Duplicate];
 
@@ -118,7 +121,10 @@ internal sealed class KafkaLogs : IInvariant
                 poll, later);
     }
 
-    /// <summary>What stands before a message that was polled, and was acknowledged, was polled by somebody; what stands behind may only be late.</summary>
+    /// <summary>
+    /// Reports each acknowledged but unpolled message: as lost if a higher offset was polled, otherwise as
+    /// inconclusive.
+    /// </summary>
     private static void JudgeLosses(KafkaLog log, CallTable table, Observations observations)
     {
         foreach (var (value, sent) in log.Sent)

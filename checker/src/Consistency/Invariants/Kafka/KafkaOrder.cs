@@ -2,20 +2,19 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Kafka;
 
-/// <summary>Follows the messages that one process sent, or polled, and says where it went back or left one out.</summary>
+/// <summary>Tracks the offsets that one process sent or polled, and reports non-monotonic or skipped offsets.</summary>
 /// <param name="logs">The logs, complete.</param>
 /// <param name="verb">What the process did: sent or polled.</param>
-/// <param name="findsSkips">Whether it may leave none out.</param>
+/// <param name="findsSkips">Whether skipping a message is a violation.</param>
 internal sealed class KafkaOrder(Dictionary<OperationValue, KafkaLog> logs, string verb, bool findsSkips)
 {
     private readonly Dictionary<OperationValue, KafkaMessage> _last = [];
 
-    /// <summary>Forgets where the process was: it was assigned other logs, or may have sought another place.</summary>
+    /// <summary>
+    /// Resets the process's last offsets, because it was reassigned or may have moved to another offset.
+    /// </summary>
     public void Forget() => _last.Clear();
 
-    /// <param name="messages">The next ones, in their order.</param>
-    /// <param name="table">The history.</param>
-    /// <param name="observations">Takes what is wrong.</param>
     public void Follow(IEnumerable<KafkaMessage> messages, CallTable table, Observations observations)
     {
         foreach (var message in messages)
@@ -54,7 +53,10 @@ internal sealed class KafkaOrder(Dictionary<OperationValue, KafkaLog> logs, stri
         }
     }
 
-    /// <summary>What the two calls themselves know to stand between two places: then no third one is needed to prove it.</summary>
+    /// <summary>
+    /// Returns a message between two offsets that one of the two calls sent or polled, so that the proof needs no third
+    /// call.
+    /// </summary>
     private static KafkaMessage? Between((KafkaMessage Message, long Offset) last, (KafkaMessage Message, long Offset) next, CallTable table)
     {
         foreach (var call in new[] { last.Message.Call, next.Message.Call })

@@ -34,7 +34,7 @@ internal static class KafkaSteps
         }
     }
 
-    /// <summary>Whether all steps are such ones.</summary>
+    /// <summary>Checks whether every step of a call is a well-formed send or poll.</summary>
     public static bool AreAll(in Call call)
     {
         for (var i = 0; i < call.Value.Count; i++)

@@ -4,11 +4,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
 /// <summary>
-/// Asks whether values that were written for a time (<c>write [v milliseconds]</c>) were served no longer than that, no shorter, and not after others had
-/// replaced them. When a life began is known as well as its write was short, and the clocks of nodes may differ a little.
-/// After a clock fault a value may end at any time, but a read must still see the last one or none.
+/// Checks that values written with a TTL (<c>write [v milliseconds]</c>) expire neither early nor late, and are not
+/// served once overwritten. It allows for write latency and small clock skew. After a clock fault a value may expire at
+/// any time, but stale reads are still violations.
 /// </summary>
-/// <param name="clocksUntil">Until when nobody set a clock, in nanoseconds of the run; null where nobody says.</param>
+/// <param name="clocksUntil">The time of the first clock fault, in nanoseconds of the run; null if unknown.</param>
 internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
 {
     public void Judge(CallTable table, Observations observations, CancellationToken cancellationToken)
@@ -75,14 +75,16 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         }
     }
 
-    /// <summary>Nothing was there: then no life can have been going on all the time that the read took.</summary>
+    /// <summary>
+    /// Checks a read that found no value: some write that could be the latest must have been able to expire.
+    /// </summary>
     private static void JudgeGone(in Call read, List<ValueLife> lives, Observations observations)
     {
         if (LastBefore(read, lives) is not { } last)
             return;
         foreach (var life in lives)
         {
-            // Whatever was not certainly replaced by the last write may be what was there.
+            // Any write not definitely overwritten may be the current one.
             if (!life.Write.Precedes(last.Write) && !life.IsGoingOnFor(read, last.Write.InvokeTime) && life.Write.InvokeTime <= read.CompleteTime)
                 return;
         }
@@ -93,7 +95,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         observations.Violation(HistoryKinds.GoneBeforeEnd, message, last.Write, read);
     }
 
-    /// <summary>Of the writes that were over when a read began, the one that began last.</summary>
+    /// <summary>Returns the last-invoked write among those that completed before the read began, or null.</summary>
     private static ValueLife? LastBefore(in Call read, List<ValueLife> lives)
     {
         ValueLife? last = null;

@@ -4,8 +4,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
-/// <summary>Asks whether whoever received a message of a queue had it for himself as long as he was promised.</summary>
-/// <param name="clocksUntil">Until when nobody set a clock, in nanoseconds of the run; null where nobody says.</param>
+/// <summary>
+/// Checks that each received queue message stays hidden from other consumers for its visibility timeout.
+/// </summary>
+/// <param name="clocksUntil">The time of the first clock fault, in nanoseconds of the run; null if unknown.</param>
 internal sealed class HeldMessages(long? clocksUntil) : IInvariant
 {
     private static readonly long Hidden = (long)MessageVisibility.Promised.TotalNanoseconds - TouchedClocks.Tolerance;
@@ -38,7 +40,9 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         clocks.Doubt(observations);
     }
 
-    /// <summary>Two got the same message. The time of the first, whichever that was, cannot have been over if they were served within it even at the moments farthest apart.</summary>
+    /// <summary>
+    /// Reports two receipts of one message if even their largest possible time gap is within the visibility timeout.
+    /// </summary>
     private static void Compare(in Call one, in Call other, Observations observations)
     {
         if (Math.Max(other.CompleteTime - one.InvokeTime, one.CompleteTime - other.InvokeTime) >= Hidden)
@@ -49,7 +53,7 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         observations.Violation(HistoryKinds.DeliveredTwice, message, one, other);
     }
 
-    /// <summary>An unknown operation may have made a message visible again.</summary>
+    /// <summary>Records unsupported operations, since they may have made a message visible again.</summary>
     private static void FindUnknown(CallTable table, Observations observations)
     {
         foreach (var call in table)

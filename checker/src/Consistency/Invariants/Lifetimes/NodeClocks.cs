@@ -3,14 +3,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
-/// <summary>What is known of the clocks of nodes, which decide when something ends.</summary>
-/// <param name="table">The history.</param>
-/// <param name="until">Until when nobody set them, in nanoseconds of the run; null where nobody says.</param>
+/// <summary>Determines which calls can have their expiry times checked, given the run's clock faults.</summary>
+/// <param name="until">The time of the first clock fault, in nanoseconds of the run; null if unknown.</param>
 internal sealed class NodeClocks(CallTable table, long? until)
 {
     private readonly bool _hasTimes = table.Any(call => call.InvokeTime != 0);
 
-    /// <summary>Whether it is known when a call ended, and that it was before somebody set a clock.</summary>
+    /// <summary>Checks whether the history has timestamps and the call completed before any clock fault.</summary>
     public bool Hold(in Call call) => _hasTimes && call.CompleteTime < (until ?? long.MaxValue);
 
     /// <summary>Counts a call whose timing is not checked because a clock had been set.</summary>
@@ -20,7 +19,10 @@ internal sealed class NodeClocks(CallTable table, long? until)
             observations.Count(DecidedShare.SkippedReads);
     }
 
-    /// <summary>Says what could not be judged, or was taken for granted.</summary>
+    /// <summary>
+    /// Records an inconclusive finding if timing could not be checked, or if violations assume that no clock was
+    /// changed.
+    /// </summary>
     public void Doubt(Observations observations)
     {
         if (!_hasTimes && table.Count > 0)

@@ -3,13 +3,15 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Invariants.Lifetimes;
 
-/// <summary>A value that was written for a time. It begins to live while its write is under way.</summary>
+/// <summary>A value written with a TTL, which starts at some point during the write.</summary>
 /// <param name="write">The write, with the value <c>[v milliseconds]</c>.</param>
 internal sealed class ValueLife(Call write)
 {
     private const long NanosecondsPerMillisecond = 1_000_000;
 
-    /// <summary>Milliseconds; longer than any run, and far from an overflow.</summary>
+    /// <summary>
+    /// The TTL in milliseconds that stands for no expiry: longer than any run, but safe from overflow.
+    /// </summary>
     private const long Endless = int.MaxValue;
 
     public Call Write => write;
@@ -18,11 +20,13 @@ internal sealed class ValueLife(Call write)
 
     public long Milliseconds => write.Value.Count == 2 ? Math.Clamp(write.Value[1].Integer ?? Endless, 0, Endless) : Endless;
 
-    /// <summary>Whether it had certainly ended when a read began. A write without an answer may have taken effect at any later time.</summary>
+    /// <summary>
+    /// Checks whether the value had definitely expired when a read began. An indeterminate write never has, since it
+    /// may take effect later.
+    /// </summary>
     public bool IsOverFor(in Call read) => write.IsOk && read.InvokeTime - write.CompleteTime > (Milliseconds * NanosecondsPerMillisecond) + TouchedClocks.Tolerance;
 
-    /// <summary>Whether it cannot have ended, once begun, when a read ended.</summary>
-    /// <param name="read">The read.</param>
-    /// <param name="since">When it had not begun yet, if that was after its write began; nanoseconds of the run.</param>
+    /// <summary>Checks whether the value cannot have expired by the time a read completed.</summary>
+    /// <param name="since">A further lower bound on when the TTL started, in nanoseconds of the run.</param>
     public bool IsGoingOnFor(in Call read, long since) => read.CompleteTime - Math.Max(write.InvokeTime, since) < (Milliseconds * NanosecondsPerMillisecond) - TouchedClocks.Tolerance;
 }

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>What calls and values are called in an explanation: a value that is too long for a sentence gets a letter.</summary>
+/// <summary>Formats calls and values for an explanation, abbreviating long values to letters.</summary>
 internal sealed class CallNames(Partition partition)
 {
     private const int MaxPlainCharacters = 16;
@@ -11,23 +11,23 @@ internal sealed class CallNames(Partition partition)
 
     private readonly Dictionary<OperationValue, string> _letters = [];
 
-    /// <summary>The letters that were given, with what they stand for.</summary>
+    /// <summary>The abbreviations assigned so far, with the values that they stand for.</summary>
     public IEnumerable<(string Letter, string Text)> Legend => _letters.Select(entry => (entry.Value, CallText.OfValue(entry.Key)));
 
-    /// <summary>For example <c>#12 (read 5)</c>.</summary>
+    /// <summary>Formats a call, for example <c>#12 (read 5)</c>.</summary>
     public string Of(int call) => $"{Index(call)} ({Action(call)})";
 
-    /// <summary>For example <c>#12</c>: the index of the completion, or of the invocation where there is none.</summary>
+    /// <summary>Formats the index of a call's completion, or else of its invocation, such as <c>#12</c>.</summary>
     public string Index(int call) => string.Create(CultureInfo.InvariantCulture, $"#{partition.Full(call).Index}");
 
-    /// <summary>For example <c>read 5</c>.</summary>
+    /// <summary>Formats a call's function and value, such as <c>read 5</c>.</summary>
     public string Action(int call)
     {
         var full = partition.Full(call);
         return full.Value.IsNil && !full.IsRead ? full.Function : $"{full.Function} {Of(full.Value)}";
     }
 
-    /// <summary>A state in words; where it is a value that has a letter, the letter.</summary>
+    /// <summary>Formats a model state, using its letter abbreviation if it has one.</summary>
     public string OfState(string state) =>
         _letters.FirstOrDefault(entry => entry.Key.Text == state || CallText.InFull(entry.Key) == state).Value
             ?? (state.Length == 0 ? "empty" : CallText.Shorten(state));

@@ -6,17 +6,16 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Finds few calls that prove a history wrong by themselves. Calls that only read can always be left out: what is left of an order without them
-/// is an order of the rest. Of a register all calls on some values can be left out, as long as every compare-and-set that stays keeps the
-/// value that it replaced: nobody who stays saw the others.
+/// Shrinks a non-linearizable partition to a small core. It uses only removals that cannot make a valid history
+/// invalid: read-only calls, and all calls on a register value that no remaining compare-and-set expects.
 /// </summary>
 /// <param name="isInvalid">Whether a partition is certainly not linearizable.</param>
-/// <param name="isReadOnly">Whether a call can change nothing.</param>
-/// <param name="isOver">Whether there will be no more answers.</param>
+/// <param name="isOver">Returns true to stop shrinking.</param>
 internal sealed class CoreFinder(Func<Partition, bool> isInvalid, Func<Call, bool> isReadOnly, Func<bool> isOver)
 {
-    /// <summary>Leaves out all calls on values that are not needed, if it is a register.</summary>
-    /// <param name="partition">Calls that cannot be put in order.</param>
+    /// <summary>
+    /// Removes all calls on register values that the violation does not need. Other models are left unchanged.
+    /// </summary>
     public Partition WithoutValues(Partition partition)
     {
         if (!RegisterCalls.AreAll(partition.Calls))
@@ -28,7 +27,9 @@ internal sealed class CoreFinder(Func<Partition, bool> isInvalid, Func<Call, boo
         return Keep(partition, values, [.. needed])!;
     }
 
-    /// <summary>The calls on some values; null where one of them replaced a value that is left out.</summary>
+    /// <summary>
+    /// Keeps only the calls on the given values. Returns null if a kept compare-and-set expects a removed value.
+    /// </summary>
     private static Partition? Keep(Partition partition, HashSet<OperationValue> all, HashSet<OperationValue> values)
     {
         var kept = new List<PartitionCall>();
@@ -44,9 +45,8 @@ internal sealed class CoreFinder(Func<Partition, bool> isInvalid, Func<Call, boo
         return partition.With(kept.ToArray());
     }
 
-    /// <summary>Leaves out calls that only read and are not needed.</summary>
-    /// <param name="partition">Calls that cannot be put in order.</param>
-    /// <param name="end">Where the call ends with which that shows: it is never left out.</param>
+    /// <summary>Removes the read-only calls that the violation does not need.</summary>
+    /// <param name="end">The completion position of the violating call, which is always kept.</param>
     public Partition WithoutReads(Partition partition, int end)
     {
         var reads = Enumerable.Range(0, partition.Count).Where(call => partition.Calls[call].End != end && isReadOnly(partition.Full(call))).ToList();

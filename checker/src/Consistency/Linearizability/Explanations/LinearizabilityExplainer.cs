@@ -5,12 +5,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Explains why a key is not linearizable: the longest beginning of its history that can be put in order, the operation that cannot be added to
-/// it, and the few operations that prove it. Takes what the budget allows; when it is used up, the proof is larger than it need be.
+/// Explains why a key is not linearizable by finding the longest linearizable prefix, the operation that breaks it, and
+/// a small set of operations that prove it. If the budget runs out, the proof is not minimal.
 /// </summary>
 internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBudget budget)
 {
-    /// <summary>No longer for one question, and no more questions after so many without an answer: the others are as hard.</summary>
+    /// <summary>
+    /// The timeout of each sub-check. Shrinking stops after <c>MostUnanswered</c> inconclusive ones, since the rest are
+    /// as hard.
+    /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
     private const int MostUnanswered = 2;
     private int _unanswered;
@@ -30,7 +33,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         var found = model.DecideFast(calls.Only(core, needed), budget)?.Finding;
         var pattern = SpeaksOnlyOf(core, needed, found) ? found : null;
 
-        // Where many are needed, those that a quick procedure names say it better: the others only did what they did when they did it.
+        // If the proof is too long to show, keep only the calls that the fast procedure's finding names.
         var isAbridged = needed.Count > ShownCalls.MaxCalls && pattern is not null;
         if (isAbridged)
             (needed, origins) = (needed.FindAll(call => core.Calls[call].End == end || pattern!.Operations.Contains(core.Full(call).Index)), new List<int>());
@@ -88,12 +91,15 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         return verdict;
     }
 
-    /// <summary>Where the first wrong completion was not found, calls can be wrong without the one that is blamed: it must stay all the same.</summary>
+    /// <summary>
+    /// Checks that a partition is invalid and still contains the blamed call. If the prefix search was inexact, it
+    /// could be invalid without that call.
+    /// </summary>
     private bool IsInvalidWith(Partition partition, int end) => partition.CallEndingAt(end) >= 0 && Decide(partition) == Verdict.Invalid;
 
     private static string Sentence(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
-    /// <summary>Where the last of the calls ended that a finding names; -1 if it names none.</summary>
+    /// <summary>Returns the latest completion position among a finding's calls, or -1.</summary>
     private static int EndOf(Partition partition, Finding? finding)
     {
         var end = -1;
@@ -106,7 +112,6 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         return end;
     }
 
-    /// <summary>How many calls ended before a position.</summary>
     private static int CountCompleted(Partition partition, int position)
     {
         var count = 0;

@@ -5,21 +5,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Finds the calls of a proof without which it is none. A call is left out by forgetting how it ended: it may have taken effect at any time after
-/// it began, or never, and nobody knows what it saw. What proves a history wrong under these terms proves it whatever the others did.
+/// Finds the calls whose results are essential to a proof. Other calls are made indeterminate rather than removed, so
+/// the proof holds whatever they did.
 /// </summary>
-/// <param name="model">What the calls are to keep to.</param>
-/// <param name="decide">Judges some calls. Without an answer a call stays in the proof, which is then larger than it need be.</param>
-/// <param name="isOver">Whether there will be no more answers.</param>
-/// <param name="budget">For the quick procedures.</param>
+/// <param name="decide">Checks a partition. On an unknown verdict the call stays in the proof.</param>
+/// <param name="isOver">Returns true to stop shrinking.</param>
+/// <param name="budget">The budget of the fast procedures.</param>
 internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdict> decide, Func<bool> isOver, SearchBudget budget)
 {
-    /// <summary>With more calls that may have brought what was seen, it is not asked which of them are worth showing.</summary>
+    /// <summary>The number of calls above which the search for the writes of observed values is skipped.</summary>
     private const int MostOrigins = 40;
 
-    /// <summary>The calls that are needed, in their order, and those that brought what they saw.</summary>
-    /// <param name="core">Calls that cannot be put in order.</param>
-    /// <param name="end">Where the call ends with which that shows: it is needed.</param>
+    /// <summary>
+    /// Returns the essential calls in invocation order, and the calls that wrote the values they observed.
+    /// </summary>
+    /// <param name="end">The completion position of the violating call, which is always kept.</param>
     public (List<int> Needed, List<int> Origins) Find(Partition core, int end)
     {
         var (culprit, others) = Split(core, end);
@@ -27,7 +27,7 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
         var enough = hinted.Count < others.Count && IsInvalid(core, [.. hinted, culprit]) ? hinted : others;
         var (needed, origins) = Minimise(core, culprit, enough);
 
-        // What a write shows by its own end needs no read that shows it.
+        // Retry, dropping reads first: a write's own completion may make a read of it redundant.
         var writesLast = needed.Concat(origins).Where(call => call != culprit && core.Calls[call].IsOk).OrderBy(call => !model.IsReadOnly(core.Full(call))).ToList();
         var (fewer, theirOrigins) = origins.Count == 0 ? (needed, origins) : Minimise(core, culprit, writesLast);
         return fewer.Count + theirOrigins.Count < needed.Count + origins.Count ? (fewer, theirOrigins) : (needed, origins);
@@ -41,28 +41,31 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
         return (needed, Origins(core, needed));
     }
 
-    /// <summary>Whether the calls that a quick procedure names prove it.</summary>
+    /// <summary>Checks whether the calls in a fast procedure's finding suffice to prove the violation.</summary>
     public bool IsHintEnough(Partition core, int end)
     {
         var (culprit, others) = Split(core, end);
         return IsInvalid(core, [.. Hinted(core, others), culprit]);
     }
 
-    /// <summary>The call with which it shows, and the others that ended.</summary>
+    /// <summary>Separates the violating call from the other successful calls.</summary>
     private static (int Culprit, List<int> Others) Split(Partition core, int end)
     {
         var culprit = core.CallEndingAt(end);
         return (culprit, [.. Enumerable.Range(0, core.Count).Where(call => call != culprit && core.Calls[call].IsOk)]);
     }
 
-    /// <summary>Those of the calls that a quick procedure names.</summary>
+    /// <summary>Filters the calls to those in a fast procedure's finding.</summary>
     private List<int> Hinted(Partition core, List<int> calls)
     {
         var named = model.DecideFast(core, budget)?.Finding?.Operations ?? [];
         return calls.FindAll(call => named.Contains(core.Full(call).Index));
     }
 
-    /// <summary>The fewest other calls with which the needed ones are wrong only together.</summary>
+    /// <summary>
+    /// Returns a minimal set of other writes such that making any one essential call indeterminate gives a valid
+    /// history.
+    /// </summary>
     private List<int> Origins(Partition core, List<int> needed)
     {
         var others = Enumerable.Range(0, core.Count).Except(needed).Where(call => !model.IsReadOnly(core.Full(call))).ToList();
@@ -74,7 +77,7 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
     private bool IsInvalid(Partition core, List<int> certain) =>
         Decide(core, certain, Enumerable.Range(0, core.Count)) == Verdict.Invalid;
 
-    /// <summary>All calls, where it is forgotten how the others ended.</summary>
+    /// <summary>Returns the partition with every call outside <c>certain</c> made indeterminate.</summary>
     public Partition Only(Partition core, List<int> certain) => Forget(core, certain, Enumerable.Range(0, core.Count));
 
     private Verdict Decide(Partition core, List<int> certain, IEnumerable<int> forgotten) =>

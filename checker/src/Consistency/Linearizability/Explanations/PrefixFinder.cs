@@ -4,16 +4,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Finds where a history goes wrong: the first completion with which its beginning is no longer linearizable. Every beginning of a
-/// linearizable history is linearizable, so the place can be found by halving.
+/// Finds the shortest non-linearizable prefix of a history by binary search, since linearizability is prefix-closed.
 /// </summary>
-/// <param name="decide">Judges a partition.</param>
-/// <param name="isReadOnly">Whether an indeterminate call could have changed nothing.</param>
 internal sealed class PrefixFinder(Func<Partition, Verdict> decide, Func<Call, bool> isReadOnly)
 {
-    /// <summary>The position of that completion in a history that is not linearizable; not exact where a beginning could not be decided.</summary>
-    /// <param name="partition">The history.</param>
-    /// <param name="likely">A completion at which it may show already.</param>
+    /// <summary>
+    /// Returns the position of the first completion that breaks linearizability, or an upper bound if some prefix could
+    /// not be decided.
+    /// </summary>
+    /// <param name="likely">A completion position to try first.</param>
     public (int End, bool IsExact) FindEnd(Partition partition, int likely)
     {
         var ends = Ends(partition);
@@ -35,7 +34,9 @@ internal sealed class PrefixFinder(Func<Partition, Verdict> decide, Func<Call, b
         return (ends[low], true);
     }
 
-    /// <summary>The history up to and including a position: what ends later has no known outcome yet.</summary>
+    /// <summary>
+    /// Returns the prefix up to and including a position. Calls that complete later become indeterminate.
+    /// </summary>
     public Partition Cut(Partition partition, int end)
     {
         var calls = new List<PartitionCall>();

@@ -5,44 +5,49 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>What proves that a key is not linearizable.</summary>
+/// <summary>A minimized counterexample showing that a key is not linearizable.</summary>
 internal sealed record Proof
 {
-    /// <summary>All that is known of the key.</summary>
+    /// <summary>The key's full history, before minimization.</summary>
     public required Partition Whole { get; init; }
 
-    /// <summary>Few calls that cannot be put in order: the proof. Also those that brought what the others saw.</summary>
+    /// <summary>
+    /// A small set of calls that has no linearization, plus the writes of the values that they observed.
+    /// </summary>
     public required Partition Core { get; init; }
 
-    /// <summary>The numbers in the table of those without which it is no proof.</summary>
+    /// <summary>The call table ids of the calls that are essential to the proof.</summary>
     public required ImmutableHashSet<int> Needed { get; init; }
 
-    /// <summary>The call of the core with whose completion it shows.</summary>
+    /// <summary>The index in the core of the call whose completion exposes the violation.</summary>
     public required int Culprit { get; init; }
 
-    /// <summary>How many of the key's completions come before that one: so far everything can be put in order.</summary>
+    /// <summary>The number of completions on the key before that of the violating call.</summary>
     public required int CompletedBefore { get; init; }
 
-    /// <summary>How many completions the key has.</summary>
+    /// <summary>The total number of successful calls on the key.</summary>
     public required int Completed { get; init; }
 
-    /// <summary>Whether it is certain that everything before can be put in order.</summary>
+    /// <summary>Whether the prefix before the violating completion is proven linearizable.</summary>
     public required bool IsFirst { get; init; }
 
-    /// <summary>An order of the core without the culprit; null where none was found, or others saw what the culprit did.</summary>
+    /// <summary>
+    /// A linearization of the core without the violating call; null if none was found, as when other calls observed its
+    /// effect.
+    /// </summary>
     public PlacedOrder? Order { get; init; }
 
-    /// <summary>The core without the culprit, which <see cref="Order"/> numbers.</summary>
+    /// <summary>The core without the violating call. <see cref="Order"/> indexes into this partition.</summary>
     public required Partition Before { get; init; }
 
     public required CallNames Names { get; init; }
 
-    /// <summary>Why no order of the core is possible, if there is a simple reason.</summary>
+    /// <summary>The proof steps that explain why the core has no linearization.</summary>
     public required IReadOnlyList<Reason> Reasons { get; init; }
 
-    /// <summary>What kind of mistake it is, for grouping.</summary>
+    /// <summary>The finding kind, used for grouping.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>What a quick procedure says of the needed calls; null where none speaks of these only.</summary>
+    /// <summary>A fast procedure's finding that involves only the essential calls, or null.</summary>
     public required Finding? Pattern { get; init; }
 }

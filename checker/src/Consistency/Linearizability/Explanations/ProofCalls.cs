@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>Finds calls of one partition of a proof in another.</summary>
+/// <summary>Translates call indices between the partitions of a proof.</summary>
 internal static class ProofCalls
 {
-    /// <summary>The number in the core of a call of <see cref="Proof.Before"/>.</summary>
+    /// <summary>Converts an index into <see cref="Proof.Before"/> to an index into the core.</summary>
     public static int InCore(Proof proof, int callBefore)
     {
         var id = proof.Before.Calls[callBefore].Id;

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>A proof as a finding: it names the operations that text and picture show.</summary>
+/// <summary>Converts a proof to a finding that lists the same operations as its text and picture.</summary>
 internal static class ProofFinding
 {
     private const int MostNamed = 4;

@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Consistency.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>A proof as a picture: the operation that cannot be placed in red, the others numbered in the order that explains them without it.</summary>
+/// <summary>
+/// Draws a proof as a timeline, with the violating operation in red and the others numbered in a valid order.
+/// </summary>
 internal static class ProofPicture
 {
     private const string Hint = "time runs left to right, not to scale";

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>A proof in words.</summary>
+/// <summary>
+/// Formats a proof as text: the claim, the operations, the reasons and a valid order of the other operations.
+/// </summary>
 internal sealed class ProofText(Proof proof)
 {
     private readonly StringBuilder _text = new();

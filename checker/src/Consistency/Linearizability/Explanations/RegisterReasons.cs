@@ -6,16 +6,13 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
 /// <summary>
-/// Says why no order of a few calls on a register is possible, where each value was written once: then each value had one stretch of time, and
-/// two values cannot each have come before the other.
+/// Explains a small register violation with unique writes, by finding a value that was never written or two values that
+/// must each precede the other.
 /// </summary>
-/// <param name="core">The calls.</param>
 /// <param name="whole">All calls on the register.</param>
-/// <param name="names">What calls and values are called.</param>
-/// <param name="initial">What the register began as.</param>
 internal sealed class RegisterReasons(Partition core, Partition whole, CallNames names, OperationValue initial)
 {
-    /// <summary>The reasons, or none where it is not that simple.</summary>
+    /// <summary>Returns the proof steps, or an empty list if no simple explanation applies.</summary>
     public IReadOnlyList<Reason> Find()
     {
         if (Gather() is not { } spans)
@@ -34,7 +31,9 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
         return [];
     }
 
-    /// <summary>Null where a value was written twice, or a call is no plain read or write.</summary>
+    /// <summary>
+    /// Groups the calls by value. Returns null if a value was written twice or a call is not a plain read or write.
+    /// </summary>
     private List<ValueSpan>? Gather()
     {
         var spans = new Dictionary<OperationValue, ValueSpan>();
@@ -59,7 +58,7 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
 
     private List<Reason> Conflict(ValueSpan one, ValueSpan other)
     {
-        // The one whose writer began first is the one that was seen again although it was over.
+        // The value whose write began first is the one that reappeared.
         var (old, young) = StartOfWriter(one) < StartOfWriter(other) ? (one, other) : (other, one);
         var writer = old.Writer == ValueSpan.Beginning ? "no operation wrote it" : $"only {names.Of(old.Writer)} wrote it";
         return
@@ -71,10 +70,10 @@ internal sealed class RegisterReasons(Partition core, Partition whole, CallNames
         ];
     }
 
-    /// <summary>What such a thing is called.</summary>
+    /// <summary>Returns a sentence that classifies the anomaly, for example as a lost write or stale read.</summary>
     private string Name(ValueSpan old, ValueSpan young)
     {
-        // Some call on the young value ended: if no read did, it was the write.
+        // Some call on the newer value completed: if no read did, the write did.
         if (!WasSeen(young.Value))
             return $"A lost write: {names.Of(young.Writer)} was acknowledged, but no read ever saw it.";
         return core.Calls[old.LastToStart].IsRead

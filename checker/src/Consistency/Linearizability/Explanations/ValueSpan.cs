@@ -2,10 +2,12 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 
-/// <summary>What is known of the stretch of time in which a register held a value. Calls are numbers.</summary>
+/// <summary>
+/// The known bounds of the interval in which a register held one value. Calls are identified by index.
+/// </summary>
 internal sealed class ValueSpan
 {
-    /// <summary>Instead of a call: the value stood there from the beginning.</summary>
+    /// <summary>The pseudo call index that stands for the write of the initial value.</summary>
     public const int Beginning = -1;
 
     private const int None = -2;
@@ -19,22 +21,21 @@ internal sealed class ValueSpan
 
     public OperationValue Value { get; }
 
-    /// <summary>The call that wrote it.</summary>
     public int Writer { get; private set; }
 
     public bool IsWritten => Writer != None;
 
-    /// <summary>The call on it that ended first.</summary>
+    /// <summary>The read or write of this value that completed first.</summary>
     public int FirstToEnd { get; private set; }
 
     public int FirstEnd { get; private set; }
 
-    /// <summary>The call on it that began last.</summary>
+    /// <summary>The read or write of this value that was invoked last.</summary>
     public int LastToStart { get; private set; } = None;
 
     public int LastStart { get; private set; } = Beginning;
 
-    /// <summary>That which the register began as needs no writer.</summary>
+    /// <summary>Creates an empty span. The initial value counts as already written.</summary>
     public static ValueSpan Of(OperationValue value, OperationValue initial) => value == initial ? new ValueSpan(value, Beginning, Beginning) : new ValueSpan(value, None, int.MaxValue);
 
     /// <summary>Adds a read or write of the value. False if it is a second write.</summary>
@@ -51,6 +52,6 @@ internal sealed class ValueSpan
         return true;
     }
 
-    /// <summary>Whether it was there before another value was there for the last time.</summary>
+    /// <summary>Checks whether some call on this value completed before some call on the other value began.</summary>
     public bool CameBefore(ValueSpan other) => FirstEnd < other.LastStart;
 }

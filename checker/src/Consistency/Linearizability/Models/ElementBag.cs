@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>Elements without an order, each as often as it was put in; shares most of its memory with the one it came from, and knows its hash.</summary>
+/// <summary>An immutable multiset with structural sharing and a cached hash.</summary>
 public sealed class ElementBag : IEquatable<ElementBag>
 {
     private readonly ImmutableDictionary<OperationValue, int> _counts;
@@ -18,7 +18,9 @@ public sealed class ElementBag : IEquatable<ElementBag>
 
     public static ElementBag Empty { get; } = new(ImmutableDictionary<OperationValue, int>.Empty, 0, 0);
 
-    /// <summary>How many are left; fewer than it may contain, after <see cref="WithoutAny"/>.</summary>
+    /// <summary>
+    /// The number of elements left. After <see cref="WithoutAny"/> it is less than the number of candidates.
+    /// </summary>
     public int Count { get; }
 
     public bool IsEmpty => Count == 0;
@@ -28,14 +30,16 @@ public sealed class ElementBag : IEquatable<ElementBag>
     public ElementBag With(OperationValue element) =>
         new(_counts.SetItem(element, _counts.GetValueOrDefault(element) + 1), Count + 1, unchecked(_hash + element.GetHashCode()));
 
-    /// <summary>Without one that it contains.</summary>
+    /// <summary>Removes one occurrence of an element, which must be present.</summary>
     public ElementBag Without(OperationValue element)
     {
         var left = _counts[element] - 1;
         return OneFewer(left == 0 ? _counts.Remove(element) : _counts.SetItem(element, left), unchecked(_hash - element.GetHashCode()));
     }
 
-    /// <summary>Without one, if it has any, and nobody knows which: each may still be there until none is left.</summary>
+    /// <summary>
+    /// Removes one unspecified element, if any. Every element remains a candidate until the count reaches zero.
+    /// </summary>
     public ElementBag WithoutAny() => OneFewer(_counts, _hash);
 
     public bool Equals(ElementBag? other) =>

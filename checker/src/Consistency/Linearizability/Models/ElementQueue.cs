@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>A queue that shares most of its memory with the one it came from, and knows its hash.</summary>
+/// <summary>An immutable queue with structural sharing and a cached hash.</summary>
 public sealed class ElementQueue : IEquatable<ElementQueue>
 {
-    // Odd, so that it has an inverse: the hash follows both ends of the queue.
+    // The base of the rolling hash. It is odd, so it is invertible modulo 2^64.
     private const ulong Base = 0x9E3779B97F4A7C15;
 
     private readonly ImmutableList<OperationValue> _elements;
@@ -36,7 +36,7 @@ public sealed class ElementQueue : IEquatable<ElementQueue>
 
     public bool Contains(OperationValue element) => _elements.Contains(element);
 
-    /// <summary>Whether it holds what a list does, in the same order.</summary>
+    /// <summary>Checks whether the queue has exactly the list's elements, in order.</summary>
     public bool IsExactly(OperationValue list) => list.Count == _elements.Count && Enumerable.Range(0, list.Count).All(i => _elements[i] == list[i]);
 
     public bool Equals(ElementQueue? other) =>

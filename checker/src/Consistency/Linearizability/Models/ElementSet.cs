@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>A set that shares most of its memory with the one it came from, and knows its hash.</summary>
+/// <summary>An immutable set with structural sharing and a cached hash.</summary>
 public sealed class ElementSet : IEquatable<ElementSet>
 {
     private readonly ImmutableHashSet<OperationValue> _elements;

@@ -2,15 +2,18 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>A model that can tell of some states that they will never fit what a later call saw. That spares a search the way there.</summary>
+/// <summary>A model that lets the search prune states that can never match a later observation.</summary>
 internal interface IForesight<TState>
 {
-    /// <summary>Whether a state fits what a call saw, or can come to fit it by calls that do not <see cref="Resets"/>.</summary>
+    /// <summary>
+    /// Checks whether a state matches an observation, or can come to match it without a resetting call (see
+    /// <see cref="Resets"/>).
+    /// </summary>
     bool LeadsTo(TState state, in Call observation);
 
     /// <summary>
-    /// Whether a call can make a state fit what another saw although it did not lead there before. Whatever the state was, it then leaves the same:
-    /// so states that lead to nothing that was seen are all alike.
+    /// Checks whether a call overwrites any state with one that can lead to the observation. Its result must not depend
+    /// on the old state, so that dead-end states are interchangeable.
     /// </summary>
     bool Resets(in Call call, in Call observation);
 }

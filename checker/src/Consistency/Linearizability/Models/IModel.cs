@@ -2,28 +2,33 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>A sequential specification: what one operation after another may answer. Stateless; used by many threads.</summary>
-/// <typeparam name="TState">An immutable state, equal when no later operation can tell the difference.</typeparam>
+/// <summary>A sequential specification of an object. Implementations must be stateless and thread-safe.</summary>
+/// <typeparam name="TState">
+/// An immutable state. States are equal if no later operation can distinguish them.
+/// </typeparam>
 public interface IModel<TState>
     where TState : notnull, IEquatable<TState>
 {
-    /// <summary>What it is, in a word.</summary>
+    /// <summary>A short identifier, such as <c>register</c>.</summary>
     string Name { get; }
 
     TState Initial { get; }
 
-    /// <summary>Whether a call may happen, with the value it carries, in a state; and the state it leaves.</summary>
+    /// <summary>Applies a call to a state. Returns false if the call or its result is illegal there.</summary>
     bool Step(TState state, in Call call, out TState next);
 
-    /// <summary>Whether a call can never change any state; false for one the model does not know.</summary>
+    /// <summary>Checks whether a call leaves every state unchanged. Returns false for unsupported calls.</summary>
     bool IsReadOnly(in Call call);
 
-    /// <summary>Whether a completed call that the model knows says something about the state before it: without any such call there is nothing to judge.</summary>
+    /// <summary>
+    /// Checks whether a completed, supported call reveals anything about the prior state. A history without such calls
+    /// is inconclusive.
+    /// </summary>
     bool IsObservation(in Call call);
 
-    /// <summary>Whether the model knows such a call: its function, and a value of the right shape.</summary>
+    /// <summary>Checks whether the model supports the call's function and the shape of its value.</summary>
     bool Accepts(in Call call);
 
-    /// <summary>About how many bytes a state takes that it does not share with the one before it.</summary>
+    /// <summary>Estimates the bytes of a state that are not shared with its predecessor.</summary>
     long BytesOf(TState state) => 64;
 }

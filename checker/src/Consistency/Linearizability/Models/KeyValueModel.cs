@@ -38,7 +38,7 @@ public sealed class KeyValueModel : IModel<string>, IForesight<string>
 
     public long BytesOf(string state) => 32 + (2L * state.Length);
 
-    /// <summary>Appending only adds at the end.</summary>
+    /// <summary>Checks whether the state is a prefix of the observed text, since appends only extend it.</summary>
     bool IForesight<string>.LeadsTo(string state, in Call observation) => TextOf(observation.Value).StartsWith(state, StringComparison.Ordinal);
 
     bool IForesight<string>.Resets(in Call call, in Call observation) =>

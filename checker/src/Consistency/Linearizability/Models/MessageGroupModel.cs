@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>
-/// One message group of a FIFO queue as SQS has them, with <c>send v</c>, <c>receive</c>, which returns the first message and leaves it there, or nothing while somebody has it,
-/// <c>delete v</c>, and <c>drain</c>, which deletes all there is. So a message may come again until it is deleted, and none comes before those ahead of it are deleted. A drain without known
-/// outcome has deleted all or nothing.
+/// One message group of an SQS FIFO queue, with <c>send v</c>, <c>receive</c>, <c>delete v</c> and <c>drain</c>. A
+/// receive returns the head without removing it, or nil, as while it is in flight; so the head may be redelivered until
+/// it is deleted. An indeterminate drain deletes everything or nothing.
 /// </summary>
 public sealed class MessageGroupModel : IModel<ElementQueue>
 {

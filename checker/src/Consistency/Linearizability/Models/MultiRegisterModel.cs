@@ -6,7 +6,6 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// Registers that one operation can read and write together: <c>txn [[read k v] [write k v]]</c> (or <c>r</c> and <c>w</c>), in their order;
 /// also <c>read</c> and <c>write</c> of a list of pairs <c>[[k v] …]</c>.
 /// </summary>
-/// <param name="initial">What each register begins as.</param>
 /// <param name="nilIsUnknown">Whether a read of nil matches anything, as in Knossos.</param>
 public sealed class MultiRegisterModel(OperationValue initial = default, bool nilIsUnknown = false) : IModel<RegisterMap>
 {

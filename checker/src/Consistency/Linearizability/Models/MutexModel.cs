@@ -7,7 +7,7 @@ public sealed class MutexModel : IModel<bool>
 {
     public string Name => "mutex";
 
-    /// <summary>Whether it is held.</summary>
+    /// <summary>False: the lock starts out free.</summary>
     public bool Initial => false;
 
     public bool Step(bool state, in Call call, out bool next)
@@ -18,7 +18,7 @@ public sealed class MutexModel : IModel<bool>
 
     public bool IsReadOnly(in Call call) => false;
 
-    /// <summary>Who got the lock knows that it was free.</summary>
+    /// <summary>Returns true, because every successful call reveals whether the lock was held.</summary>
     public bool IsObservation(in Call call) => true;
 
     public bool Accepts(in Call call) => call.Function is FunctionName.Acquire or FunctionName.Release;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
-/// <summary>The values of several registers; one that is not named has the initial value.</summary>
+/// <summary>An immutable map of register values. Absent registers have the initial value.</summary>
 public sealed class RegisterMap : IEquatable<RegisterMap>
 {
     private readonly ImmutableDictionary<OperationValue, OperationValue> _values;

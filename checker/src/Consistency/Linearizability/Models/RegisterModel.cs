@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>A register with <c>read</c>, <c>write v</c> and <c>cas [old new]</c>.</summary>
-/// <param name="initial">What it begins as; nil when the key is missing.</param>
+/// <param name="initial">The initial value; nil for a missing key.</param>
 public sealed class RegisterModel(OperationValue initial = default) : IModel<OperationValue>
 {
     public string Name => "register";

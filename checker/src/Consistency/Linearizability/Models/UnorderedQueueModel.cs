@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 /// <summary>
-/// A queue that keeps no order (Knossos' unordered-queue), with <c>enqueue v</c>, <c>dequeue</c>, which returns nil when it is empty, and <c>drain</c>.
-/// A dequeue without known outcome may have taken anything, at any later time: what it took stays open until the queue is empty.
+/// Knossos' unordered-queue, with <c>enqueue v</c>, <c>dequeue</c> (nil if empty) and <c>drain</c>. An indeterminate
+/// dequeue may remove any element at any later time; which one is left undecided.
 /// </summary>
 public sealed class UnorderedQueueModel : IModel<ElementBag>
 {

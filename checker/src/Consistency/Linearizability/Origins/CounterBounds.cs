@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
 /// <summary>
-/// The value of a counter lies between two sums: at least all that was certainly added and may have been taken away before, at most all that
-/// may have been added and was certainly taken away.
+/// Computes the range that a counter read may return. The lower bound sums definite increments and possible decrements;
+/// the upper bound sums possible increments and definite decrements.
 /// </summary>
 internal sealed class CounterBounds(long initial = 0) : IOrigins
 {
@@ -37,7 +37,7 @@ internal sealed class CounterBounds(long initial = 0) : IOrigins
     public long? FindShortfall(in Call call) =>
         Of(call).Least is var least && call.Value.Integer.GetValueOrDefault() < least ? least : null;
 
-    /// <summary>The least and the most that a read may have seen, or an increment returned.</summary>
+    /// <summary>Returns the inclusive bounds on the result of a read or increment.</summary>
     public (long Least, long Most) Of(in Call call)
     {
         var own = call.Function is FunctionName.Incr ? 1 : 0;

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>The elements of a set or a queue come from adding, enqueuing and sending.</summary>
+/// <summary>Tracks the elements that were added, enqueued or sent, to detect reads of any others.</summary>
 internal sealed class ElementOrigins : IOrigins
 {
     private readonly HashSet<OperationValue> _elements = [];

@@ -2,15 +2,15 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>Where the values that calls saw can have come from.</summary>
+/// <summary>Tracks the values that calls may have written, to detect reads of impossible values.</summary>
 internal interface IOrigins
 {
-    /// <summary>Takes what a call may have brought into the state.</summary>
+    /// <summary>Records the values that a call may have written.</summary>
     void Add(in Call call);
 
-    /// <summary>Whether every value that a completed call saw was brought by some call, or stood there from the beginning.</summary>
+    /// <summary>Checks whether every value that a completed call saw is initial or could have been written.</summary>
     bool Explain(in Call call);
 
-    /// <summary>If a call saw too small a sum, the least that it had to see.</summary>
+    /// <summary>Returns the lower bound if a call saw a counter value below it; otherwise null.</summary>
     long? FindShortfall(in Call call) => null;
 }

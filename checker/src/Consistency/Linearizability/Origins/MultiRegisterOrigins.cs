@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>The values of several registers come from writes to the same one.</summary>
+/// <summary>Tracks the values written to each of several registers, to detect reads of any others.</summary>
 internal sealed class MultiRegisterOrigins(OperationValue initial, bool nilIsUnknown) : IOrigins
 {
     private readonly HashSet<(OperationValue Key, OperationValue Value)> _written = [];

@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>For models whose calls see no values.</summary>
+/// <summary>
+/// An <see cref="IOrigins"/> that accepts every call, for models whose values cannot be traced to writes.
+/// </summary>
 internal sealed class NoOrigins : IOrigins
 {
     public void Add(in Call call)

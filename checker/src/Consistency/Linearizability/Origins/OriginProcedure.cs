@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
 /// <summary>
-/// Finds values that were seen and that nobody can have brought, before any search for an order begins: however hopeless that is, such a value
-/// is wrong. Decides nothing else.
+/// Rejects a partition in which a call saw a value that no call could have written, without needing a search. It never
+/// proves validity.
 /// </summary>
 internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> accepts) : IProcedure
 {

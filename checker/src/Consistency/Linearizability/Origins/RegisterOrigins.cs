@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>The values of a register come from writes and compare-and-sets.</summary>
+/// <summary>Tracks the values stored by writes and compare-and-sets, to detect reads of any others.</summary>
 internal sealed class RegisterOrigins(OperationValue initial) : IOrigins
 {
     private readonly HashSet<OperationValue> _written = [initial];

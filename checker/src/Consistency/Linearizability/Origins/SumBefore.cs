@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>Amounts at positions of a history, and their sums before a position. First all are added, then asked for.</summary>
+/// <summary>Prefix sums of amounts by history position. Add all amounts before the first query.</summary>
 internal sealed class SumBefore
 {
     private readonly List<(int Position, long Amount)> _amounts = [];

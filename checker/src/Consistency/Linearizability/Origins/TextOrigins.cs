@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Origins;
 
-/// <summary>The text of a key ends with what was put or appended last.</summary>
+/// <summary>Checks that each non-empty text that was read ends with a string that was put or appended.</summary>
 internal sealed class TextOrigins : IOrigins
 {
     private readonly HashSet<string> _pieces = new(StringComparer.Ordinal);

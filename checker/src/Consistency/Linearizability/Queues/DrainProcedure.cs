@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 /// <summary>
-/// Finds in O(n log n) time that a first-in-first-out queue was right that was drained now and then: <see cref="UndrainedCalls"/> tell of it without drains, and
-/// <see cref="QueueProcedure"/> judges them. If they are wrong that proves nothing, and a search must decide.
+/// Proves a FIFO queue history with drains valid in O(n log n) time: <see cref="UndrainedCalls"/> rewrites the drains,
+/// and <see cref="QueueProcedure"/> checks the result. A failure proves nothing and is left to the search.
 /// </summary>
 internal sealed class DrainProcedure : IProcedure
 {

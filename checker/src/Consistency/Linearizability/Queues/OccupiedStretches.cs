@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 /// <summary>
-/// The stretches of time in which something was certainly in a queue: from the end of an enqueue to the beginning of the dequeue of the same
-/// element. Where one begins before another is over they are one.
+/// The merged intervals in which a queue was definitely non-empty: from each enqueue's completion to the invocation of
+/// its dequeue.
 /// </summary>
 internal sealed class OccupiedStretches
 {
@@ -20,7 +20,7 @@ internal sealed class OccupiedStretches
         return occupied;
     }
 
-    /// <summary>The enqueue with which the stretch begins that lasts from one event to another; null if there is none.</summary>
+    /// <summary>Returns the enqueue that starts the non-empty interval covering the given positions, or null.</summary>
     public int? Covering(int from, int to)
     {
         int low = 0, high = _stretches.Count;

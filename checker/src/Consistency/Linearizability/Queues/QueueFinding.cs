@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
-/// <summary>Says what is wrong with a queue whose elements are unique, and which operations prove it.</summary>
+/// <summary>Creates the findings for violations in a queue with unique elements.</summary>
 internal static class QueueFinding
 {
     public static Finding Garbage(Partition partition, int dequeue) =>

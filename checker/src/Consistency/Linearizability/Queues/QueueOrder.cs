@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
-/// <summary>Finds elements that left a queue in another order than they came.</summary>
+/// <summary>Finds FIFO order violations among queue elements.</summary>
 internal static class QueueOrder
 {
     /// <summary>
-    /// Two elements of which the first was in before the second came, and still there when the second had left; null if there are none.
-    /// Takes O(n log n).
+    /// Finds, in O(n log n) time, two elements of which the first was enqueued earlier but was still queued after the
+    /// second was dequeued. Returns null if there are none.
     /// </summary>
     /// <param name="elements">In the order in which their enqueues began.</param>
     public static (QueueElement First, QueueElement Second)? FindInversion(ReadOnlySpan<QueueElement> elements)
@@ -21,7 +21,7 @@ internal static class QueueOrder
         return null;
     }
 
-    /// <summary>For each element the one, itself or later, whose dequeue ended first.</summary>
+    /// <summary>Returns, for each suffix of the elements, the index of the one whose dequeue completed first.</summary>
     private static int[] FirstToLeaveFrom(ReadOnlySpan<QueueElement> elements)
     {
         var first = new int[elements.Length];

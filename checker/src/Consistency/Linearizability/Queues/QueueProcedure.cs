@@ -4,11 +4,11 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 /// <summary>
-/// Decides a first-in-first-out queue whose elements are unique in O(n log n) time, by the four ways in which one can go wrong (Henzinger,
-/// Sezgin and Vafeiadis 2013): an element comes out that was not put in, one comes out twice, two come out in the wrong order, or the
-/// queue is found empty although at each moment something was certainly in it.
+/// Checks a queue with unique elements in O(n log n) time by looking for four patterns (Henzinger, Sezgin and Vafeiadis
+/// 2013): a dequeue without an enqueue, a repeated dequeue, a FIFO inversion, and an empty result while the queue was
+/// definitely non-empty.
 /// </summary>
-/// <param name="inOrder">Whether elements come out in the order in which they were put in.</param>
+/// <param name="inOrder">Whether to check FIFO order.</param>
 internal sealed class QueueProcedure(bool inOrder = true) : IProcedure
 {
     public const string Name = "queue-patterns";

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 /// <summary>
-/// The calls on a queue gathered by element. Only applies where no element is put in twice, and where no dequeue of unknown result can have
-/// taken an element that is missing: then it is known who took what.
+/// Queue calls grouped by element. Requires unique elements, and no missing element that an indeterminate dequeue could
+/// have taken.
 /// </summary>
 internal sealed class QueueTable
 {
@@ -21,10 +21,13 @@ internal sealed class QueueTable
     /// <summary>The dequeues that found the queue empty.</summary>
     public List<int> Empty { get; } = [];
 
-    /// <summary>A dequeue that cannot have returned what it did, if there is one.</summary>
+    /// <summary>The first impossible dequeue result that was found, or null.</summary>
     public Finding? Finding { get; private set; }
 
-    /// <summary>Null where it does not apply.</summary>
+    /// <summary>
+    /// Builds the table. Returns null if dequeues cannot be matched to enqueues unambiguously, or other operations
+    /// occur.
+    /// </summary>
     public static QueueTable? Gather(Partition partition)
     {
         var table = new QueueTable(partition);

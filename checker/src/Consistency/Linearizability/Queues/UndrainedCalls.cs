@@ -5,10 +5,13 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Queues;
 
 /// <summary>
-/// The calls on a queue with dequeues in the place of drains: one after the other for each element, and one that finds nothing. That is the same where nothing else is going on
-/// meanwhile. Calls of unknown outcome get one that suits: an enqueue took effect if somebody took what it put in, and the dequeues took what is missing, the oldest first. So whatever
-/// order explains these calls explains the real ones; but there may be one for the real ones only.
+/// Rewrites a queue history so that each drain becomes one dequeue per element plus an empty one, provided that nothing
+/// overlaps it. If the rewritten history is linearizable, so is the original, but not conversely.
 /// </summary>
+/// <remarks>
+/// Indeterminate calls get a guessed outcome: an enqueue succeeded if its element was dequeued, and dequeues took the
+/// missing elements, oldest first.
+/// </remarks>
 internal sealed class UndrainedCalls
 {
     private static readonly QueueModel Model = new();
@@ -29,7 +32,10 @@ internal sealed class UndrainedCalls
         }
     }
 
-    /// <summary>Null where there is no drain, where something else was going on during one, or where a call is none of a queue's.</summary>
+    /// <summary>
+    /// Rewrites a partition without drains. Returns null if it has no drain, a call overlaps a drain or is unsupported,
+    /// or no guessed outcomes fit.
+    /// </summary>
     public static Partition? Of(Partition partition)
     {
         Call[] all = [.. Enumerable.Range(0, partition.Count).Select(partition.Full)];
@@ -42,7 +48,8 @@ internal sealed class UndrainedCalls
     }
 
     /// <summary>
-    /// Takes drains that overlap for one, as when a queue is drained from every node at once: the first finds everything, and the others nothing. Null if that cannot have been.
+    /// Merges overlapping drains, as when every node is drained at once, assuming that one took everything and the
+    /// others nothing. Returns null if the results contradict that.
     /// </summary>
     /// <param name="drains">In the order of their invocations.</param>
     private static List<Call>? Merge(IEnumerable<Call> drains)
@@ -76,7 +83,9 @@ internal sealed class UndrainedCalls
         return new Partition(table, key, Enumerable.Range(0, table.Count).Select(id => new PartitionCall(table.Rows[id], id)).ToArray());
     }
 
-    /// <summary>Gives every call an outcome. False if there is none that suits.</summary>
+    /// <summary>
+    /// Guesses an outcome for each indeterminate call. Returns false if the guesses do not fit the history.
+    /// </summary>
     private bool Settle(Call[] all)
     {
         var missing = new Queue<Call>();
@@ -110,7 +119,9 @@ internal sealed class UndrainedCalls
 
     private static Call Ended(Call call, int end) => call with { Outcome = OperationType.Ok, End = end };
 
-    /// <summary>Numbers all events anew, so that there is room for the dequeues of each drain. Null if anything else was going on during one.</summary>
+    /// <summary>
+    /// Expands each drain into dequeues and renumbers all events. Returns null if another call overlaps a drain.
+    /// </summary>
     private Call[]? Unfold()
     {
         var calls = _calls.Concat(_drains).ToList();

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
-/// <summary>The calls that can have taken effect between two others on a register, and which values they can have brought.</summary>
+/// <summary>
+/// Determines which values a register can reach through the calls that may take effect between two given calls.
+/// </summary>
 internal sealed class CallsBetween
 {
     private readonly PartitionCall[] _calls;
@@ -20,7 +22,7 @@ internal sealed class CallsBetween
         var open = new PriorityQueue<int, int>();
         for (var call = 0; call < calls.Length; call++)
         {
-            // Of those that never end, the first of each kind stands for all.
+            // Indeterminate calls never end, so the first with each function and value represents the rest.
             if (!calls[call].IsOk && kinds.Add((calls[call].Function, calls[call].Value)))
                 _optional.Add(call);
             if (calls[call].IsOk)
@@ -31,14 +33,13 @@ internal sealed class CallsBetween
         }
     }
 
-    /// <summary>How many calls were looked at so far.</summary>
+    /// <summary>The number of calls examined so far, used to bound the cost.</summary>
     public long Looks { get; private set; }
 
-    /// <summary>Whether one value can have become another between two calls.</summary>
+    /// <summary>Checks whether the register can have changed from one value to another between two calls.</summary>
     /// <param name="from">The value that the first one left or saw.</param>
     /// <param name="to">The value that the second one saw.</param>
-    /// <param name="first">The first call; -1 for the beginning.</param>
-    /// <param name="second">The second call.</param>
+    /// <param name="first">-1 for the initial state.</param>
     public bool CanBring(OperationValue from, OperationValue to, int first, int second)
     {
         if (from == to)
@@ -61,7 +62,7 @@ internal sealed class CallsBetween
         return Reaches(to);
     }
 
-    /// <summary>Notes what a call can change; true if it can bring the value by itself.</summary>
+    /// <summary>Records a call's possible effect. Returns true if it is a plain write of the wanted value.</summary>
     private bool Takes(int call, OperationValue wanted)
     {
         Looks++;

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// Walks the values that followed each other by compare-and-set. They form one block: the order within it is fixed, and nothing else can
-/// come between. Each call must be able to come after all those before it in the block.
+/// Walks a chain of values linked by compare-and-set, and checks its fixed order against real time. Nothing can
+/// interleave with a chain, so it forms one zone.
 /// </summary>
 internal ref struct ChainReader(Partition partition, ReadOnlySpan<Cluster> clusters)
 {
@@ -16,10 +16,13 @@ internal ref struct ChainReader(Partition partition, ReadOnlySpan<Cluster> clust
     private int _lastStart;
     private int _lastToStart;
 
-    /// <summary>How many clusters were walked through.</summary>
+    /// <summary>The number of clusters walked so far, across all chains.</summary>
     public int Visited { get; private set; }
 
-    /// <summary>Walks the block that begins with a cluster.</summary>
+    /// <summary>
+    /// Computes the zone of the chain that starts at <c>root</c>. Returns a finding if the chain contradicts real-time
+    /// order.
+    /// </summary>
     public Finding? Read(int root, out Zone zone)
     {
         (_firstEnd, _firstToEnd, _lastStart, _lastToStart) = (Call.Never, -1, -1, -1);

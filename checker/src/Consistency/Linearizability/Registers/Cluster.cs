@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
-/// <summary>One value of a register: the call that wrote it, and what is known of the calls that saw it. Calls and clusters are numbers; -1 is none.</summary>
+/// <summary>
+/// One register value with its write and its reads. Calls and clusters are identified by index; -1 means none.
+/// </summary>
 internal struct Cluster
 {
     public const int None = -1;
@@ -18,7 +20,9 @@ internal struct Cluster
     /// <summary>The cluster whose writer replaced this value by compare-and-set.</summary>
     public int Successor;
 
-    /// <summary>Whether the value must have stood in the register: it was certainly written, or seen.</summary>
+    /// <summary>
+    /// Whether the register definitely held this value, because it was initial, acknowledged or observed.
+    /// </summary>
     public bool IsReal;
 
     public Cluster(int writer)

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// The calls of a partition gathered by the value they wrote or saw. Cluster 0 is the initial value, which nobody had to write.
-/// Only applies where no value is written twice: then each read tells which write it saw, and each compare-and-set which one it followed.
+/// Register calls grouped by the value that they wrote or read; cluster 0 is the initial value. Requires unique writes,
+/// so that each observed value identifies its write.
 /// </summary>
 internal sealed class ClusterTable
 {
@@ -28,7 +28,9 @@ internal sealed class ClusterTable
 
     public ReadOnlySpan<Cluster> Clusters => _clusters.AsSpan(0, _count);
 
-    /// <summary>Gathers the writes; null when two of them write the same value, or the initial one.</summary>
+    /// <summary>
+    /// Creates a cluster for each write. Returns null if a write repeats another's value or the initial value.
+    /// </summary>
     public static ClusterTable? Gather(Partition partition, OperationValue initial)
     {
         var calls = partition.Calls;
@@ -45,7 +47,10 @@ internal sealed class ClusterTable
         return table;
     }
 
-    /// <summary>Adds the reads, and follows compare-and-sets back from every value that was real. Returns what cannot be explained, if anything.</summary>
+    /// <summary>
+    /// Attaches reads to their writes, and links each effective compare-and-set to the value it replaced. Returns the
+    /// first violation, or null.
+    /// </summary>
     public Finding? Connect() => AddReads() ?? FollowBack();
 
     private bool TryAddWriter(int call)
@@ -71,7 +76,7 @@ internal sealed class ClusterTable
             if (cluster.FirstRead < 0 || read.End < calls[cluster.FirstRead].End)
                 cluster.FirstRead = i;
 
-            // The calls stand in the order of their beginnings.
+            // Calls are in invocation order.
             cluster.LastRead = i;
         }
 

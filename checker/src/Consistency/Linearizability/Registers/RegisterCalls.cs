@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
-/// <summary>What calls on a register find and leave.</summary>
+/// <summary>Extracts the values that register calls observe and store.</summary>
 internal static class RegisterCalls
 {
-    /// <summary>Whether all are reads, writes and compare-and-sets.</summary>
+    /// <summary>Checks whether every call is a read, a write or a well-formed compare-and-set.</summary>
     public static bool AreAll(ReadOnlySpan<PartitionCall> calls)
     {
         foreach (ref readonly var call in calls)
@@ -21,6 +21,6 @@ internal static class RegisterCalls
     /// <summary>The value that a call leaves in the register.</summary>
     public static OperationValue Left(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).New : call.Value;
 
-    /// <summary>The value that a read or a compare-and-set finds there.</summary>
+    /// <summary>Returns the value that a read returned or a compare-and-set expected.</summary>
     public static OperationValue Seen(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).Old : call.Value;
 }

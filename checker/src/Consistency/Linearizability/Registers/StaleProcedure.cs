@@ -5,16 +5,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// Finds stale reads of a register whose values may repeat, without a search: before a read began, a call was over that left or saw another
-/// value, and nothing that can have taken effect between the two brings the read's value back. Decides nothing else. Takes time linear in the
-/// calls, times those that run at once.
+/// Detects stale reads of a register with repeated values, without a search: an earlier call established another value,
+/// and no intervening call can restore the one read. It never proves validity. The time is proportional to calls times
+/// concurrency.
 /// </summary>
-/// <param name="initial">What the register begins as.</param>
 internal sealed class StaleProcedure(OperationValue initial) : IProcedure
 {
     public const string Name = "stale-values";
 
-    /// <summary>How many calls are looked at for each call, on average, before this is no quick way any more.</summary>
+    /// <summary>The average number of calls examined per call at which the procedure gives up.</summary>
     private const long LooksACall = 2_000;
 
     public PartitionOutcome? Decide(Partition partition, SearchBudget budget)
@@ -50,7 +49,7 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
             read);
     }
 
-    /// <summary>For each call that of those over before it which began last, or -1.</summary>
+    /// <summary>Returns, for each call, the last-invoked call that completed before it began, or -1.</summary>
     private static int[] LastToBegin(ReadOnlySpan<PartitionCall> calls)
     {
         var byEnd = new int[calls.Length];

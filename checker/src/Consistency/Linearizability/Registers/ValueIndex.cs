@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
-/// <summary>Numbers different values from 0 up, in two arrays.</summary>
+/// <summary>A fixed-capacity hash table that numbers distinct values from 0.</summary>
 internal sealed class ValueIndex
 {
     private readonly OperationValue[] _values;
@@ -18,7 +18,7 @@ internal sealed class ValueIndex
         _mask = _slots.Length - 1;
     }
 
-    /// <summary>Gives a value the next number. False if it has one.</summary>
+    /// <summary>Assigns the next number to a value. Returns false if it already has one.</summary>
     public bool TryAdd(OperationValue value)
     {
         var slot = Find(value);

@@ -1,20 +1,18 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// The stretch of time that a value and those that followed it by compare-and-set need for themselves (Gibbons and Korach, 1997).
-/// If the first end lies before the last beginning the zone is forward: the register held these values all the time between.
-/// Otherwise it is backward: all its calls overlap, and one moment between the two is enough.
+/// The interval between the first completion and the last invocation of the calls on one value or compare-and-set chain
+/// (Gibbons and Korach, 1997). In a forward zone the completion comes first, and the register held these values
+/// throughout. In a backward zone all calls overlap, and one instant suffices.
 /// </summary>
-/// <param name="FirstEnd">Position of the first end of a call.</param>
-/// <param name="LastStart">Position of the last beginning of a call.</param>
-/// <param name="FirstToEnd">The call that ends first; -1 for the beginning of everything.</param>
-/// <param name="LastToStart">The call that begins last; -1 for the beginning of everything.</param>
+/// <param name="FirstToEnd">The call that completes first; -1 for the initial state.</param>
+/// <param name="LastToStart">The call that is invoked last; -1 for the initial state.</param>
 internal readonly record struct Zone(int FirstEnd, int LastStart, int FirstToEnd, int LastToStart) : IComparable<Zone>
 {
     public bool IsForward => FirstEnd < LastStart;
 
     public int CompareTo(Zone other) => FirstEnd.CompareTo(other.FirstEnd);
 
-    /// <summary>Whether each must come before the other.</summary>
+    /// <summary>Checks whether real time forces each of two zones to precede the other.</summary>
     public bool Conflicts(in Zone other) => FirstEnd < other.LastStart && other.FirstEnd < LastStart;
 }

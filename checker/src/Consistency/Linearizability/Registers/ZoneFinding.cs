@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
-/// <summary>Says what is wrong with a register whose values are unique, and which operations prove it.</summary>
+/// <summary>Creates the findings for violations in a register with unique writes.</summary>
 internal static class ZoneFinding
 {
     public static Finding GarbageRead(Partition partition, int read) =>
@@ -23,7 +23,7 @@ internal static class ZoneFinding
         partition.FindingOf(HistoryKinds.CircularCas,
             $"{Text(partition, cas)} replaced a value that depends on its own write.", cas);
 
-    /// <summary>By its value, one call follows another that began only after it had ended.</summary>
+    /// <summary>Creates a finding for a call that completed before the call on whose value it depends began.</summary>
     public static Finding OutOfOrder(Partition partition, int before, int after) => partition.FindingOf(
         HistoryKinds.FutureRead,
         $"{Text(partition, after)} depends on the value of {Text(partition, before)}, but completed before that "

@@ -5,12 +5,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Registers;
 
 /// <summary>
-/// Decides a register whose values are unique in O(n log n) time and O(n) memory, however many calls overlap or have no known outcome
-/// (Gibbons and Korach 1997, with blocks of compare-and-sets as one zone). A call without known outcome whose value nobody saw can be left
-/// out; one whose value was seen happened, and never ends. Linearizable if and only if every block is in order, no two forward zones
-/// overlap, and no backward zone lies within a forward one.
+/// Checks a register with unique writes in O(n log n) time and O(n) memory, regardless of concurrency (Gibbons and
+/// Korach 1997, with each compare-and-set chain as one zone).
 /// </summary>
-/// <param name="initial">What the register begins as.</param>
+/// <remarks>
+/// An indeterminate write is dropped unless its value was observed. The history is linearizable if and only if every
+/// chain respects real time, no two forward zones overlap, and no backward zone lies within a forward one. See
+/// <see cref="Zone"/>.
+/// </remarks>
 internal sealed class ZoneProcedure(OperationValue initial = default) : IProcedure
 {
     public const string Name = "zones";
@@ -50,11 +52,11 @@ internal sealed class ZoneProcedure(OperationValue initial = default) : IProcedu
             (zone.IsForward ? forward : backward).Add(zone);
         }
 
-        // Every block begins with a plain write or the missing key, unless it bites its own tail.
+        // Every chain starts at a plain write or the initial value, unless it is a cycle.
         return chains.Visited < real ? ZoneFinding.Circular(partition, LastOutsideBlocks(partition, clusters)) : null;
     }
 
-    /// <summary>The last writer of a real value that no block leads to: it is part of a circle.</summary>
+    /// <summary>Returns the last effective compare-and-set that no chain reaches, which must lie on a cycle.</summary>
     private static int LastOutsideBlocks(Partition partition, ReadOnlySpan<Cluster> clusters)
     {
         var isOutside = Array.ConvertAll(clusters.ToArray(), cluster => cluster.IsReal);

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Numbers the kinds of calls: two calls with the same function and value do the same, and a model cannot tell them apart. Where a value is
-/// what was seen, it only counts for those that completed.
+/// Groups calls into numbered kinds that the model cannot distinguish: those with the same function and value.
+/// Successful observations are kept apart from indeterminate ones.
 /// </summary>
 internal sealed class Alphabet
 {
@@ -31,7 +31,7 @@ internal sealed class Alphabet
 
     public int Count => _examples.Count;
 
-    /// <summary>A call of each kind.</summary>
+    /// <summary>One representative call for each distinct function and value.</summary>
     public IReadOnlyList<Call> Examples => _examples;
 
     public int KindOf(int call) => _kindOf[call];

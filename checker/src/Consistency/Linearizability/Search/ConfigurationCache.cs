@@ -4,9 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Remembers which configurations a search has been in, 16 bytes each whatever the length of the history: a configuration is known by a
-/// 128-bit fingerprint, so that two are mistaken for one with a probability below 2^-64 even after 2^32 of them.
-/// Grows up to the budget; from then on new entries replace old ones, which costs time but no correctness.
+/// The set of visited search configurations, stored as 128-bit fingerprints. The collision probability stays below
+/// 2^-64 for 2^32 entries. At the memory limit old entries are evicted, which costs time but not correctness.
 /// </summary>
 internal sealed class ConfigurationCache(SearchBudget budget) : IDisposable
 {
@@ -19,7 +18,6 @@ internal sealed class ConfigurationCache(SearchBudget budget) : IDisposable
     private int _count;
     private bool _full;
 
-    /// <summary>How many entries had to make room for others.</summary>
     public long Evictions { get; private set; }
 
     /// <summary>Adds a configuration. False if it is already there.</summary>

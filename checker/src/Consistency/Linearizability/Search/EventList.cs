@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// The beginnings and ends of the certain calls that are not placed yet, in order of time, as a doubly linked list from which a call can be
-/// lifted and put back in constant time (the list of Wing and Gong, with Lowe's links). Entries below <see cref="CallCount"/> are
-/// beginnings, numbered as their calls; the others are ends.
+/// A time-ordered doubly linked list of the invocations and completions of successful calls not yet linearized, with
+/// constant-time removal and undo (Wing and Gong, Lowe). Entries below <see cref="CallCount"/> are invocations,
+/// numbered like their calls; the rest are completions.
 /// </summary>
 internal sealed class EventList
 {
@@ -32,7 +32,7 @@ internal sealed class EventList
 
     public bool IsEnd(int entry) => entry >= CallCount && entry < _head;
 
-    /// <summary>Whether the list is at its end.</summary>
+    /// <summary>Checks whether an entry is the sentinel that ends the list.</summary>
     public bool IsHead(int entry) => entry == _head;
 
     public int CallOfEnd(int entry) => entry - CallCount;

@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Remembers with how few optional calls a configuration was reached: whoever used the same ones and more can do nothing that was not tried.
-/// Without room for more it forgets nothing, but learns nothing either; that costs time, but no correctness.
+/// Prunes a search configuration that was already reached using a subset of the same indeterminate calls. At the memory
+/// limit it stops recording, which costs time but not correctness.
 /// </summary>
 internal sealed class FewestOptional(OptionalCalls optional, SearchBudget budget) : IDisposable
 {
-    /// <summary>So many ways to a configuration are remembered and compared, at most.</summary>
+    /// <summary>The maximum number of paths stored per configuration.</summary>
     private const int MaxCompared = 64;
     private const int EntryBytes = 56;
     private readonly Dictionary<UInt128, int> _first = [];
@@ -17,8 +17,11 @@ internal sealed class FewestOptional(OptionalCalls optional, SearchBudget budget
     private readonly List<byte> _used = [];
     private long _reserved;
 
-    /// <summary>Adds the way that led to a configuration. False if one was there that used no more of any kind.</summary>
-    /// <param name="configuration">The fingerprint of everything but the optional calls.</param>
+    /// <summary>
+    /// Records the indeterminate calls used to reach a configuration. Returns false if an earlier path used a subset of
+    /// them.
+    /// </summary>
+    /// <param name="configuration">The fingerprint without the indeterminate calls.</param>
     public bool Add(UInt128 configuration)
     {
         if (optional.KindCount == 0 || optional.HasManyOfKind)

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Random 128-bit codes for the parts of a configuration; a configuration's fingerprint is the exclusive or of its parts' codes, so that it
-/// follows each step in constant time. The codes come from a fixed seed: a check is reproducible.
+/// Deterministic 128-bit Zobrist codes for the parts of a search configuration. Their XOR is its fingerprint, which is
+/// updated in constant time.
 /// </summary>
 internal static class Fingerprint
 {
@@ -14,7 +14,10 @@ internal static class Fingerprint
 
     public static UInt128 OfState(int state) => Code(StateDomain, state);
 
-    /// <summary>Code of "the next step must depend on what was just placed in this state".</summary>
+    /// <summary>
+    /// Returns the hash code of the constraint that the next call must depend on the indeterminate call just linearized
+    /// in <c>state</c>.
+    /// </summary>
     public static UInt128 OfObligation(int state) => Code(ObligationDomain, state);
 
     private static UInt128 Code(ulong domain, int number)

@@ -4,24 +4,23 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Looks ahead from a configuration to the next calls that saw something: if the state cannot come to fit one of them, and no call that can
-/// still come before it resets the state, then nothing that follows needs to be tried.
+/// Prunes search configurations by lookahead: a branch is dead if its state cannot lead to an upcoming observation and
+/// no call before that observation can reset the state.
 /// </summary>
 internal sealed class Foresight<TState>(IForesight<TState> model, Alphabet alphabet, Func<Call, bool> isObservation, EventList events, OptionalCalls optional)
 {
-    /// <summary>How many calls that saw something are looked at, and how many events at most.</summary>
+    /// <summary>The number of upcoming observations to examine.</summary>
     private const int Depth = 4;
     private const int MaxEvents = 256;
 
-    /// <summary>More answers than this are not remembered.</summary>
+    /// <summary>The entry count at which a memoization table is cleared.</summary>
     private const int MaxRemembered = 1 << 20;
 
     private readonly bool[] _isObservation = [.. alphabet.Examples.Select(isObservation)];
     private readonly Dictionary<long, bool> _leads = [];
     private readonly Dictionary<long, bool> _resets = [];
 
-    /// <param name="number">The state's number.</param>
-    /// <param name="state">The state.</param>
+    /// <param name="number">The state's index in the state table.</param>
     public bool IsHopeless(int number, TState state)
     {
         var (seen, looked) = (0, 0);

@@ -2,24 +2,27 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>Keeps the longest order of calls that a search could place, to show where it got stuck. Copies only what changed since the last time.</summary>
+/// <summary>
+/// Tracks the longest partial linearization found, to show where the search got stuck. Updates copy only the changed
+/// suffix.
+/// </summary>
 internal sealed class LongestPrefix
 {
     private readonly List<int> _calls = [];
     private int _unchanged;
 
-    /// <summary>How many certain calls it places; -1 before the first.</summary>
+    /// <summary>The number of successful calls in the prefix; -1 until one is recorded.</summary>
     public int CertainCalls { get; private set; } = -1;
 
-    /// <summary>The call that ended before it could be placed.</summary>
+    /// <summary>The call that could not be linearized before its completion.</summary>
     public int Stuck { get; private set; } = -1;
 
-    /// <summary>The state in which it got stuck.</summary>
+    /// <summary>The index of the model state at the end of the prefix.</summary>
     public int State { get; private set; }
 
     public ReadOnlySpan<int> Calls => CollectionsMarshal.AsSpan(_calls);
 
-    /// <summary>The stack was cut back to a depth.</summary>
+    /// <summary>Records that the search backtracked to the given stack depth.</summary>
     public void CutBack(int depth) => _unchanged = Math.Min(_unchanged, depth);
 
     public void Offer(List<Frame> stack, int certainCalls, int stuck, int state)

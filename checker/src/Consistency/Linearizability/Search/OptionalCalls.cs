@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// The calls of which nobody knows whether they happened. They never end, so those of one kind differ only in when they began, and it is
-/// enough to use the earliest first.
+/// The indeterminate (<c>info</c>) calls of a search, grouped by function and value. They never complete, so each group
+/// can be consumed in invocation order.
 /// </summary>
 internal sealed class OptionalCalls
 {
@@ -33,18 +33,18 @@ internal sealed class OptionalCalls
         HasManyOfKind = _callsByKind.Exists(ofKind => ofKind.Count > byte.MaxValue);
     }
 
-    /// <summary>How many kinds of such calls there are; they are numbered by place.</summary>
+    /// <summary>The number of groups of equivalent indeterminate calls.</summary>
     public int KindCount => _kinds.Count;
 
     public int KindAt(int place) => _kinds[place];
 
-    /// <summary>The next unused call of a kind, or -1.</summary>
+    /// <summary>Returns the earliest call of a group that is not yet linearized, or -1.</summary>
     public int NextAt(int place) => _used[place] < _callsByKind[place].Count ? _callsByKind[place][_used[place]] : -1;
 
-    /// <summary>How many of a kind were used.</summary>
+    /// <summary>Returns how many calls of a group are currently linearized.</summary>
     public int UsedAt(int place) => _used[place];
 
-    /// <summary>Whether there are more calls of one kind than fit into a byte.</summary>
+    /// <summary>Whether any group of equivalent calls has more than 255 members.</summary>
     public bool HasManyOfKind { get; }
 
     public void Use(int place) => _used[place]++;

@@ -5,13 +5,14 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
-/// Looks for a linearization by depth-first search with memory: Wing and Gong's algorithm with Lowe's improvements. Three rules keep the
-/// search small without losing an answer:
-/// a read that fits is placed at once, for it changes nothing and can only get harder to place;
-/// of several waiting calls that do the same, the one that ends first goes first, for they can change places;
-/// a call that may as well not have happened is only placed if the next call depends on it, for otherwise it could be left out.
-/// It does not follow a way that <see cref="Foresight{TState}"/> or <see cref="FewestOptional"/> know to lead nowhere.
+/// Searches for a linearization depth first with memoization: Wing and Gong's algorithm with Lowe's improvements.
+/// <see cref="Foresight{TState}"/> and <see cref="FewestOptional"/> prune dead branches.
 /// </summary>
+/// <remarks>
+/// Three reductions preserve completeness. A legal read is linearized at once, since it changes nothing. Among
+/// equivalent pending calls, the one that completes first goes first, since they are interchangeable. An indeterminate
+/// call is linearized only if the next call depends on it, since it could otherwise be omitted.
+/// </remarks>
 internal sealed class OrderSearch<TState> : IDisposable
     where TState : notnull, IEquatable<TState>
 {
@@ -56,17 +57,16 @@ internal sealed class OrderSearch<TState> : IDisposable
 
     public LongestPrefix Longest { get; } = new();
 
-    /// <summary>The calls that are placed, in their order.</summary>
+    /// <summary>The current partial linearization, as call indices.</summary>
     public ImmutableArray<int> Placed => [.. _stack.Select(frame => frame.Call)];
 
-    /// <summary>The state after them.</summary>
+    /// <summary>The model state after the calls linearized so far.</summary>
     public TState State => _states[_state];
 
     /// <summary>The state in which the longest prefix got stuck.</summary>
     public TState StuckState => _states[Longest.State];
 
-    /// <summary>Searches, or goes on where it was interrupted.</summary>
-    /// <param name="turn">How long, and what ends it.</param>
+    /// <summary>Starts or resumes the search, until it ends or the time slice expires.</summary>
     public SearchEnd Run(SearchBudget turn)
     {
         if (_steps == 0)
@@ -98,7 +98,10 @@ internal sealed class OrderSearch<TState> : IDisposable
         return !_states.HasRoom || turn.TimeIsUp;
     }
 
-    /// <summary>Places the first call after those tried that leads somewhere new.</summary>
+    /// <summary>
+    /// Linearizes the first candidate after <c>tried</c> that reaches an unvisited configuration. Returns false if
+    /// there is none.
+    /// </summary>
     private bool PlaceNext(int tried)
     {
         _window.Scan();
@@ -184,7 +187,7 @@ internal sealed class OrderSearch<TState> : IDisposable
         _state = next;
     }
 
-    /// <summary>Takes back the last choice. False if there is none.</summary>
+    /// <summary>Backtracks to the last choice point. Returns false if there is none.</summary>
     private bool TakeBack(out int tried)
     {
         Longest.Offer(_stack, _certainPlaced, _window.Stuck, _state);

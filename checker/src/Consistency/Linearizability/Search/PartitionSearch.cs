@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>One search of one partition, from its first turn to its answer.</summary>
+/// <summary>
+/// Runs a resumable linearization search on one partition, and converts its result to a verdict and finding.
+/// </summary>
 internal sealed class PartitionSearch<TState> : IPartitionSearch
     where TState : notnull, IEquatable<TState>
 {
@@ -15,9 +17,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
     private readonly Call? _foreign;
     private readonly OrderSearch<TState>? _search;
 
-    /// <param name="partition">The calls.</param>
-    /// <param name="model">What they are to keep to.</param>
-    /// <param name="memory">What the search may take of memory, in all its turns.</param>
+    /// <param name="memory">The memory budget across all time slices.</param>
     public PartitionSearch(Partition partition, IModel<TState> model, SearchBudget memory)
     {
         (_partition, _model) = (partition, model);
@@ -49,7 +49,7 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
         };
     }
 
-    /// <summary>The order that the search finds, or null.</summary>
+    /// <summary>Runs the search and returns the linearization, or null if none was found.</summary>
     public PlacedOrder? FindOrder(SearchBudget turn) =>
         _search?.Run(turn) == SearchEnd.Found ? new PlacedOrder(_search.Placed, CallText.OfState(_search.State)) : null;
 
@@ -95,7 +95,9 @@ internal sealed class PartitionSearch<TState> : IPartitionSearch
         return certain;
     }
 
-    /// <summary>The call that cannot be placed, and the last that was placed and changed something.</summary>
+    /// <summary>
+    /// Returns the history indices of the last linearized non-read call and of the call that could not be linearized.
+    /// </summary>
     private ImmutableArray<long> Guilty(LongestPrefix longest)
     {
         var stuck = _partition.Full(longest.Stuck).Index;

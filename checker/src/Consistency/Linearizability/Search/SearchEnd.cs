@@ -3,10 +3,10 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 /// <summary>How a search ended.</summary>
 internal enum SearchEnd
 {
-    /// <summary>Every certain call was placed.</summary>
+    /// <summary>Every successful call was linearized.</summary>
     Found,
 
-    /// <summary>Every order was tried in vain.</summary>
+    /// <summary>No linearization exists.</summary>
     Exhausted,
 
     OutOfTime,

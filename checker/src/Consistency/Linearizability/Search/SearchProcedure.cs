@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>Decides a partition by search: right for every model, but in the worst case in exponential time, and then it gives up.</summary>
+/// <summary>
+/// Checks a partition by backtracking search. It works for every model but can take exponential time, and returns
+/// <c>unknown</c> at a limit.
+/// </summary>
 internal sealed class SearchProcedure<TState>(IModel<TState> model) : IProcedure
     where TState : notnull, IEquatable<TState>
 {
@@ -18,7 +21,7 @@ internal sealed class SearchProcedure<TState>(IModel<TState> model) : IProcedure
     /// <summary>Begins a search that can be interrupted.</summary>
     public PartitionSearch<TState> Begin(Partition partition, SearchBudget memory) => new(partition, model, memory);
 
-    /// <summary>The order that a search finds, or null.</summary>
+    /// <summary>Searches for a linearization. Returns null if there is none or the budget runs out.</summary>
     public PlacedOrder? FindOrder(Partition partition, SearchBudget budget)
     {
         using var search = Begin(partition, budget);

@@ -4,22 +4,21 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>Numbers the states that a search meets and remembers the model's steps between them, by kind of call.</summary>
-/// <param name="model">What the calls do.</param>
-/// <param name="alphabet">Their kinds.</param>
-/// <param name="budget">What the tables may take.</param>
+/// <summary>Interns the model states of a search, and memoizes the transitions between them.</summary>
 internal sealed class StateTable<TState>(IModel<TState> model, Alphabet alphabet, SearchBudget budget) : IDisposable
     where TState : notnull, IEquatable<TState>
 {
-    /// <summary>The number of "no such step".</summary>
+    /// <summary>The state number returned for an illegal transition.</summary>
     public const int Impossible = -1;
 
-    /// <summary>A guess at what a state and a remembered step take in the tables.</summary>
+    /// <summary>The estimated table overhead per state, in bytes.</summary>
     private const int StateBytes = 80;
 
     private const int StepBytes = 40;
 
-    /// <summary>With more than this it takes too long to ask of each state whether it leads to any.</summary>
+    /// <summary>
+    /// The number of distinct observations above which detecting dead-end states is too slow and is disabled.
+    /// </summary>
     private const int MostObservations = 1 << 12;
 
     private readonly List<TState> _states = [];
@@ -68,7 +67,7 @@ internal sealed class StateTable<TState>(IModel<TState> model, Alphabet alphabet
         return number;
     }
 
-    /// <summary>Whether a state leads to nothing that was seen: all such states are one.</summary>
+    /// <summary>Checks whether a state can lead to no observed result. All such states share one number.</summary>
     private bool IsLost(TState state)
     {
         if (_observations.Length == 0)

@@ -2,10 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
-/// <summary>The calls that may be placed next: those that began before the first end of a call that is not placed.</summary>
+/// <summary>
+/// The candidates for the next linearization step: calls invoked before the earliest completion of any call not yet
+/// linearized.
+/// </summary>
 internal sealed class Window(EventList events, Alphabet alphabet, Partition partition)
 {
-    /// <summary>"Nothing was tried yet", as a call.</summary>
+    /// <summary>The sentinel call index meaning that no candidate has been tried yet.</summary>
     public const int Start = -1;
 
     private readonly int[] _ends = Ends(partition.Calls);
@@ -14,10 +17,12 @@ internal sealed class Window(EventList events, Alphabet alphabet, Partition part
     private int _scan;
     private int _end;
 
-    /// <summary>The call that ends first: it must be placed before anything that begins later.</summary>
+    /// <summary>
+    /// The pending call that completes first, which must be linearized before any call invoked after that.
+    /// </summary>
     public int Stuck { get; private set; } = -1;
 
-    /// <summary>Looks at the window anew, after something was placed or taken back.</summary>
+    /// <summary>Recomputes the candidates after a search step or a backtrack.</summary>
     public void Scan()
     {
         _scan++;
@@ -34,19 +39,19 @@ internal sealed class Window(EventList events, Alphabet alphabet, Partition part
         _end = Stuck >= 0 ? _ends[Stuck] : Call.Never;
     }
 
-    /// <summary>The next call of the window after another, or -1.</summary>
+    /// <summary>Returns the next candidate after <c>call</c>, or -1.</summary>
     public int After(int call)
     {
         var entry = call == Start ? events.First : events.Next(call);
         return events.IsBeginning(entry) ? entry : -1;
     }
 
-    /// <summary>Whether a call of the window ends before all others of its kind.</summary>
+    /// <summary>Checks whether a candidate completes first among those with the same function and value.</summary>
     public bool GoesFirst(int call) => _firstToEnd[alphabet.KindOf(call)] == call;
 
     public bool HasKind(int kind) => _seenInScan[kind] == _scan;
 
-    /// <summary>Whether a call outside the list began early enough to be placed next.</summary>
+    /// <summary>Checks whether an indeterminate call was invoked early enough to be linearized next.</summary>
     public bool Covers(int call) => partition.Calls[call].Start < _end;
 
     private static int[] Ends(ReadOnlySpan<PartitionCall> calls)

@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
 /// <summary>
-/// Decides a set to which each element is added once and from which none is removed, in time linear in what was read, but for sorting. The
-/// reads must then form a chain, each seeing all that smaller ones saw, and that chain tells for every call the step at which it took effect:
-/// the set is linearizable if and only if no call had ended when one of an earlier step began.
+/// Checks a grow-only set with unique adds, in time linear in the elements read, plus sorting. The reads must form a
+/// chain under inclusion, which assigns each call a logical step; the history is linearizable if and only if these
+/// steps respect real-time order.
 /// </summary>
 internal sealed class GrowingSetProcedure : IProcedure
 {
@@ -21,7 +21,9 @@ internal sealed class GrowingSetProcedure : IProcedure
         return new PartitionOutcome(finding is null ? Verdict.Valid : Verdict.Invalid, Name, finding);
     }
 
-    /// <summary>Goes through the steps backwards and remembers which call of a later step ended first.</summary>
+    /// <summary>
+    /// Finds a call that completed before a call of an earlier logical step began, by scanning the steps backwards.
+    /// </summary>
     private static Finding? FindDisorder(Partition partition, List<(int Step, int Call)> calls)
     {
         var (firstOfLater, firstOfStep) = (-1, -1);

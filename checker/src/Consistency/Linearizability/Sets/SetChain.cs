@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
 /// <summary>
-/// The reads of a growing set in the order of their sizes, and the step at which each call takes effect: the adds of what a read sees first,
-/// then that read and all that see the same, then the next adds.
+/// Orders the reads of a grow-only set by size, and assigns each call a logical step. Equal reads share a step, which
+/// follows the adds that they are the first to see.
 /// </summary>
 internal sealed class SetChain
 {
@@ -16,7 +16,9 @@ internal sealed class SetChain
 
     private SetChain(Partition partition) => _partition = partition;
 
-    /// <summary>Null where an element is added twice, or something else is done to the set.</summary>
+    /// <summary>
+    /// Collects the adds and reads. Returns null if an element is added twice or another operation occurs.
+    /// </summary>
     public static SetChain? Gather(Partition partition)
     {
         var chain = new SetChain(partition);
@@ -32,7 +34,9 @@ internal sealed class SetChain
         return chain;
     }
 
-    /// <summary>Links the reads to a chain and gives every call its step. Returns what cannot be linked, if anything.</summary>
+    /// <summary>
+    /// Checks that the reads form a chain under inclusion, and assigns the steps. Returns the first violation, or null.
+    /// </summary>
     public Finding? Link()
     {
         var seen = new Dictionary<OperationValue, int>();

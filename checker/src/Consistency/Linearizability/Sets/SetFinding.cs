@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Sets;
 
-/// <summary>Says what is wrong with a growing set, and which operations prove it.</summary>
+/// <summary>Creates the findings for violations in a grow-only set.</summary>
 internal static class SetFinding
 {
     public static Finding Garbage(Partition partition, int read, OperationValue element) =>
@@ -20,7 +20,7 @@ internal static class SetFinding
         one,
         other);
 
-    /// <summary>By what was seen the first call takes effect after the second, by time before it.</summary>
+    /// <summary>Creates a finding for two calls whose observed order contradicts their real-time order.</summary>
     public static Finding Disorder(Partition partition, int ended, int began)
     {
         var isStale = partition.Calls[began].IsRead;

@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
 
 /// <summary>
-/// The texts that calls put and appended. Only applies where each is written once and none is the beginning of another: then every text that
-/// was read consists of them in one way only.
+/// An index of the strings that were put or appended. They must be unique and prefix-free, so that each read splits
+/// into them unambiguously.
 /// </summary>
 internal sealed class Pieces
 {
-    /// <summary>The number of no piece: the end of the empty text.</summary>
+    /// <summary>The piece number that stands for the empty text.</summary>
     public const int None = -1;
 
     private readonly Dictionary<string, int> _writers = new(StringComparer.Ordinal);
@@ -18,7 +18,7 @@ internal sealed class Pieces
     {
     }
 
-    /// <summary>Null where it does not apply.</summary>
+    /// <summary>Indexes the written strings. Returns null if one is empty, repeated or a prefix of another.</summary>
     public static Pieces? Gather(Partition partition)
     {
         var pieces = new Pieces();
@@ -36,7 +36,9 @@ internal sealed class Pieces
         return pieces.AreApart() ? pieces : null;
     }
 
-    /// <summary>Finds the calls that wrote a text, one after the other. False if it has a part that none of them wrote.</summary>
+    /// <summary>
+    /// Splits a text into the calls that wrote its parts. Returns false if some part was never written.
+    /// </summary>
     public bool TryTake(string text, List<int> writers)
     {
         var lookup = _writers.GetAlternateLookup<ReadOnlySpan<char>>();

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
 
-/// <summary>What reads of a key show of the order of its pieces.</summary>
+/// <summary>Infers the order of a key's puts and appends from the strings that were read.</summary>
 internal sealed class TextHistory
 {
     private const int Unseen = -2;
@@ -21,7 +21,10 @@ internal sealed class TextHistory
         Array.Fill(_before, Unseen);
     }
 
-    /// <summary>Finds the piece before each one that was read, and the last one of each read. Returns what cannot be, if anything.</summary>
+    /// <summary>
+    /// Finds the predecessor of each observed append and the last write in each read. Returns the first violation, or
+    /// null.
+    /// </summary>
     public Finding? Follow(CancellationToken cancellationToken)
     {
         var writers = new List<int>();
@@ -49,7 +52,9 @@ internal sealed class TextHistory
         return null;
     }
 
-    /// <summary>The same calls on a register that holds the number of the last piece.</summary>
+    /// <summary>
+    /// Converts the calls to operations on a register that holds the index of the last put or append.
+    /// </summary>
     public PartitionCall[] AsRegister()
     {
         var calls = _partition.Calls.ToArray();

@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Texts;
 
 /// <summary>
-/// Decides a key with put and append whose pieces are unique in the time of <see cref="ZoneProcedure"/>. Each text that was read shows which
-/// piece followed which, so an append that was seen is the compare-and-set of a register that holds the number of the last piece; and one that
-/// was never seen came last before a put, or at the end, where it is as good as a write that nobody saw.
+/// Checks a key with unique puts and appends by reduction to <see cref="ZoneProcedure"/>, on a register that holds the
+/// index of the last write. An observed append becomes a compare-and-set from its predecessor. An unobserved one can
+/// only be followed by a put before the next read, so it becomes a plain write.
 /// </summary>
 internal sealed class TextProcedure : IProcedure
 {

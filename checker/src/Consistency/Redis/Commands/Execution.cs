@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>One command while it runs on a keyspace from which expired keys have been removed.</summary>
+/// <summary>
+/// The arguments and working keyspace of one running command. Expired keys have already been removed.
+/// </summary>
 internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace, TimeRange now)
 {
     public const long LongestTtl = TimeRange.Far / 2;
 
-    /// <summary>From here on, a TTL overflows when any date since 2001 is added to it.</summary>
+    /// <summary>The TTL in milliseconds from which adding any Unix time since 2001 overflows.</summary>
     public const long OverflowingTtl = long.MaxValue - 1_000_000_000_000;
 
     public ImmutableArray<string> Words => words;
@@ -34,7 +36,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
 
     public double Score(int index) => RedisNumbers.ParseScore(words[index]) ?? throw RedisErrorException.NotAFloat();
 
-    /// <summary>A TTL in milliseconds.</summary>
+    /// <summary>Parses a TTL argument into milliseconds. Throws Redis's error if it is out of range.</summary>
     public long Ttl(int index, long unit, bool mustBePositive)
     {
         var ttl = (Int128)Integer(index) * unit;
@@ -51,7 +53,7 @@ internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace,
         return first > last ? [] : items.GetRange((int)first, (int)(last - first + 1));
     }
 
-    /// <summary>The entry of a key that must be missing or have this type.</summary>
+    /// <summary>Returns a key's entry, or null if it is missing. Throws WRONGTYPE if it has another type.</summary>
     public RedisEntry? Find(string key, string type) =>
         Keyspace[key] is { } entry ? entry.Type == type ? entry : throw RedisErrorException.WrongType() : null;
 

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on hashes, whose entry has fields and values in turn, sorted by field.</summary>
+/// <summary>The Redis hash commands. An entry stores alternating fields and values, sorted by field.</summary>
 internal static class HashCommands
 {
     public static CommandSpec[] All { get; } =

@@ -25,7 +25,9 @@ internal static class KeyCommands
         new("FLUSHALL", -1, Flush) { Keys = ..0 },
     ];
 
-    /// <summary>GT and LT compare deadlines, which a history does not give exactly.</summary>
+    /// <summary>
+    /// Defines an EXPIRE-style command. GT and LT are unsupported, because a history does not give exact deadlines.
+    /// </summary>
     private static CommandSpec Expire(string name, long unit) => new(name, -3, call => SetExpiry(call, unit))
     {
         Options = ["NX", "XX"],

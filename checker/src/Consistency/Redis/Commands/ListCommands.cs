@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on lists, whose entry has the elements from head to tail.</summary>
+/// <summary>The Redis list commands. An entry stores the elements from head to tail.</summary>
 internal static class ListCommands
 {
     public static CommandSpec[] All { get; } =
@@ -36,7 +36,7 @@ internal static class ListCommands
         return Execution.Slice(Load(call), from, to);
     }
 
-    /// <summary>The position that the second argument names; null if it is outside the list.</summary>
+    /// <summary>Resolves the possibly negative index argument. Returns null if it is outside the list.</summary>
     private static int? Position(Execution call, int length)
     {
         var index = call.Integer(2);
@@ -143,7 +143,7 @@ internal static class ListCommands
     private static IEnumerable<int> Positions(int length, bool fromTail) =>
         Enumerable.Range(0, length).Select(at => fromTail ? length - 1 - at : at);
 
-    /// <summary>The magnitude of a count in which 0 means no limit.</summary>
+    /// <summary>Converts a count argument to its absolute value, with 0 meaning unlimited.</summary>
     private static int Limit(long count) =>
         count == 0 ? int.MaxValue : (int)Math.Abs(Math.Clamp(count, -int.MaxValue, int.MaxValue));
 }

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>A command with its arguments, and what Redis does with it.</summary>
+/// <summary>A Redis command with its arguments, executable against the model keyspace.</summary>
 internal sealed class RedisCommand(ImmutableArray<string> words)
 {
     private static readonly FrozenDictionary<string, CommandSpec> Specs = new (string? Type, CommandSpec[] All)[]
@@ -32,7 +32,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
 
     public bool IsCovered => _spec is not null && (HasWrongArity || (_spec.Covers(words) && !HasVastTtl()));
 
-    /// <summary>The type of key that it is for; null for any.</summary>
+    /// <summary>The key type that the command requires; null for any.</summary>
     public string? Type => _spec?.Type;
 
     public bool IsReadOnly => _spec?.IsReadOnly == true;
@@ -41,7 +41,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
 
     public bool IsFlush => Name is "FLUSHDB" or "FLUSHALL";
 
-    /// <summary>Whether the model does not know it, and it may change keys that it does not name.</summary>
+    /// <summary>Whether the command is unknown to the model and may change keys other than its arguments.</summary>
     public bool HasUnknownReach => _spec is null && (words.Length == 1 || Name is "SELECT" or "SWAPDB");
 
     public bool MaySetExpiry => Name is "EXPIRE" or "PEXPIRE" or "SETEX" || (Name == "SET" && words.Length > 4);
@@ -59,7 +59,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
         where ttl > 0
         select ttl;
 
-    /// <summary>The keys that it names. Any argument of an unknown command may be one.</summary>
+    /// <summary>The command's key arguments. For an unknown command, all arguments.</summary>
     public ImmutableArray<string> Keys => HasWrongArity ? [] : words[_spec?.Keys ?? 1..];
 
     public override string ToString() => CallText.Shorten(PrintableText.Of(string.Join(
@@ -83,6 +83,6 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
         }
     }
 
-    /// <summary>Whether a TTL is beyond the model's clock, and yet not certain to overflow.</summary>
+    /// <summary>Checks whether a TTL is too large for the model's clock but not certain to overflow in Redis.</summary>
     private bool HasVastTtl() => Ttls.Any(ttl => ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl);
 }

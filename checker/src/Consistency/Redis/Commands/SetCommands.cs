@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on sets, whose entry has the members in ordinal order.</summary>
+/// <summary>The Redis set commands. An entry stores the members in ordinal order.</summary>
 internal static class SetCommands
 {
     public static CommandSpec[] All { get; } =

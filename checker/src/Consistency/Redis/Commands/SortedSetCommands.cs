@@ -4,7 +4,9 @@ using Member = (string Name, double Score);
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on sorted sets, whose entry has members and scores in turn, sorted by score and member.</summary>
+/// <summary>
+/// The Redis sorted set commands. An entry stores alternating members and scores, sorted by score and member.
+/// </summary>
 internal static class SortedSetCommands
 {
     public static CommandSpec[] All { get; } =
@@ -119,7 +121,8 @@ internal static class SortedSetCommands
     }
 
     /// <summary>
-    /// A blocking pop takes effect when it finds a member; one that timed out saw none at some moment.
+    /// Executes BZPOPMIN as an atomic pop from the first non-empty key. A timeout is modelled as finding all keys
+    /// empty.
     /// </summary>
     private static RedisReply PopFirstOf(Execution call)
     {

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
 /// <summary>
-/// Commands on streams, whose entry has the last id and then the entries as XRANGE returns them. Only explicit ids
-/// and exact trimming are covered, because the server chooses the rest.
+/// The Redis stream commands. An entry stores the last id, then the entries in XRANGE format. Only explicit ids and
+/// exact trimming are supported, since the others are nondeterministic.
 /// </summary>
 internal static class StreamCommands
 {
@@ -83,7 +83,7 @@ internal static class StreamCommands
             OperationValue.Of([.. (isReversed ? found.Reverse() : found).Where((_, at) => at < count)]));
     }
 
-    /// <summary>XREAD of one stream. A call that timed out saw no entry at some moment.</summary>
+    /// <summary>Executes XREAD on one stream. A timeout is modelled as finding no entry.</summary>
     private static RedisReply ReadAfter(Execution call)
     {
         var count = 0L;

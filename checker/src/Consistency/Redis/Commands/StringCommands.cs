@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 
-/// <summary>Commands on strings, whose entry has the value as its only item.</summary>
+/// <summary>The Redis string commands. An entry stores the value as its only item.</summary>
 internal static class StringCommands
 {
     public static CommandSpec[] All { get; } =

@@ -19,12 +19,11 @@ internal sealed class Keyspace : IEquatable<Keyspace>
 
     public RedisEntry? this[string key] => _entries.GetValueOrDefault(key);
 
-    /// <param name="key">The key.</param>
     /// <param name="entry">Its new value; null deletes it.</param>
     public Keyspace With(string key, RedisEntry? entry) =>
         new(entry is null ? _entries.Remove(key) : _entries.SetItem(key, entry), _aside);
 
-    /// <summary>An entry that the running transaction has set aside, and that commands do not see.</summary>
+    /// <summary>Returns a temporary entry of the running transaction, invisible to commands, or null.</summary>
     public RedisEntry? GetAside(string label, string key) => _aside?[$"{label} {key}"];
 
     public Keyspace SetAside(string label, string key, RedisEntry? entry) =>

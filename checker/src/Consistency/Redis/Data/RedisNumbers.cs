@@ -2,13 +2,15 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
-/// <summary>Numbers as Redis reads them.</summary>
+/// <summary>Parses and formats integers and scores by Redis's rules.</summary>
 internal static class RedisNumbers
 {
     private const NumberStyles Real =
         NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;
 
-    /// <summary>Only the canonical spelling is an integer: no plus sign, space or leading zero.</summary>
+    /// <summary>
+    /// Parses an integer in canonical form, without a plus sign, spaces or leading zeros. Returns null otherwise.
+    /// </summary>
     public static long? ParseInteger(string text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
         && Format(value) == text

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 /// <summary>
-/// What Redis replies. Errors are only told apart by whether they are WRONGTYPE, because the other texts change
-/// between versions.
+/// An expected Redis reply and how to compare it. Errors are compared only by whether they are WRONGTYPE, since other
+/// messages vary between versions.
 /// </summary>
 internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shape = ReplyShape.Exact)
 {
@@ -56,7 +56,10 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
 
     private static bool IsWrongType(string error) => error.StartsWith(WrongType, StringComparison.Ordinal);
 
-    /// <summary>In a list, every other element from the end is a score. The first one never is.</summary>
+    /// <summary>
+    /// Compares two replies, treating scores as numbers. In a list, scores are every second element counting from the
+    /// last, except the first.
+    /// </summary>
     private static bool HasSameScores(OperationValue expected, OperationValue seen) => expected.Count < 0
         ? expected == seen
             || (RedisNumbers.ParseScore(expected.Text) is { } score && score == RedisNumbers.ParseScore(seen.Text))
@@ -64,7 +67,10 @@ internal readonly record struct RedisReply(OperationValue Value, ReplyShape Shap
             && Enumerable.Range(0, expected.Count).All(i =>
                 i > 0 && (expected.Count - i) % 2 == 1 ? HasSameScores(expected[i], seen[i]) : expected[i] == seen[i]);
 
-    /// <summary>The expected elements are distinct.</summary>
+    /// <summary>
+    /// Checks whether a reply has the expected tuples of <c>width</c> elements in any order. The expected tuples must
+    /// be distinct.
+    /// </summary>
     private bool IsPermutation(OperationValue seen, int width)
     {
         return seen.Count == Value.Count && Elements(Value).ToHashSet().SetEquals(Elements(seen));

@@ -11,9 +11,9 @@ internal enum ReplyShape
     /// <summary>Fields with their values, in any order.</summary>
     UnorderedPairs,
 
-    /// <summary>Texts that are the same number are equal: versions of Redis print scores differently.</summary>
+    /// <summary>Scores are compared numerically, because Redis versions format them differently.</summary>
     Scores,
 
-    /// <summary>An integer between the two that the value lists.</summary>
+    /// <summary>Any integer within the inclusive bounds given by the expected value.</summary>
     Between,
 }

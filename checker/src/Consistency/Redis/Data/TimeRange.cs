@@ -3,21 +3,22 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
-/// <summary>Bounds on a moment of the server's clock, in milliseconds of the run.</summary>
+/// <summary>Lower and upper bounds on a server clock reading, in milliseconds of the run.</summary>
 internal readonly record struct TimeRange(long Earliest, long Latest)
 {
-    /// <summary>Later than any time or TTL, and small enough to add without overflow.</summary>
+    /// <summary>A stand-in for infinity: larger than any time or TTL, but safe to add without overflow.</summary>
     public const long Far = 1L << 56;
 
     private const long Millisecond = 1_000_000;
 
-    /// <summary>Applies to the call that sets a deadline and to the one that sees it, so each gets half.</summary>
+    /// <summary>
+    /// Half the allowed clock skew, in milliseconds. It applies both when a deadline is set and when it is observed.
+    /// </summary>
     private const long Tolerance = TouchedClocks.Tolerance / Millisecond / 2;
 
     public static TimeRange Any { get; } = new(-Far, Far);
 
-    /// <summary>What the server's clock may have shown while a call ran.</summary>
-    /// <param name="call">The operation.</param>
+    /// <summary>Returns the possible server times during a call, which are unbounded after a clock fault.</summary>
     /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
     public static TimeRange During(in Call call, long? clocksUntil)
     {
@@ -27,7 +28,10 @@ internal readonly record struct TimeRange(long Earliest, long Latest)
         return (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue) ? time : Any;
     }
 
-    /// <summary>Whether one clock, unless it was touched, can have shown the same millisecond in both calls.</summary>
+    /// <summary>
+    /// Checks whether a single clock could have shown the same millisecond in both ranges, leaving out the skew
+    /// tolerance.
+    /// </summary>
     public bool MayCoincide(TimeRange other) =>
         Math.Max(Earliest, other.Earliest) + Tolerance <= Math.Min(Latest, other.Latest) - Tolerance + 1;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>What an expression is evaluated on.</summary>
+/// <summary>The item and context against which a DynamoDB expression is evaluated.</summary>
 /// <param name="Item">The item; a missing one has no attributes.</param>
-/// <param name="Context">The run of the step.</param>
 internal sealed record ConditionInput(JsonObject Item, StepContext Context);

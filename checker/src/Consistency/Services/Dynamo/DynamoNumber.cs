@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>A number of DynamoDB, exactly: up to 38 significant digits, from 1E-130 to below 1E+126.</summary>
-/// <param name="Units">The number as a multiple of the last digit of the smallest number.</param>
+/// <summary>An exact DynamoDB number: up to 38 significant digits, from 1E-130 to below 1E+126.</summary>
+/// <param name="Units">The value in units of 1E-168.</param>
 internal readonly partial record struct DynamoNumber(BigInteger Units)
 {
     private const int MaxDigits = 38, MinExponent = -130, MaxExponent = 125, Scale = MaxDigits - MinExponent;
@@ -18,7 +18,7 @@ internal readonly partial record struct DynamoNumber(BigInteger Units)
             BigInteger.Parse(sign + digits, CultureInfo.InvariantCulture) * BigInteger.Pow(10, exponent + Scale));
     }
 
-    /// <summary>The spelling without an exponent and needless zeros.</summary>
+    /// <summary>Normalizes a number to decimal notation without an exponent or redundant zeros.</summary>
     /// <exception cref="InvalidDataException">DynamoDB refuses it.</exception>
     public static string Canonical(string text)
     {

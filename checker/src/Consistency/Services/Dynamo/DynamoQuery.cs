@@ -5,7 +5,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 /// <summary>One page of a Query or Scan, of a table or of an index.</summary>
 internal sealed class DynamoQuery
 {
-    /// <summary>The segments that an item may belong to are the bits of a number.</summary>
+    /// <summary>
+    /// The most Scan segments supported, because an item's possible segments are stored as a 64-bit mask.
+    /// </summary>
     private const int MaxSegments = 62;
 
     private readonly DynamoTable _table;
@@ -57,7 +59,7 @@ internal sealed class DynamoQuery
             Split = _seen is not null && _selection.ReturnsKeys && IsWellFormed(_seen) ? () => Split(written) : null,
         };
 
-    /// <summary>Whether each item is among the others, as often as it occurs.</summary>
+    /// <summary>Checks whether <c>items</c> is a sub-multiset of <c>others</c>.</summary>
     private static bool IsPartOf(List<JsonObject> items, List<JsonObject> others)
     {
         var available = others.ToLookup(item => item.ToJsonString(), StringComparer.Ordinal);
@@ -83,7 +85,9 @@ internal sealed class DynamoQuery
     private List<JsonObject> Project(IEnumerable<JsonObject> items, StepContext context) =>
         [.. items.Select(item => _selection.Project(item, context)).OfType<JsonObject>()];
 
-    /// <summary>A full page that no item follows may or may not say where it ended.</summary>
+    /// <summary>
+    /// Checks one result page against the stored items. <c>LastEvaluatedKey</c> is optional on a full final page.
+    /// </summary>
     private Transition Read(Rows rows, StepContext context)
     {
         var reached = Reach(rows, context);
@@ -106,7 +110,10 @@ internal sealed class DynamoQuery
         return fitsOtherOrder ? new Transition(rows) : transition;
     }
 
-    /// <summary>Each item belongs to one segment. Rows remember which segments are still possible.</summary>
+    /// <summary>
+    /// Checks one segment of a parallel Scan. Each item must belong to exactly one segment, so its remaining candidates
+    /// are kept in the state.
+    /// </summary>
     private Transition ReadSegment(Rows rows, StepContext context)
     {
         if (!context.IsAnswered || _seen is null || context.Follows(DynamoDeviations.SegmentIgnored))
@@ -129,7 +136,7 @@ internal sealed class DynamoQuery
         return new Transition(rows);
     }
 
-    /// <summary>DynamoDB reads each item at a moment of its own.</summary>
+    /// <summary>Splits the page into one read per item, since DynamoDB does not promise a snapshot.</summary>
     private IEnumerable<ServiceStep> Split(IEnumerable<string> written)
     {
         var seen = _seen!.ToDictionary(_table.RowOf, StringComparer.Ordinal);

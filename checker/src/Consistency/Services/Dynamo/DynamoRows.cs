@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>Items as rows.</summary>
+/// <summary>Converts between DynamoDB items and model rows.</summary>
 internal static class DynamoRows
 {
     public static JsonObject? Read(OperationValue row) => row.Text is { } text ? JsonNode.Parse(text).Members() : null;

@@ -4,8 +4,10 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>DynamoDB's calls. Every read is taken to be strongly consistent, as it is in elastickv.</summary>
-/// <param name="exchanges">All requests of the group, which tell the definitions of its tables.</param>
+/// <summary>
+/// The specification of the DynamoDB API. Every read is assumed to be strongly consistent, as it is in elastickv.
+/// </summary>
+/// <param name="exchanges">All requests of the group, from which table definitions are taken.</param>
 internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchanges) : IServiceSpecification
 {
     /// <summary>Marks a reply whose items are not valid.</summary>
@@ -13,7 +15,10 @@ internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchang
 
     private const int MaxBatch = 25, MaxTransaction = 100;
 
-    /// <summary>Just below DynamoDB's limits on the size and nesting of an item, which the model leaves out.</summary>
+    /// <summary>
+    /// The largest request size and nesting supported. They lie just below DynamoDB's item limits, which are not
+    /// modelled.
+    /// </summary>
     private const int MaxBytes = 400_000, MaxDepth = 60;
 
     private readonly DynamoTables _tables = new(exchanges);
@@ -76,7 +81,7 @@ internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchang
     }
 
     /// <summary>
-    /// A reply with its items in canonical form. One that has malformed items stays as it is, and fits nothing.
+    /// Converts a reply's items to canonical form. A reply with invalid items is marked as malformed instead.
     /// </summary>
     private static JsonObject? Normalize(JsonObject? reply)
     {
@@ -117,7 +122,7 @@ internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchang
         _ => throw new NotSupportedException(),
     };
 
-    /// <summary>A batch is validated as a whole. Its writes then take effect one by one.</summary>
+    /// <summary>Parses BatchWriteItem: validates the whole batch, then returns one step per processed write.</summary>
     private List<ServiceStep> WriteAll(JsonObject request, JsonObject? reply)
     {
         request.AllowOnly("RequestItems");

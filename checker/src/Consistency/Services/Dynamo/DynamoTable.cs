@@ -14,7 +14,6 @@ internal sealed class DynamoTable
     private readonly Dictionary<string, string> _types = new(StringComparer.Ordinal);
     private readonly Dictionary<string, DynamoIndex> _indexes = new(StringComparer.Ordinal);
 
-    /// <param name="name">Its name.</param>
     /// <param name="definition">The request that creates it, if any.</param>
     public DynamoTable(string name, JsonObject? definition)
     {
@@ -34,7 +33,7 @@ internal sealed class DynamoTable
         }
     }
 
-    /// <summary>The prefix of the rows of its items.</summary>
+    /// <summary>The common prefix of the row names of this table's items.</summary>
     public string Prefix { get; }
 
     public bool IsDeclared { get; }
@@ -44,7 +43,7 @@ internal sealed class DynamoTable
     /// <summary>The prefix of the rows of a partition.</summary>
     public string Partition(JsonNode? key) => $"{Prefix}{key?.ToJsonString()}\n";
 
-    /// <summary>The row of an item or key in canonical form, which is not validated.</summary>
+    /// <summary>Returns the row name of a canonical item or key, without validating it.</summary>
     public string RowOf(JsonObject item) =>
         $"{Partition(item[Keys[0]])}{(Keys.Length > 1 ? item[Keys[1]]?.ToJsonString() : "")}\n";
 

@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
 /// <summary>
-/// The tables of a group of requests. One that the group does not create exists from the start, unless every reply
-/// about it says that it does not.
+/// The DynamoDB tables that a group of requests uses. A table that the group never creates is assumed to exist, unless
+/// every reply reports it missing.
 /// </summary>
 internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
 {
-    /// <summary>Begins the name of the row that says whether a table exists.</summary>
+    /// <summary>The name prefix of the rows that record whether a table exists.</summary>
     public const string MarkPrefix = "\ntable\n";
 
     private const string NotFound = "ResourceNotFoundException", InUse = "ResourceInUseException";
@@ -23,7 +23,7 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
     /// <summary>The rows that the requests parsed so far may write.</summary>
     public HashSet<string> Written { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>A request, or the actions of a transaction.</summary>
+    /// <summary>Returns a transaction's actions, or the request itself if it is not a transaction.</summary>
     public static IEnumerable<JsonObject> PartsOf(JsonObject request) => request["TransactItems"] is JsonArray items
         ? items.OfType<JsonObject>().SelectMany(item => item, (_, action) => action.Value).OfType<JsonObject>()
         : [request];
@@ -57,7 +57,7 @@ internal sealed class DynamoTables(IReadOnlyList<ServiceExchange> exchanges)
             Transition.Of(context.Seen(reply), (Mark(rows.Without(prefix), name, 0), new JsonObject())));
     }
 
-    /// <summary>Makes a step fail where a table of its request does not exist.</summary>
+    /// <summary>Wraps a step so that it expects ResourceNotFoundException if one of its tables is missing.</summary>
     public ServiceStep Require(ServiceExchange exchange, ServiceStep step)
     {
         var names = NamesIn(exchange.Request).ToList();

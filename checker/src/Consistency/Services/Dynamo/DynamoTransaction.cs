@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>TransactWriteItems: all writes or none, and once for each <c>ClientRequestToken</c>.</summary>
+/// <summary>Models TransactWriteItems, which is atomic and idempotent per <c>ClientRequestToken</c>.</summary>
 internal sealed class DynamoTransaction
 {
     private const string Cancelled = "TransactionCanceledException";
@@ -40,7 +40,10 @@ internal sealed class DynamoTransaction
         return context.Now.Latest < token[1].Integer ? [ignored] : [ignored, .. executed];
     }
 
-    /// <summary>Where a transaction is both invalid and cancelled, either error is right.</summary>
+    /// <summary>
+    /// Returns the allowed outcomes: all writes applied, or an error. An invalid transaction may fail with either a
+    /// validation or a cancellation error.
+    /// </summary>
     private List<(Rows, JsonObject)> Execute(Rows rows, TimeRange now, List<ItemWrite.Result> results)
     {
         var outcomes = new List<(Rows, JsonObject)>();

@@ -15,7 +15,7 @@ internal static class DynamoValues
 
     public static string TypeOf(JsonObject value) => value.GetAt(0).Key;
 
-    /// <summary>An item, a key or the content of a map, in canonical form.</summary>
+    /// <summary>Converts an item, key or attribute map to canonical form.</summary>
     public static JsonObject Map(JsonNode? attributes) => new(attributes.Members()
         .OrderBy(attribute => attribute.Key, StringComparer.Ordinal)
         .Select(attribute => KeyValuePair.Create(attribute.Key, (JsonNode?)Canonical(attribute.Value))));
@@ -62,7 +62,7 @@ internal static class DynamoValues
     public static bool AreEqual(JsonObject? one, JsonObject? other) =>
         one is not null && JsonNode.DeepEquals(one, other);
 
-    /// <summary>The order of two numbers, strings or binaries; null for any other pair.</summary>
+    /// <summary>Compares two numbers, strings or binaries. Returns null for any other pair.</summary>
     public static int? Compare(JsonObject? one, JsonObject? other)
     {
         if (one is null || other is null || TypeOf(one) != TypeOf(other))

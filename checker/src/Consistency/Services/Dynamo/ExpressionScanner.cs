@@ -3,8 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>The words of an expression. Paths are limited to the names of top-level attributes.</summary>
-/// <param name="text">The expression.</param>
+/// <summary>Tokenizes a DynamoDB expression. Paths are limited to top-level attribute names.</summary>
 /// <param name="request">The request that defines its placeholders.</param>
 internal sealed partial class ExpressionScanner(string text, JsonObject request)
 {
@@ -17,13 +16,13 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
 
     public bool IsAtEnd => _words.Count == 0;
 
-    /// <summary>The words of all expressions of a request.</summary>
+    /// <summary>Returns the tokens of all expressions in a request.</summary>
     public static IEnumerable<string> WordsOf(JsonObject request) => request
         .Where(member => member.Key.EndsWith("Expression", StringComparison.Ordinal))
         .SelectMany(member => Word().Matches(member.Value.Text()))
         .Select(word => word.Value);
 
-    /// <summary>Whether a word is a name without a placeholder that DynamoDB might reserve.</summary>
+    /// <summary>Checks whether a token is a bare attribute name that could be a DynamoDB reserved word.</summary>
     public static bool MayBeReserved(string word) => word.Length > 1
         && word.All(char.IsAsciiLetter)
         && word.ToUpperInvariant() is not ("PK" or "SK" or "SET" or "REMOVE" or "ADD" or "DELETE" or "AND" or "OR"
@@ -49,7 +48,7 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
         return isNext && _words.TryDequeue(out _);
     }
 
-    /// <summary>Takes whichever of the words is next; null if none is.</summary>
+    /// <summary>Consumes and returns the next token if it is one of <c>words</c>; otherwise returns null.</summary>
     public string? AcceptAny(params string[] words) => Array.Find(words, Accept);
 
     public void Expect(string word)
@@ -66,7 +65,8 @@ internal sealed partial class ExpressionScanner(string text, JsonObject request)
     };
 
     /// <summary>
-    /// A placeholder or an attribute, as a function of the item; its result is null for a missing attribute.
+    /// Parses a value placeholder or attribute name into a function of the item, which returns null for a missing
+    /// attribute.
     /// </summary>
     public Func<JsonObject, JsonObject?> Operand()
     {

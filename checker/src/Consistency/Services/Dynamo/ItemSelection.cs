@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Dynamo;
 
-/// <summary>Which items a Query or Scan goes through, in what order, and what it returns of them.</summary>
+/// <summary>The key condition, order, filter and projection of a Query or Scan.</summary>
 internal sealed class ItemSelection : IComparer<JsonObject>
 {
     private readonly DynamoIndex _index;
@@ -36,7 +36,7 @@ internal sealed class ItemSelection : IComparer<JsonObject>
             throw new InvalidDataException("the index cannot give that");
     }
 
-    /// <summary>The prefix of the rows that it reads.</summary>
+    /// <summary>The name prefix of the rows that the request reads.</summary>
     public string Scope { get; }
 
     public bool IsIndexed { get; }
@@ -51,7 +51,7 @@ internal sealed class ItemSelection : IComparer<JsonObject>
     public bool Reaches(JsonObject item, StepContext context) =>
         (!IsIndexed || _index.Keys.All(item.ContainsKey)) && _range?.Invoke(new ConditionInput(item, context)) != false;
 
-    /// <summary>What is returned of an item that it reaches; null if the filter drops it.</summary>
+    /// <summary>Applies the filter and projection to an item. Returns null if the filter rejects it.</summary>
     public JsonObject? Project(JsonObject item, StepContext context)
     {
         var stored = _stored is null ? item : DynamoRows.Select(item, _stored)!;
@@ -84,7 +84,8 @@ internal sealed class ItemSelection : IComparer<JsonObject>
         .FirstOrDefault(order => order != 0);
 
     /// <summary>
-    /// A key condition is an equality on the partition key, and then at most one test of the sort key.
+    /// Returns the partition key value of a key condition, which must be an equality followed by at most one sort key
+    /// test.
     /// </summary>
     private JsonObject? ReadPartition(string text, JsonObject request, DynamoTable table)
     {

@@ -14,8 +14,6 @@ internal sealed class ItemWrite
     private readonly Dictionary<string, Func<ConditionInput, JsonObject?>> _updates;
 
     /// <param name="action">Put, Update, Delete or ConditionCheck.</param>
-    /// <param name="request">Its parameters.</param>
-    /// <param name="tables">The tables of its group.</param>
     public ItemWrite(string action, JsonObject request, DynamoTables tables)
     {
         request.AllowOnly(
@@ -89,6 +87,6 @@ internal sealed class ItemWrite
         return onlyRemoves && context.Follows(DynamoDeviations.NothingCreated) ? null : DynamoValues.Map(item);
     }
 
-    /// <summary>The item before and after; they are the same if there is an error.</summary>
+    /// <summary>The item before and after a write, which are the same on an error.</summary>
     internal sealed record Result(JsonObject? Old, JsonObject? New, string? Error);
 }

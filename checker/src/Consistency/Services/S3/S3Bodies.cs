@@ -6,17 +6,17 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
 
 /// <summary>
-/// The bodies of objects in a history of the model <c>s3</c>. A request gives a text and a size, and the body is that
-/// text followed by letters that depend on it and on their offset. So a chunk that is stale or misplaced shows.
+/// Generates object bodies for the <c>s3</c> model: the request's text, padded with letters derived from that text and
+/// their offset, so that stale or misplaced chunks are detectable.
 /// </summary>
 public static class S3Bodies
 {
-    /// <summary>A longer body stands in a reply as its digest.</summary>
+    /// <summary>The longest body, in bytes, that is recorded verbatim rather than as a digest.</summary>
     private const int MaxShown = 128;
 
     private const int Letters = 26;
 
-    /// <summary>The bytes of a body from an offset on.</summary>
+    /// <summary>Generates a byte range of the body that starts with <c>text</c>.</summary>
     public static byte[] Create(string text, int offset, int length)
     {
         var head = Encoding.Latin1.GetBytes(text);

@@ -2,12 +2,17 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
 
-/// <summary>The bucket of a group whose requests name one. Unlike the usual bucket, it does not exist at first.</summary>
+/// <summary>
+/// Models the creation and deletion of an explicitly named bucket. Unlike the default bucket, it does not exist
+/// initially.
+/// </summary>
 internal static class S3Bucket
 {
     public const string Member = "Bucket";
 
-    /// <summary>The row of an object ends with NUL, so this is none.</summary>
+    /// <summary>
+    /// The name of the row that marks the bucket as existing. It cannot collide with object rows, which end in NUL.
+    /// </summary>
     private const string Row = "\0exists";
 
     public static ServiceStep Create(JsonObject? reply) => new([""], (rows, context) => Transition.Of(
@@ -20,8 +25,10 @@ internal static class S3Bucket
         context.Seen(reply),
         rows.Under("").Any() ? (rows, ServiceHistory.Error("BucketNotEmpty")) : (rows, new JsonObject())));
 
-    /// <summary>Makes a step fail where the bucket does not exist, and shows it nothing but the objects.</summary>
-    /// <param name="deletes">Whether the bucket is gone if no object is left.</param>
+    /// <summary>
+    /// Wraps a step so that it expects NoSuchBucket if the bucket is missing, and otherwise sees only the object rows.
+    /// </summary>
+    /// <param name="deletes">Whether the step deletes the bucket if it is empty.</param>
     public static ServiceStep Require(ServiceStep step, JsonObject? reply, bool deletes) => step with
     {
         IsOverwrite = false,

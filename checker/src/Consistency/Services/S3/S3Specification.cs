@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.S3;
 
 /// <summary>
-/// S3's calls on the objects of one bucket. The row of an object holds the text and the size of its body.
+/// The specification of the S3 API for one bucket. An object's row holds the seed text and size of its body.
 /// </summary>
 internal sealed class S3Specification : IServiceSpecification
 {
@@ -16,7 +16,7 @@ internal sealed class S3Specification : IServiceSpecification
 
     private static readonly Deviation CopiesNothing = new("CopyObject does not copy", "A copy stores an empty object.");
 
-    /// <summary>The search reads the same large body in many states.</summary>
+    /// <summary>A cache of GetObject replies, since the search evaluates the same large read in many states.</summary>
     private readonly Dictionary<(string Text, int Offset, int Length), JsonObject> _bodies = [];
 
     private string? _bucket;
@@ -47,7 +47,10 @@ internal sealed class S3Specification : IServiceSpecification
         _ => throw new NotSupportedException(),
     };
 
-    /// <summary>The name ends with a character that no key has, so that it is no prefix of another row's.</summary>
+    /// <summary>
+    /// Validates a request and returns its object's row name: the key plus NUL, so that no row name is a prefix of
+    /// another.
+    /// </summary>
     private static string RowOf(JsonObject request, params string[] otherMembers)
     {
         request.AllowOnly(["Key", .. otherMembers]);
@@ -105,7 +108,7 @@ internal sealed class S3Specification : IServiceSpecification
             IsOverwrite = true,
         };
 
-    /// <summary>A full page that no key follows may or may not be called truncated.</summary>
+    /// <summary>Parses ListObjectsV2. <c>IsTruncated</c> is not checked on a full final page.</summary>
     private static ServiceStep List(JsonObject request, JsonObject? reply)
     {
         request.AllowOnly("Prefix", "StartAfter", "MaxKeys", "PageSize");
@@ -138,9 +141,7 @@ internal sealed class S3Specification : IServiceSpecification
             IsReadOnly = true,
         };
 
-    /// <summary>
-    /// The bounds of <c>bytes=FIRST-LAST</c>; without a first one, the last is the length of a suffix.
-    /// </summary>
+    /// <summary>Parses <c>bytes=FIRST-LAST</c>. If FIRST is omitted, LAST is a suffix length.</summary>
     private static (int? First, int? Last) ParseRange(string range)
     {
         var (first, last) = range.Split('=', '-') is ["bytes", var from, var to] ? (Bound(from), Bound(to)) : default;

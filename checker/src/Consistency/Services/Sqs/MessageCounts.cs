@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
-/// <summary>The counts of GetQueueAttributes. They are exact in elastickv, although SQS does not promise it.</summary>
+/// <summary>
+/// Checks the message counts of GetQueueAttributes, which are exact in elastickv although SQS does not promise that.
+/// </summary>
 internal sealed class MessageCounts(SqsQueue queue, JsonObject attributes)
 {
     private const int Visible = 1, Hidden = 2, Delayed = 4, AllStates = 7;
@@ -12,13 +14,16 @@ internal sealed class MessageCounts(SqsQueue queue, JsonObject attributes)
 
     private static readonly string[] Suffixes = ["", "NotVisible", "Delayed"];
 
-    /// <summary>In the order of the bits of the states; null for a count that the reply lacks.</summary>
+    /// <summary>The reported visible, in-flight and delayed counts; null for one that the reply lacks.</summary>
     private readonly long?[] _counts = Array.ConvertAll(Suffixes, suffix =>
         attributes[$"ApproximateNumberOfMessages{suffix}"] is { } count
             ? int.Parse(count.Text(), CultureInfo.InvariantCulture)
             : (long?)null);
 
-    /// <summary>The messages can be dealt out to the counts if they fit for every set of states.</summary>
+    /// <summary>
+    /// Checks that the messages can be assigned to states so as to match the counts, by testing Hall's condition for
+    /// every subset of states.
+    /// </summary>
     public Transition Run(Rows rows, StepContext context)
     {
         if (!context.IsAnswered || (queue.IsPartitioned && Array.TrueForAll(_counts, count => count is null or 0)
@@ -41,7 +46,8 @@ internal sealed class MessageCounts(SqsQueue queue, JsonObject attributes)
     }
 
     /// <summary>
-    /// Without a count of delayed messages, it takes a reason to assume that a missing one is delayed.
+    /// Returns a bit mask of a message's possible states. Delayed is included only if the reply counts it, the queue
+    /// uses delays, or a clock was changed.
     /// </summary>
     private int FindStates(QueuedMessage message, TimeRange now) =>
         (message.MayBeVisible(now) ? Visible : 0)

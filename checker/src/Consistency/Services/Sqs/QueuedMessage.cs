@@ -3,8 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
-/// <summary>A message in a queue.</summary>
-/// <param name="Body">Its text.</param>
+/// <summary>An SQS message with its delay and visibility state.</summary>
 /// <param name="Due">When its delay ends; without a delay, when it was sent.</param>
 /// <param name="Receipt">
 /// Its latest receipt; null if it was never received, and empty if no client saw the receipt.
@@ -13,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 internal sealed record QueuedMessage(
     string Body, TimeRange Due, string? Receipt = null, TimeRange HiddenUntil = default)
 {
-    /// <summary>The messages of a group, oldest first.</summary>
+    /// <summary>Decodes a message group's row into its messages, oldest first.</summary>
     public static List<QueuedMessage> Read(OperationValue row) =>
     [
         .. (row.Items ?? []).Select(message => new QueuedMessage(
@@ -30,7 +29,10 @@ internal sealed record QueuedMessage(
 
     public bool MayBeVisible(TimeRange now) => now.Latest >= (Receipt is null ? Due : HiddenUntil).Earliest;
 
-    /// <summary>A clock that goes back makes any message look delayed.</summary>
+    /// <summary>
+    /// Checks whether the server time may be before the message's due time. A backward clock jump can cause that for
+    /// any message.
+    /// </summary>
     public bool MayBeDelayed(TimeRange now) => now.Earliest <= Due.Latest;
 
     public bool MayBeHidden(TimeRange now) => Receipt is not null && now.Earliest <= HiddenUntil.Latest;

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
-/// <summary>Reads the entries of a request and their results. A request that is no batch is its only entry.</summary>
+/// <summary>
+/// Reads the entries of an SQS batch request and their results. A non-batch request counts as one entry.
+/// </summary>
 internal static class SqsEntries
 {
     private const int MaxBatch = 10, MaxTimeout = 43_200, MaxDelay = 900, MaxWait = 20, MaxId = 128;
@@ -22,7 +24,7 @@ internal static class SqsEntries
     public static string? IdOf(ServiceExchange exchange, JsonObject entry) =>
         (string?)(FindResult(exchange, "Successful", entry) ?? exchange.Reply)?["MessageId"];
 
-    /// <summary>Whether SQS refuses an entry whatever the queue holds.</summary>
+    /// <summary>Checks whether an entry fails SQS's parameter validation.</summary>
     public static bool IsInvalid(ServiceExchange exchange, JsonObject entry) =>
         (int?)entry["VisibilityTimeout"] is < 0 or > MaxTimeout
         || (int?)entry["DelaySeconds"] is < 0 or > MaxDelay

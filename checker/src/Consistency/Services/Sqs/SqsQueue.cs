@@ -6,8 +6,8 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
 /// <summary>
-/// What all requests for a queue tell about it: its attributes, and which message a body or receipt stands for. It has
-/// a row for each message group and one for each deduplication id. In a standard queue each message is a group.
+/// A queue's attributes and message identities, inferred from all its requests. The model keeps one row per message
+/// group and per deduplication id; in a standard queue each message is its own group.
 /// </summary>
 internal sealed class SqsQueue
 {
@@ -64,7 +64,7 @@ internal sealed class SqsQueue
 
     public string GroupOfSent(JsonObject entry) => _groups[entry];
 
-    /// <summary>The row of the group of a message that was received; empty if no such message was sent.</summary>
+    /// <summary>Returns the row name of a received message's group, or an empty string if it was never sent.</summary>
     public string GroupOfReceived(JsonObject message)
     {
         var (id, group) = ((string?)message["MessageId"], message["Attributes"]?["MessageGroupId"]);
@@ -86,8 +86,8 @@ internal sealed class SqsQueue
     public JsonObject? FindReceived(string receipt) => _received.GetValueOrDefault(receipt);
 
     /// <summary>
-    /// Whether elastickv's index can have one message before an earlier one that no client has got. It sorts by the
-    /// millisecond of the send, which only a receive tells exactly, and then by the id in base64url.
+    /// Checks whether elastickv's index could order a message before an earlier, undelivered one. The index sorts by
+    /// send time in milliseconds, known exactly only from a receive, and then by base64url id.
     /// </summary>
     public bool MayOvertake(QueuedMessage message, QueuedMessage earlier)
     {

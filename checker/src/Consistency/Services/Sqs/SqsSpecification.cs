@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 namespace Elastickv.Jepsen.Checker.Consistency.Services.Sqs;
 
 /// <summary>
-/// SQS's calls. The entries of a batch take effect one by one, and so does a receive in each message group. A receive
-/// may return fewer messages than are visible, or none.
+/// The specification of the SQS API. Batch entries take effect separately, as does a receive in each message group. A
+/// receive may return fewer messages than are visible, or none.
 /// </summary>
 /// <param name="exchanges">All requests of the group.</param>
 internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) : IServiceSpecification
@@ -50,7 +50,10 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
     private static ServiceStep Count(SqsQueue queue, JsonObject reply) =>
         new([queue.Prefix], new MessageCounts(queue, reply["Attributes"].Members()).Run) { IsReadOnly = true };
 
-    /// <summary>A queue starts empty, and <see cref="SqsQueue"/> has read its attributes.</summary>
+    /// <summary>
+    /// Validates CreateQueue. It needs no step, since queues start empty and <see cref="SqsQueue"/> has already read
+    /// the attributes.
+    /// </summary>
     private static List<ServiceStep> Create(JsonObject request)
     {
         request["Attributes"]?.Members().AllowOnly(
@@ -59,12 +62,14 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
         return [];
     }
 
-    /// <summary>A purge may or may not forget the deduplication ids.</summary>
+    /// <summary>Removes all messages, and marks the deduplication ids as possibly expired.</summary>
     private static Transition Purge(SqsQueue queue, Rows rows) => new(
         rows.Under(queue.IdPrefix)
             .Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Far)));
 
-    /// <summary>The entries of one group keep their order within a batch.</summary>
+    /// <summary>
+    /// Returns one step per accepted message. Batch entries of the same message group must stay in order.
+    /// </summary>
     private static IEnumerable<ServiceStep> Send(SqsQueue queue, ServiceExchange exchange)
     {
         var lastOfGroup = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -97,7 +102,10 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
         }
     }
 
-    /// <summary>A receive without a reply may have taken the first messages of any group.</summary>
+    /// <summary>
+    /// Returns one receive step per message group. An indeterminate receive may have taken the first messages of any
+    /// group.
+    /// </summary>
     private static IEnumerable<ServiceStep> Receive(SqsQueue queue, ServiceExchange exchange, bool isRetry)
     {
         var request = exchange.Request;
@@ -142,7 +150,10 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
         }));
     }
 
-    /// <summary>A group with these bodies first; null unless each may overtake all messages before it.</summary>
+    /// <summary>
+    /// Moves the messages with these bodies to the front of their group. Returns null if elastickv's index order cannot
+    /// explain that.
+    /// </summary>
     private static List<QueuedMessage>? Overtake(SqsQueue queue, List<QueuedMessage> messages, List<string> bodies)
     {
         var (first, rest) = (new List<QueuedMessage>(), messages.ToList());
@@ -159,7 +170,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
     }
 
     /// <summary>
-    /// Hides the first messages of a group. A group gives out none while any of its own is in flight.
+    /// Marks the first messages of a group as in flight. Fails if one is invisible or the group already has a message
+    /// in flight.
     /// </summary>
     private static Transition Hide(Rows rows, string group, List<string> receipts, TimeRange now, long timeout)
     {
@@ -173,8 +185,8 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
     }
 
     /// <summary>
-    /// A deletion or a change of visibility. It may be refused unless its receipt is the latest and has not timed out.
-    /// With a replaced receipt, SQS may acknowledge a deletion and keep the message.
+    /// Parses a deletion or visibility change, which must succeed if its receipt is current and unexpired. With an
+    /// outdated receipt, SQS may acknowledge a deletion but keep the message.
     /// </summary>
     private static ServiceStep UseReceipt(SqsQueue queue, ServiceExchange exchange, JsonObject entry)
     {
