@@ -4,7 +4,9 @@ using Elastickv.Node.Dynamo.Operations;
 
 namespace Elastickv.Node.Dynamo;
 
-/// <summary>DynamoDB, spoken on <c>--dynamoAddress</c>. Both profiles replicate the same commands.</summary>
+/// <summary>
+/// The DynamoDB protocol served on <c>--dynamoAddress</c>. Both profiles replicate the same commands.
+/// </summary>
 internal static class DynamoProtocol
 {
     private const int ConflictAttempts = 128;
@@ -26,7 +28,7 @@ internal static class DynamoProtocol
             Dialect = dialect,
         };
 
-    /// <summary>The items that a request names by their key.</summary>
+    /// <summary>Returns the conflict keys of the items that a request addresses by <c>Key</c>.</summary>
     private static IEnumerable<string> WrittenItems(JsonObject request)
     {
         IEnumerable<JsonObject> writes = request["TransactItems"] is JsonArray items

@@ -3,7 +3,7 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Dynamo;
 
-/// <summary>How the real elastickv words its DynamoDB responses.</summary>
+/// <summary>Formats DynamoDB responses as upstream does.</summary>
 internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalServerError", "InternalServerError")
 {
     private const string Validation = "ValidationException";
@@ -11,7 +11,7 @@ internal sealed class UpstreamDynamoDialect() : UpstreamJsonDialect("InternalSer
     private static readonly string[] Definition =
         ["CreationDateTime", "KeySchema", "AttributeDefinitions", "GlobalSecondaryIndexes"];
 
-    /// <summary>A part of this node's message, and the real node's message.</summary>
+    /// <summary>Maps fragments of this node's error messages to upstream's messages.</summary>
     private static readonly (string Ours, string Theirs)[] Messages =
     [
         ("ConditionalCheckFailed", "conditional check failed"),

@@ -8,7 +8,7 @@ namespace Elastickv.Node.Encryption;
 /// </summary>
 public static class EncryptionErrorText
 {
-    /// <summary>The sentinel text, without any detail of the case at hand.</summary>
+    /// <summary>Returns the error's fixed message, without case-specific details.</summary>
     public static string Text(EncryptionError error) => error switch
     {
         UnknownKeyId => "encryption: unknown key_id",

@@ -11,7 +11,7 @@ public sealed class EncryptionException(EncryptionError error, string? detail = 
 
     internal ErrorFacts? Facts { get; init; }
 
-    /// <summary>The innermost named error: the reason for all around it.</summary>
+    /// <summary>The innermost <see cref="EncryptionException"/> in the chain of causes.</summary>
     internal EncryptionException Root => InnerException is EncryptionException inner ? inner.Root : this;
 
     /// <summary>Whether this error or one of its causes is <paramref name="wanted"/>.</summary>

@@ -21,18 +21,18 @@ internal static class UpstreamErrorText
     /// <summary>Whether an entry could not be applied, as opposed to a start that a guard refused.</summary>
     public static bool IsHalt(EncryptionException error) => error.Error is EncryptionApply or RaftUnwrapFailed;
 
-    /// <summary>The line of a refused start.</summary>
+    /// <summary>Formats upstream's log line for a refused start.</summary>
     public static string Refusal(EncryptionException error, string sidecar) => IsHalt(error)
         ? $"failed to start raft group 1: {Halt(error, sidecar)}"
         : BeforeEngine(error, sidecar) ?? UnreadableSidecar(error, sidecar) ?? AgainstLog(error, sidecar)
             ?? Refused + error.Message;
 
-    /// <summary>Why the engine stopped at an entry.</summary>
+    /// <summary>Formats upstream's Raft engine error for an entry that halted apply.</summary>
     public static string Halt(EncryptionException error, string sidecar) => error.Error == RaftUnwrapFailed
         ? $"raftengine/etcd: raft envelope unwrap: encryption: raft envelope {Unwrap(error.Root)}"
         : $"raftengine/etcd: FSM-requested apply halt: {Apply(error, sidecar)}";
 
-    /// <summary>Why the state machine asked for a halt.</summary>
+    /// <summary>Formats upstream's state machine error for a failed encryption entry.</summary>
     public static string Apply(EncryptionException error, string sidecar)
     {
         var kind = (error.Facts as ErrorFacts.Entry)?.Kind ?? "registration";

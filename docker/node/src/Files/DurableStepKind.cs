@@ -1,9 +1,8 @@
 namespace Elastickv.Node.Files;
 
-/// <summary>The kinds of <see cref="DurableStep"/>.</summary>
 public enum DurableStepKind
 {
-    /// <summary>Content was written that a power loss may still take.</summary>
+    /// <summary>Data was written but not yet synced.</summary>
     Written,
 
     /// <summary>The content of a file is durable.</summary>

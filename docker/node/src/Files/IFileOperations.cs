@@ -3,8 +3,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Node.Files;
 
 /// <summary>
-/// The steps from which durable file replacement is made, one call each, so that a test can stop after any of them and see what a
-/// crash would leave. All errors are <see cref="IOException"/>s.
+/// The primitives of durable file replacement, separated so that a test can simulate a crash after each. Errors are
+/// <see cref="IOException"/>s.
 /// </summary>
 public interface IFileOperations
 {
@@ -19,7 +19,7 @@ public interface IFileOperations
     /// <summary>Renames over the target.</summary>
     void Rename(string from, string to);
 
-    /// <summary>Makes what happened in a directory durable.</summary>
+    /// <summary>Fsyncs a directory, making its entries durable.</summary>
     void SyncDirectory(string directory);
 
     /// <summary>Removes a file; absence is no error.</summary>

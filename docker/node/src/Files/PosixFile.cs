@@ -5,7 +5,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Elastickv.Node.Files;
 
-/// <summary>The few system calls that the base library does not offer: directory fsync, fdatasync, a non-blocking open, status of a descriptor, an end without ceremony.</summary>
+/// <summary>
+/// System calls that .NET lacks: directory fsync, fdatasync, non-blocking open, statx and <c>_exit</c>.
+/// </summary>
 internal static class PosixFile
 {
     private const int ReadOnly = 0;
@@ -47,7 +49,7 @@ internal static class PosixFile
             throw Failure("fdatasync", string.Empty);
     }
 
-    /// <summary>Where the hole at the end of a file begins; its length if there is none that is known.</summary>
+    /// <summary>Returns the offset of a sparse file's trailing hole, or the file's length if none is found.</summary>
     public static long FindEndOfData(SafeFileHandle handle)
     {
         const int SeekData = 3, SeekHole = 4, NoMoreData = 6;
@@ -73,7 +75,7 @@ internal static class PosixFile
             throw Failure("fsync directory", directory);
     }
 
-    /// <summary>Ends the process at once: nothing is flushed, and nobody is told.</summary>
+    /// <summary>Exits immediately, without flushing or running handlers.</summary>
     public static void EndProcess(int exitCode)
     {
         if (!OperatingSystem.IsWindows())

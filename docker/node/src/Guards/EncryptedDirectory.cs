@@ -9,8 +9,8 @@ using Elastickv.Node.Wal;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// Tells from a data directory alone that encryption was bootstrapped there (H-09), without changing a file: the log holds encryption
-/// entries until they are compacted into a snapshot, and the snapshot then has a cutover or writer rows.
+/// Detects from a data directory, read-only, that encryption was bootstrapped (H-09). Looks for encryption entries in
+/// the log, and a cutover or registry rows in the newest snapshot.
 /// </summary>
 public static class EncryptedDirectory
 {
@@ -21,7 +21,7 @@ public static class EncryptedDirectory
             throw new EncryptionException(EncryptionError.EncryptedDataWithoutFlag, found);
     }
 
-    /// <summary>What shows that the directory is encrypted, or null.</summary>
+    /// <summary>Describes the first sign of encryption in the directory, or returns null.</summary>
     public static string? Evidence(string dataDirectory) =>
         SnapshotEvidence(Path.Combine(dataDirectory, "fsm-snap")) ?? LogEvidence(Path.Combine(dataDirectory, "wal"));
 

@@ -6,14 +6,14 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// This node's epochs (spec §5.5): raised once at each process start, and never at or below what the registry has seen, because that would
-/// repeat nonces.
+/// Increments the node's nonce epochs at each start, and checks them against the writer registry to prevent nonce reuse
+/// (spec §5.5).
 /// </summary>
 public static class LocalEpochs
 {
     /// <summary>
-    /// The sidecar with the epochs of this process life: the active storage key's raised by one, the active raft key's too once the raft
-    /// cutover is active. It must be on disk before anything is sealed.
+    /// Increments the active storage key's epoch and, after the raft cutover, the raft key's. The result must be
+    /// durable before anything is sealed.
     /// </summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochExhausted"/>.</exception>
     public static Sidecar Raise(Sidecar sidecar)
@@ -24,11 +24,13 @@ public static class LocalEpochs
     }
 
     /// <summary>
-    /// Before raising: the sidecar must not be older than the registry, and a node that stores sealed values must have a row. That may be one
-    /// of an earlier key: a node that ended between a rotation and its registration under the new key has done nothing wrong.
+    /// Requires that no sidecar epoch is below the registry's, and that the node has a registry row once storage
+    /// encryption is on. A row under an older key suffices, since the node may have stopped just after a rotation.
     /// </summary>
     /// <param name="find">The registry row of a key and 16-bit id, as far as the store has it.</param>
-    /// <param name="isStoreBehind">Whether entries that the sidecar knows are not in the store yet, as after a rebuild of the sidecar: then rows may be yet to come.</param>
+    /// <param name="isStoreBehind">
+    /// Whether the store lags the sidecar, as after a resync, so rows may still be missing.
+    /// </param>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochRollback"/>.</exception>
     public static void RequireNoRollbackBeforeRaise(Sidecar sidecar, NodeIdentity node, Func<uint, ushort, WriterRow?> find, bool isStoreBehind = false)
     {
@@ -45,8 +47,8 @@ public static class LocalEpochs
     }
 
     /// <summary>
-    /// After raising and replay: every raised epoch must be above the registry's. One that was not raised, because its purpose came into use only in
-    /// the replay, may equal it: the row is that of the bootstrap or cutover itself, and nothing was ever sealed under it.
+    /// Requires each incremented epoch to exceed the registry's after replay. An epoch whose purpose was not in use at
+    /// startup may equal it, since nothing was sealed under it.
     /// </summary>
     /// <param name="atStart">The sidecar as the replay found it.</param>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochRollback"/>.</exception>
@@ -60,7 +62,7 @@ public static class LocalEpochs
         }
     }
 
-    /// <summary>The epoch to take after the sidecar was rebuilt: above its own and the registry's.</summary>
+    /// <summary>Returns the epoch for a rebuilt sidecar: one above both the local and the registered one.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.LocalEpochExhausted"/>.</exception>
     public static ushort Recover(ushort own, ushort? registered)
     {

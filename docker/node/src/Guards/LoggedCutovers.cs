@@ -8,7 +8,9 @@ namespace Elastickv.Node.Guards;
 /// <summary>Compares the sidecar with the cutover markers in the log, which no snapshot header may cover yet.</summary>
 internal static class LoggedCutovers
 {
-    /// <summary>The index of an applied marker that the sidecar claims to cover, but contradicts; null if none.</summary>
+    /// <summary>
+    /// Returns the index of an applied cutover marker that the sidecar covers but does not reflect, or null.
+    /// </summary>
     public static ulong? FindContradiction(Sidecar sidecar, ulong applied, IEnumerable<Entry> entries)
     {
         // A marker has no effect unless its key is active. A key that is active now has been so since it came.

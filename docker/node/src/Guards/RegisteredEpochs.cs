@@ -10,7 +10,8 @@ namespace Elastickv.Node.Guards;
 internal static class RegisteredEpochs
 {
     /// <summary>
-    /// Skips one epoch above the registered ones: an earlier life may have used it and never registered it.
+    /// Returns the highest registered epoch plus two, since an earlier process may have used one without registering
+    /// it.
     /// </summary>
     /// <exception cref="Encryption.EncryptionException">The node's epochs are exhausted.</exception>
     public static ushort FirstUnused(FsmSnapshot snapshot, NodeIdentity node)

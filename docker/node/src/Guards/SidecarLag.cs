@@ -9,15 +9,15 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Guards;
 
-/// <summary>
-/// Finds a sidecar that missed an applied entry (spec §4.6). The store itself remembers the last entry that changed the sidecar, so
-/// compaction does not matter, nor the raft envelope (H-02), nor a sidecar index of 0 (D-88). A store that another build wrote has no such
-/// row: then the registry must not know a key that the sidecar lacks, and the log is searched, inside envelopes too.
-/// </summary>
+/// <summary>Detects a sidecar that missed an applied encryption entry (spec §4.6).</summary>
+/// <remarks>
+/// The store records the last entry that changed the sidecar, so the check works despite compaction, the raft envelope
+/// (H-02) or a sidecar index of 0 (D-88). For other builds' stores, it checks the registry for unknown keys and
+/// searches the decrypted log.
+/// </remarks>
 public static class SidecarLag
 {
     /// <param name="sidecar">The sidecar as it is on disk, null without a file.</param>
-    /// <param name="keys">Its keys.</param>
     /// <param name="rows">The store before anything was replayed.</param>
     /// <param name="entries">The log, in index order.</param>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.SidecarBehindRaftLog"/>.</exception>

@@ -10,8 +10,9 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Guards;
 
 /// <summary>
-/// Judges a snapshot of another node before it replaces anything (H-03): its cutover must be this node's, and this node's sidecar must know
-/// every encryption entry in it, and every key if it does not say so (a key retired since may still have its rows). Otherwise entries and values would be misread, and the replica must halt.
+/// Validates a received snapshot before installation (H-03). Its raft cutover must match, and the sidecar must cover
+/// its last encryption entry, or else data would be misread. Registry keys are checked only if that index is absent,
+/// since retired keys may still have rows.
 /// </summary>
 internal static class SnapshotGuard
 {
@@ -48,7 +49,7 @@ internal static class SnapshotGuard
 
         public bool HasSealed { get; private set; }
 
-        /// <summary>The last entry that changed the sender's sidecar.</summary>
+        /// <summary>The index of the last entry that changed the sender's sidecar.</summary>
         public ulong EncryptionIndex { get; private set; }
 
         public bool Visit(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)

@@ -10,7 +10,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Node.Hosting;
 
-/// <summary>This node's encryption as the admin services see it: the sidecar on disk and the registry in the store.</summary>
+/// <summary>Exposes the node's on-disk sidecar and writer registry to the admin services.</summary>
 internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IReadOnlyList<GroupHost> groups) : IEncryptionState
 {
     private volatile StoreReport? _lastReport;
@@ -21,7 +21,10 @@ internal sealed class EncryptionView(NodeOptions options, NodeCipher? cipher, IR
 
     public KekWrapper? Kek => cipher?.Kek;
 
-    /// <summary>In the upstream profile the raft epoch in use can be lower than the file's.</summary>
+    /// <summary>
+    /// Reads the sidecar. In the upstream profile, reports raft epoch 0 if that is in use, even if the file's is
+    /// higher.
+    /// </summary>
     public Sidecar? ReadSidecar()
     {
         var sidecar = HasSidecarPath ? new SidecarFile(options.SidecarPath).Read() : null;

@@ -6,7 +6,7 @@ using Elastickv.Node.Sqs;
 
 namespace Elastickv.Node.Hosting;
 
-/// <summary>The commands in which requests of all front ends but Redis travel.</summary>
+/// <summary>The internal commands that carry DynamoDB, S3, SQS and raw KV requests.</summary>
 internal static class FrontEndCommands
 {
     public static InnerCommands All { get; } = new(

@@ -20,7 +20,7 @@ internal sealed class GroupHost : IAsyncDisposable
     private readonly Shard? _shard;
 
     /// <param name="first">The default group, which has opened the keys; null for that group itself.</param>
-    /// <param name="settled">Called on the loop's thread whenever it has done all there was to do.</param>
+    /// <param name="settled">Called on the loop's thread after all pending work.</param>
     public GroupHost(NodeOptions options, NodeParts node, GroupHost? first, Action settled)
     {
         Options = options;
@@ -66,7 +66,7 @@ internal sealed class GroupHost : IAsyncDisposable
 
     public KestrelEndpoint Endpoint { get; }
 
-    /// <summary>Null on a node that takes no part in encryption.</summary>
+    /// <summary>The re-encryption job; null if encryption is disabled.</summary>
     public RewriteJob? Rewrite { get; }
 
     public IShard Shard => _shard!;

@@ -25,11 +25,12 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Hosting;
 
 /// <summary>
-/// A whole node: puts its rooms together and starts them in the order of spec §10.1. Whatever must be refused is refused before a listener is open.
+/// Composes a node's components and starts them in the order of spec §10.1. All startup guards run before any listener
+/// opens.
 /// </summary>
 public sealed class NodeHost : IAsyncDisposable
 {
-    /// <summary>How long one member may take to say what it is capable of (spec §8.1).</summary>
+    /// <summary>Timeout of a capability request to one member (spec §8.1).</summary>
     private static readonly TimeSpan ProbeLimit = TimeSpan.FromSeconds(5);
 
     private readonly List<GroupHost> _groups = [];
@@ -111,16 +112,16 @@ public sealed class NodeHost : IAsyncDisposable
                 new NodeMetrics(Consensus, _groups[0].Counters, seams.Admin.Measuring(view), metrics));
     }
 
-    /// <summary>The raw rows.</summary>
+    /// <summary>The default group's raw row store.</summary>
     internal RowStore Rows => _groups[0].Engine.Rows;
 
-    /// <summary>The keys in memory; null on a node that takes no part in encryption.</summary>
+    /// <summary>The loaded keys; null if encryption is disabled.</summary>
     internal NodeCipher? Cipher => _groups[0].Engine.Cipher;
 
     /// <summary>The Raft groups, the default group first.</summary>
     internal IReadOnlyList<GroupHost> Groups => _groups;
 
-    /// <summary>Null with one group.</summary>
+    /// <summary>The cross-group transaction coordinator; null with a single group.</summary>
     internal Coordinator? Coordinator => _coordinator;
 
     public IConsensus Consensus { get; }
@@ -128,24 +129,20 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Where Raft and gRPC listen.</summary>
     public IPEndPoint LocalEndPoint => _groups[0].Endpoint.LocalEndPoint;
 
-    /// <summary>Where Redis listens.</summary>
     public IPEndPoint RedisEndPoint => _redis.LocalEndPoint;
 
     /// <summary>Where <c>/metrics</c> is served, or null without <c>--metricsAddress</c>.</summary>
     public IPEndPoint? MetricsEndPoint => _metrics?.LocalEndPoint;
 
-    /// <summary>Ends with an <see cref="EngineStoppedException"/> when the node must halt.</summary>
+    /// <summary>A task that faults with an <see cref="EngineStoppedException"/> when the node must halt.</summary>
     public Task Ended { get; private set; }
 
     /// <summary>Starts a node.</summary>
-    /// <param name="options">Its command line.</param>
-    /// <param name="log">Takes its log.</param>
-    /// <param name="time">Its clock.</param>
     /// <param name="random">Seeded source of election timeouts.</param>
     /// <exception cref="Exception">The start is refused; the message says why. No listener is open.</exception>
     public static Task<NodeHost> StartAsync(NodeOptions options, NodeLog log, TimeProvider time, Random random) => StartAsync(options, log, time, random, NodeSeams.Sound);
 
-    /// <summary>Starts a node of other parts than a sound one.</summary>
+    /// <summary>Starts a node with replaced components, such as planted defects.</summary>
     /// <inheritdoc cref="StartAsync(NodeOptions, NodeLog, TimeProvider, Random)"/>
     internal static async Task<NodeHost> StartAsync(NodeOptions options, NodeLog log, TimeProvider time, Random random, NodeSeams seams)
     {
@@ -231,7 +228,8 @@ public sealed class NodeHost : IAsyncDisposable
     };
 
     /// <summary>
-    /// RaftAdmin speaks for the port's group, and EncryptionAdmin for the default group on every port.
+    /// Maps the admin services on a group's port. RaftAdmin serves that group; EncryptionAdmin always serves the
+    /// default group.
     /// </summary>
     private void MapAdminServices(GroupHost group, EncryptionView view, TimeProvider time)
     {
@@ -261,7 +259,7 @@ public sealed class NodeHost : IAsyncDisposable
         log.Write($"node {options.RaftId} serves Raft and gRPC on {LocalEndPoint}, Redis on {RedisEndPoint}");
     }
 
-    /// <summary>A joiner also ends when it cannot open its client ports.</summary>
+    /// <summary>Completes when the engine stops or a joining node fails to open its client ports.</summary>
     private async Task EndOfJoinerAsync()
     {
         await Task.WhenAny(_stopped, _joining);

@@ -6,7 +6,7 @@ using Elastickv.Node.Transport.Rpc;
 
 namespace Elastickv.Node.Hosting;
 
-/// <summary>What the groups of a node share.</summary>
+/// <summary>The services shared by all Raft groups of a node.</summary>
 internal sealed record NodeParts(
     EncryptionStart Encryption, NodeSeams Seams, NodeLog Log, TimeProvider Time, Random Random, RpcClient Rpc)
 {

@@ -5,19 +5,22 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Hosting;
 
 /// <summary>
-/// Lets a leader's snapshot in only once this process's epochs stand in the writer registry. A snapshot replaces every value that the node has sealed: if its sidecar is lost after that,
-/// nothing but the registry tells which epochs are used up, and its next life would repeat their nonces (spec §5.5, D-94).
+/// Delays a snapshot install until this process's epochs are registered. The snapshot replaces all locally sealed
+/// values, so after a later sidecar loss only the registry could prevent nonce reuse (spec §5.5, D-94).
 /// </summary>
 internal sealed class SnapshotAdmission(NodeCipher cipher, RpcClient rpc)
 {
-    /// <summary>So many snapshots are sent back: a node that cannot be registered must not be kept from its group for ever.</summary>
+    /// <summary>
+    /// The number of snapshots rejected before one is accepted anyway, so failed registration cannot exclude a node
+    /// forever.
+    /// </summary>
     public const int Patience = 3;
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
     private int _sentBack;
 
-    /// <summary>Registers what is missing with the leader that has sent a snapshot.</summary>
-    /// <returns>Whether it may be installed; if not, the leader sends it again.</returns>
+    /// <summary>Sends this node's missing registrations to the snapshot's sender.</summary>
+    /// <returns>Whether the snapshot may be installed; if not, the leader resends it.</returns>
     public async Task<bool> AdmitAsync(string leader, CancellationToken cancellationToken)
     {
         try

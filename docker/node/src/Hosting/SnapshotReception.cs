@@ -12,10 +12,10 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Hosting;
 
 /// <summary>
-/// Takes an arrived snapshot to the loop: verified, and if this node's sidecar is behind it, together with the leader's account of the group's keys.
-/// Without that account the snapshot is not taken; the leader sends it again.
+/// Verifies a received snapshot and passes it to the Raft loop. If the sidecar is stale, also fetches the leader's key
+/// state, and rejects the snapshot if that fails.
 /// </summary>
-/// <param name="receive">The loop, which says whether it takes a snapshot.</param>
+/// <param name="receive">Queues the snapshot; returns false if it is dropped.</param>
 internal sealed class SnapshotReception(Func<LoopInput.SnapshotArrived, bool> receive, NodeCipher? cipher, Members members, RpcClient rpc, NodeSeams seams)
 {
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
@@ -24,8 +24,8 @@ internal sealed class SnapshotReception(Func<LoopInput.SnapshotArrived, bool> re
     public Func<string, CancellationToken, Task<bool>>? Admit { get; init; } =
         cipher is null ? null : new SnapshotAdmission(cipher, rpc).AdmitAsync;
 
-    /// <returns>Whether the file is the loop's now.</returns>
-    /// <exception cref="InvalidDataException">The file is no whole snapshot.</exception>
+    /// <returns>Whether the loop took ownership of the file.</returns>
+    /// <exception cref="InvalidDataException">The snapshot is incomplete or corrupt.</exception>
     public async Task<bool> AcceptAsync(Message message, string file, CancellationToken cancellationToken)
     {
         var snapshot = Verify(message, file);
@@ -44,7 +44,9 @@ internal sealed class SnapshotReception(Func<LoopInput.SnapshotArrived, bool> re
         return receive(new LoopInput.SnapshotArrived(message, file, sidecar));
     }
 
-    /// <summary>A snapshot names members by their numbers only; the leader tells the rest.</summary>
+    /// <summary>
+    /// Fetches unknown members' names and addresses from the leader, since snapshots hold only numeric ids.
+    /// </summary>
     private async Task<bool> LearnMembersAsync(Message message, CancellationToken cancellationToken)
     {
         var membership = message.Snapshot!.ConfState;

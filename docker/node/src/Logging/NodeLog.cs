@@ -9,7 +9,7 @@ public sealed class NodeLog(TextWriter writer, TimeProvider time)
 
     public void Write(string text) => WriteLine("", text);
 
-    /// <summary>A line as etcd's Raft library logs it.</summary>
+    /// <summary>Writes a line in the format of etcd's Raft library.</summary>
     internal void WriteRaft(string text) => WriteLine("raft", text);
 
     private void WriteLine(string prefix, string text)

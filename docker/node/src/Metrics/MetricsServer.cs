@@ -7,19 +7,20 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Node.Metrics;
 
-/// <summary>Serves <c>/metrics</c> on <c>--metricsAddress</c> (spec §12.6). Off loopback it wants <c>--metricsToken</c> as a bearer token.</summary>
+/// <summary>
+/// Serves <c>/metrics</c> on <c>--metricsAddress</c> (spec §12.6). A non-loopback address requires
+/// <c>--metricsToken</c> as a bearer token.
+/// </summary>
 internal sealed class MetricsServer(string token, NodeMetrics metrics)
 {
     private readonly byte[] _authorization = token.Length == 0 ? [] : Encoding.UTF8.GetBytes("Bearer " + token);
 
     /// <param name="address">Where to listen, as <c>host:port</c>.</param>
     /// <param name="token">Empty for none.</param>
-    /// <param name="metrics">What is served.</param>
     /// <exception cref="FormatException">The address is malformed.</exception>
     public static HttpEndpoint At(string address, string token, NodeMetrics metrics) => new(address, new MetricsServer(token, metrics).ServeAsync);
 
-    /// <summary>Judges the two flags before anything is started.</summary>
-    /// <exception cref="RefusalException">The address is not loopback and there is no token.</exception>
+    /// <summary>Requires a token if the metrics address is not loopback.</summary>
     public static void Check(string address, string token)
     {
         if (address.Length > 0 && token.Length == 0 && !IPAddress.IsLoopback(HostPort.Resolve(address).Address))

@@ -10,7 +10,7 @@ internal sealed class MetricsText
 
     private readonly StringBuilder _text = new();
 
-    /// <summary>Begins a series; its samples follow.</summary>
+    /// <summary>Writes a metric's HELP and TYPE lines.</summary>
     public MetricsText Series(string name, string kind, string help)
     {
         _text.Append(CultureInfo.InvariantCulture, $"# HELP {name} {help}\n# TYPE {name} {kind}\n");
@@ -28,10 +28,10 @@ internal sealed class MetricsText
         return this;
     }
 
-    /// <summary>A series of one sample without labels.</summary>
+    /// <summary>Writes a gauge with one unlabeled sample.</summary>
     public MetricsText Gauge(string name, string help, double value) => Series(name, "gauge", help).Sample(name, value);
 
-    /// <summary>A counter of one sample without labels.</summary>
+    /// <summary>Writes a counter with one unlabeled sample.</summary>
     public MetricsText Counter(string name, string help, double value) => Series(name, "counter", help).Sample(name, value);
 
     public override string ToString() => _text.ToString();

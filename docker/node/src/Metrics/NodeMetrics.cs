@@ -8,12 +8,12 @@ using Elastickv.Node.Redis.Metrics;
 
 namespace Elastickv.Node.Metrics;
 
-/// <summary>The series of spec §12.6 that tell most about a node: its place in the group, what clients ask of it, and its encryption.</summary>
+/// <summary>Exports the main Raft, Redis and encryption metrics of spec §12.6.</summary>
 public sealed class NodeMetrics(IConsensus consensus, RaftCounters raft, IEncryptionState encryption, RedisMetrics redis)
 {
     private static readonly string[] Roles = ["follower", "candidate", "leader", "learner", "shutdown"];
 
-    /// <summary>The page as of now.</summary>
+    /// <summary>Renders the current metrics as Prometheus text.</summary>
     public string Render()
     {
         var text = new MetricsText();
@@ -129,7 +129,7 @@ public sealed class NodeMetrics(IConsensus consensus, RaftCounters raft, IEncryp
             .Sample("elastickv_encryption_kek_unwrap_seconds_count", unwraps.Count);
     }
 
-    /// <summary>A page without these series says that the sidecar cannot be read; the start-up guards say why.</summary>
+    /// <summary>Reads the sidecar, or returns null if it is unreadable, so that its metrics are omitted.</summary>
     private Sidecar? Sidecar()
     {
         try

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Points;
 
-/// <summary>The table of points, which only a build with points has.</summary>
+/// <summary>The embedded table of instrumentation points, present only in instrumented builds.</summary>
 internal static class EmbeddedTable
 {
     private const string Resource = "points.tsv";

@@ -7,8 +7,8 @@ using System.Text;
 namespace Elastickv.Node.Points;
 
 /// <summary>
-/// The node's side of the protocol in harness/src/Clusters/Points/README.md. Only the rewriter in
-/// docker/node/points adds calls.
+/// The runtime of instrumentation points, which records coverage, sleeps or kills the process
+/// (harness/src/Clusters/Points/README.md). The rewriter in docker/node/points inserts the calls.
 /// </summary>
 internal static class PointGates
 {
@@ -17,7 +17,7 @@ internal static class PointGates
     private const int MillisecondsWord = 18, PassesWord = 19, FirstGate = 20;
     private const int WrongFile = 97, Killed = 137;
 
-    /// <summary>A point that sleeps blocks a thread of the pool.</summary>
+    /// <summary>The minimum thread pool size, raised because a sleeping point blocks a pool thread.</summary>
     private const int MinThreads = 16;
 
     private static readonly nint Address = Attach(Environment.GetEnvironmentVariable(Variable));
@@ -76,14 +76,14 @@ internal static class PointGates
         return Keep(mapping.CreateViewAccessor()).SafeMemoryMappedViewHandle.DangerousGetHandle();
     }
 
-    /// <summary>The memory is used until the process ends.</summary>
+    /// <summary>Keeps an object alive until the process exits.</summary>
     private static T Keep<T>(T owner)
     {
         _ = GCHandle.Alloc(owner);
         return owner;
     }
 
-    /// <summary>Nothing is flushed, as at SIGKILL, which process 1 of a container could not send itself.</summary>
+    /// <summary>Exits without flushing, to imitate SIGKILL, which PID 1 cannot send to itself.</summary>
     private static void Exit(int code, string reason)
     {
         Console.Error.WriteLine($"{Variable}: {reason}");

@@ -4,9 +4,8 @@ using Elastickv.Node.Codecs;
 namespace Elastickv.Node.Raft;
 
 /// <summary>A change of membership by one member (raftpb.ConfChange): the data of an <see cref="EntryType.ConfChange"/> entry.</summary>
-/// <param name="Type">What to do.</param>
 /// <param name="NodeId">The member concerned; never 0.</param>
-/// <param name="Context">For the host: id text and address, say. Opaque here.</param>
+/// <param name="Context">Opaque host data, such as the id and address.</param>
 public readonly record struct ConfChange(ConfChangeType Type, ulong NodeId, ReadOnlyMemory<byte> Context = default)
 {
     private const int IdField = 1, TypeField = 2, NodeIdField = 3, ContextField = 4;
@@ -24,7 +23,7 @@ public readonly record struct ConfChange(ConfChangeType Type, ulong NodeId, Read
         return buffer.WrittenSpan.ToArray();
     }
 
-    /// <summary>Reads what <see cref="Encode"/> or etcd wrote.</summary>
+    /// <summary>Parses a raftpb.ConfChange message.</summary>
     /// <exception cref="InvalidDataException">The bytes are no ConfChange.</exception>
     public static ConfChange Decode(ReadOnlyMemory<byte> data)
     {

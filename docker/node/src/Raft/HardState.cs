@@ -1,4 +1,6 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>What a member must have on disk before it answers (raftpb.HardState). A vote of 0 is no vote.</summary>
+/// <summary>
+/// The term, vote and commit index that a member persists before responding (raftpb.HardState). Vote 0 means none.
+/// </summary>
 public readonly record struct HardState(ulong Term, ulong Vote, ulong Commit);

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>Append messages sent and not acknowledged, each known by its last entry.</summary>
+/// <summary>The flow-control window of unacknowledged append messages, tracked by last entry index.</summary>
 internal sealed class Inflights(int maxMessages, long maxBytes)
 {
     private readonly Queue<(ulong Index, long Bytes)> _messages = new();

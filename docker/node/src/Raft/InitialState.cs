@@ -2,13 +2,13 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Node.Raft;
 
-/// <summary>What a member knows when it starts: the replayed WAL and how far its state machine got.</summary>
+/// <summary>A member's state at startup: the replayed WAL and the applied index.</summary>
 public sealed record InitialState
 {
-    /// <summary>The term of the entries that found a group; its first leader leads a later one.</summary>
+    /// <summary>The term of the bootstrap entries. The first leader has a later term.</summary>
     internal const ulong FoundingTerm = 1;
 
-    /// <summary>A member without a past that waits to be added to a group.</summary>
+    /// <summary>The state of a new member that waits to be added to a group.</summary>
     public static InitialState Empty { get; } = new();
 
     public HardState HardState { get; init; }
@@ -22,12 +22,12 @@ public sealed record InitialState
     /// <summary>Last entry contained in the durable state machine; at least the snapshot's index. Later ones are handed out for applying again.</summary>
     public ulong Applied { get; init; }
 
-    /// <summary>The member ran before, and may have answered a leader just before it ended.</summary>
+    /// <summary>Whether this is a restart, so the member may have just acknowledged a leader.</summary>
     public bool HasPast { get; init; }
 
     /// <summary>
-    /// First start of a new group. Its members are the first entries of every member's log, so that a member who joins later learns them, too.
-    /// Every founding member must pass the same ids and contexts, and must store entries and HardState before it creates its <see cref="RaftCore"/>.
+    /// Creates a new group's state, with one log entry per member so that later joiners learn them. All initial members
+    /// must pass the same arguments, and persist the result before creating their <see cref="RaftCore"/>.
     /// </summary>
     public static InitialState Bootstrap(IReadOnlyDictionary<ulong, ReadOnlyMemory<byte>> contextById)
     {

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace Elastickv.Node.Raft;
 
-/// <summary>Checks that stay on in release builds.</summary>
+/// <summary>Assertions that stay enabled in release builds.</summary>
 internal static class Invariant
 {
     public static void Holds([DoesNotReturnIf(false)] bool condition, [InterpolatedStringHandlerArgument(nameof(condition))] ref BrokenRule rule)

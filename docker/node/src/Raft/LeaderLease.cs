@@ -1,11 +1,13 @@
 namespace Elastickv.Node.Raft;
 
 /// <summary>
-/// How long a leader may serve reads without asking anybody (Raft dissertation §6.4.1, spec §13.2). A majority that answered a round of heartbeats helps
-/// nobody else to lead for one election timeout after it heard them, hence not before the round began plus that time. What breaks this promise
-/// ends the lease: a handed-over lead, a change of the membership, the end of the lead. The loop that owns the core changes it; any thread may ask.
+/// The leader's lease for serving reads without a quorum round (Raft dissertation §6.4.1, spec §13.2).
 /// </summary>
-/// <param name="length">Less than the election timeout by what clocks may drift apart, in the units of all times here, which come from one monotonic clock.</param>
+/// <remarks>
+/// A quorum that acknowledged a heartbeat elects no other leader for an election timeout after it was sent. A transfer,
+/// membership change or step-down ends the lease. Only the Raft loop writes; any thread may read.
+/// </remarks>
+/// <param name="length">The election timeout minus a drift margin. All times use one monotonic clock's units.</param>
 public class LeaderLease(long length)
 {
     private long _length = length;
@@ -17,8 +19,8 @@ public class LeaderLease(long length)
 
     public bool IsHeld(long now) => now < Volatile.Read(ref _until);
 
-    /// <summary>A majority has confirmed the lead of a term, and what was committed when it was asked is applied here.</summary>
-    /// <param name="askedAt">Before the first of them was asked.</param>
+    /// <summary>Extends the lease after a quorum confirmed leadership and the read index was applied.</summary>
+    /// <param name="askedAt">A time before the first heartbeat was sent.</param>
     public void Confirm(ulong term, long askedAt)
     {
         if (term != _barredTerm && askedAt > _ended)
@@ -28,11 +30,10 @@ public class LeaderLease(long length)
     protected virtual long EndOf(long askedAt, long lasting) => askedAt + lasting;
 
     /// <summary>
-    /// A member keeps its promise for less long than this node believed, because its own election timeout is shorter: no lease may be longer than what the most hasty
-    /// member keeps. Never prolongs one.
+    /// Shortens the lease duration for a member with a shorter election timeout, and revokes the current lease. Never
+    /// lengthens it.
     /// </summary>
-    /// <param name="longest">A lease that this member's promise covers; none at all from 0 down.</param>
-    /// <param name="now">What was granted up to now may be too long, and ends.</param>
+    /// <param name="longest">The longest safe duration for that member; 0 or less disables leases.</param>
     public void Limit(long longest, long now)
     {
         if (longest >= _length)
@@ -41,14 +42,17 @@ public class LeaderLease(long length)
         End(now);
     }
 
-    /// <summary>Ends the lease, and makes every question asked up to now useless for another.</summary>
+    /// <summary>Revokes the lease, and ignores confirmations of rounds started up to now.</summary>
     public void End(long now)
     {
         _ended = now;
         Volatile.Write(ref _until, long.MinValue);
     }
 
-    /// <summary>The lead is being handed over: from now on somebody may be elected at any time, also by a message that was long on its way. No more lease in this term.</summary>
+    /// <summary>
+    /// Disables the lease for the rest of the term when a transfer starts, since even a delayed message could elect the
+    /// successor.
+    /// </summary>
     public virtual void Bar(ulong term, long now)
     {
         if (!EndsAtTransfer)

@@ -5,7 +5,7 @@ namespace Elastickv.Node.Raft;
 /// <summary>One message between members. Messages may be lost, delayed, repeated and reordered.</summary>
 public sealed record Message
 {
-    /// <summary>Value of <see cref="Context"/> in a <see cref="MessageType.Vote"/> that the leader itself asked for.</summary>
+    /// <summary>The <see cref="Context"/> of a vote request triggered by a leadership transfer.</summary>
     public const ulong ForcedVote = 1;
 
     public required MessageType Type { get; init; }
@@ -26,10 +26,10 @@ public sealed record Message
     /// </summary>
     public ulong Index { get; init; }
 
-    /// <summary>The sender's commit index, in a heartbeat no further than what the receiver is known to hold.</summary>
+    /// <summary>The sender's commit index, capped in heartbeats at the receiver's match index.</summary>
     public ulong Commit { get; init; }
 
-    /// <summary>Requests for votes and their refusals: term of the entry at <see cref="Commit"/>.</summary>
+    /// <summary>The term of the entry at <see cref="Commit"/>, in vote requests and rejections.</summary>
     public ulong CommitTerm { get; init; }
 
     public ImmutableArray<Entry> Entries { get; init; } = [];
@@ -43,8 +43,8 @@ public sealed record Message
     public ulong Context { get; init; }
 
     /// <summary>
-    /// InstallSnapshot only. The transport carries the snapshot's bytes beside the message; the receiving host steps the message
-    /// once all bytes are there.
+    /// The metadata of an InstallSnapshot message. The transport sends the bytes separately; the receiver steps the
+    /// message after they arrive.
     /// </summary>
     public SnapshotMetadata? Snapshot { get; init; }
 }

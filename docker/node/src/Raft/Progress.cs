@@ -1,6 +1,8 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>What a leader knows of one member, itself included. Other roles keep it as a list of members only.</summary>
+/// <summary>
+/// The leader's replication state for one member, including itself. Other roles use it only for membership.
+/// </summary>
 public sealed class Progress
 {
     private readonly Inflights _inflights;
@@ -18,31 +20,34 @@ public sealed class Progress
 
     public ProgressState State { get; private set; }
 
-    /// <summary>Last entry known to be durable there and equal to the leader's.</summary>
+    /// <summary>The highest index known to be durably replicated on the member.</summary>
     public ulong Match { get; private set; }
 
     /// <summary>Next entry to send; in <see cref="ProgressState.Replicate"/> ahead of <see cref="Match"/>.</summary>
     public ulong Next { get; private set; }
 
-    /// <summary>Index of the snapshot on its way, or 0.</summary>
+    /// <summary>The index of the snapshot in flight, or 0.</summary>
     public ulong PendingSnapshot { get; private set; }
 
-    /// <summary>Whether it was heard of in the current or last period of CheckQuorum.</summary>
+    /// <summary>Whether the member has responded since the last CheckQuorum.</summary>
     public bool RecentlyActive { get; internal set; }
 
-    /// <summary>Append messages on the way.</summary>
+    /// <summary>The number of unacknowledged append messages.</summary>
     public int Inflight => _inflights.Count;
 
-    /// <summary>The commit index it has been told, if no message was lost.</summary>
+    /// <summary>The highest commit index sent to the member.</summary>
     internal ulong SentCommit { get; private set; }
 
-    /// <summary>The latest round of reads it confirmed.</summary>
+    /// <summary>The latest ReadIndex round that the member acknowledged.</summary>
     internal ulong ConfirmedRound { get; set; }
 
-    /// <summary>A probe is on its way: wait for its answer or a heartbeat's.</summary>
+    /// <summary>Whether probing is paused until an append or heartbeat response arrives.</summary>
     internal bool AwaitsAnswer { get; private set; }
 
-    /// <summary>It answered a heartbeat while appends are outstanding: they may be lost, so ask where it stands.</summary>
+    /// <summary>
+    /// Whether to send an append even without entries, because the member answered a heartbeat while earlier appends
+    /// may be lost.
+    /// </summary>
     internal bool MustAsk { get; set; }
 
     internal bool MayReceiveEntries => State switch
@@ -80,7 +85,7 @@ public sealed class Progress
         Next = index + 1;
     }
 
-    /// <summary>The snapshot arrived or failed: probe at the next sign of life.</summary>
+    /// <summary>Returns to probing after a snapshot transfer, paused until the member responds.</summary>
     internal void SnapshotEnded(bool arrived)
     {
         if (!arrived)
@@ -110,7 +115,7 @@ public sealed class Progress
         MustAsk = false;
     }
 
-    /// <summary>It holds everything up to <paramref name="index"/>. False if that is no news.</summary>
+    /// <summary>Advances the match index. Returns false if the acknowledgement is stale.</summary>
     internal bool Acknowledge(ulong index)
     {
         if (index <= Match)
@@ -123,7 +128,7 @@ public sealed class Progress
         return true;
     }
 
-    /// <summary>It refused an append after <paramref name="rejected"/>. False if the refusal is stale.</summary>
+    /// <summary>Moves the next index back after a rejected append. Returns false if the rejection is stale.</summary>
     internal bool Refuse(ulong rejected, ulong hint)
     {
         if (State == ProgressState.Snapshot || rejected <= Match)
@@ -143,7 +148,7 @@ public sealed class Progress
         return true;
     }
 
-    /// <summary>It answered a heartbeat.</summary>
+    /// <summary>Records a heartbeat response and resumes probing.</summary>
     internal void ShowedLife(ulong lastIndex)
     {
         RecentlyActive = true;

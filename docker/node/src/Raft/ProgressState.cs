@@ -1,12 +1,12 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>How a leader feeds a follower.</summary>
+/// <summary>The leader's replication mode for a follower.</summary>
 public enum ProgressState
 {
-    /// <summary>Where the logs match is not known: one message at a time.</summary>
+    /// <summary>The match index is unknown, so one append is sent at a time.</summary>
     Probe,
 
-    /// <summary>The logs match: messages are sent ahead of their acknowledgement.</summary>
+    /// <summary>The logs match, so appends are pipelined.</summary>
     Replicate,
 
     /// <summary>A snapshot is on its way; nothing else is sent.</summary>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Node.Raft;
 
-/// <summary>The members of the group in ascending order of id, and what a majority of the voters agrees on.</summary>
+/// <summary>Tracks each member's replication progress, sorted by id, and computes quorum results.</summary>
 internal sealed class ProgressTracker(RaftConfig config)
 {
     private ImmutableArray<Progress> _members = [];
@@ -41,7 +41,7 @@ internal sealed class ProgressTracker(RaftConfig config)
         Summarize();
     }
 
-    /// <summary>Whether a change would do something and leave a voter.</summary>
+    /// <summary>Checks that a membership change is not a no-op and leaves at least one voter.</summary>
     public bool Allows(ConfChange change)
     {
         var member = Find(change.NodeId);
@@ -55,7 +55,7 @@ internal sealed class ProgressTracker(RaftConfig config)
         };
     }
 
-    /// <summary>Makes a committed change; one that is not allowed changes nothing, on every member alike.</summary>
+    /// <summary>Applies a committed membership change. Every member deterministically ignores an invalid one.</summary>
     public void Apply(ConfChange change, ulong next)
     {
         if (!Allows(change))
@@ -92,7 +92,7 @@ internal sealed class ProgressTracker(RaftConfig config)
         return values[count - Majority];
     }
 
-    /// <summary>Whether a majority was heard of since the last call.</summary>
+    /// <summary>Checks whether a majority responded since the last call, and clears the activity flags.</summary>
     public bool TakeQuorumActivity()
     {
         var active = 0;

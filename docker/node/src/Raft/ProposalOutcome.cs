@@ -1,19 +1,24 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>What became of a proposal at once. Everything but <see cref="Appended"/> certainly did not happen.</summary>
+/// <summary>The immediate result of a proposal. Every value but <see cref="Appended"/> is a definite failure.</summary>
 public enum ProposalOutcome
 {
-    /// <summary>In the leader's log. It may still be replaced by another leader's entry: compare the term when its index is applied.</summary>
+    /// <summary>
+    /// Appended to the leader's log. Another leader may still overwrite it, so compare terms when its index is applied.
+    /// </summary>
     Appended,
     NotLeader,
 
-    /// <summary>The lead is being handed over.</summary>
+    /// <summary>A leadership transfer is in progress.</summary>
     Transferring,
 
     /// <summary><see cref="RaftConfig.MaxUncommittedBytes"/> reached.</summary>
     LogFull,
 
-    /// <summary>Beyond <see cref="RaftConfig.MaxProposalBytes"/>, or empty, which marks a new leader's first entry.</summary>
+    /// <summary>
+    /// The proposal exceeds <see cref="RaftConfig.MaxProposalBytes"/> or is empty, which is reserved for a new leader's
+    /// no-op.
+    /// </summary>
     BadSize,
 
     /// <summary>Another membership change, or the leader's first entry, has not been applied yet.</summary>

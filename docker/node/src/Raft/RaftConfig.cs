@@ -10,8 +10,8 @@ public sealed record RaftConfig
     public int ElectionTicks { get; init; } = 10;
 
     /// <summary>
-    /// On one founding member of a new group: time between its attempts at becoming the first leader. There is no leader yet whom that could disturb, so a new
-    /// group need not wait for an election timeout. Null on all others.
+    /// A shortened election timeout for one bootstrap member of a new group, where there is no leader to disrupt. Null
+    /// on other members.
     /// </summary>
     public int? FoundingTicks { get; init; }
 
@@ -21,25 +21,24 @@ public sealed record RaftConfig
     /// <summary>Whether a member asks if it could win before it raises the term.</summary>
     public bool PreVote { get; init; } = true;
 
-    /// <summary>Entry data in one append message; a single larger entry still travels alone.</summary>
+    /// <summary>The maximum entry bytes per append message; a larger entry is sent alone.</summary>
     public long MaxBytesPerMessage { get; init; } = 1 << 20;
 
-    /// <summary>Append messages on the way to one follower.</summary>
+    /// <summary>The maximum number of unacknowledged appends per follower.</summary>
     public int MaxInflightMessages { get; init; } = 256;
 
-    /// <summary>Entry data on the way to one follower; exceeded by at most one message.</summary>
+    /// <summary>The maximum unacknowledged entry bytes per follower; exceeded by at most one message.</summary>
     public long MaxInflightBytes { get; init; } = 16 << 20;
 
-    /// <summary>Largest proposal.</summary>
     public int MaxProposalBytes { get; init; } = 16 << 20;
 
-    /// <summary>Entry data appended by the leader and not yet committed; beyond it proposals are refused.</summary>
+    /// <summary>The limit on uncommitted entry bytes, above which proposals are rejected.</summary>
     public long MaxUncommittedBytes { get; init; } = 64 << 20;
 
-    /// <summary>Entry data handed out for applying in one <see cref="Ready"/>; a single larger entry is still handed out.</summary>
+    /// <summary>The maximum committed entry bytes per <see cref="Ready"/>; a larger entry is delivered alone.</summary>
     public long MaxBytesToApply { get; init; } = 8 << 20;
 
-    /// <summary>Read requests waiting for confirmation; beyond it they are refused.</summary>
+    /// <summary>The limit on unconfirmed reads, above which new ones are rejected.</summary>
     public int MaxPendingReads { get; init; } = 1 << 16;
 
     internal void Validate()

@@ -33,7 +33,10 @@ public partial class RaftCore
         }
     }
 
-    /// <summary>A member whose membership is out of date could count a majority of the wrong group.</summary>
+    /// <summary>
+    /// Checks that this member is a voter with no pending snapshot or unapplied membership change, which could make it
+    /// count the wrong quorum.
+    /// </summary>
     private bool MayLead() =>
         IsVoter && _log.PendingSnapshot is null && !_log.ConfChangesBetween(_log.Applied, _log.Committed).Any();
 
@@ -92,8 +95,8 @@ public partial class RaftCore
         message with { Commit = _log.Committed, CommitTerm = _log.TermAt(_log.Committed) ?? 0 };
 
     /// <summary>
-    /// Members that cannot elect a leader tell each other what is committed. Otherwise a group could be stuck for good: a leader that
-    /// removed itself refuses its vote to a successor with a shorter log, who does not know yet that it needs that vote no more.
+    /// Advances the commit index from a vote message. Without this, a leader that removed itself could forever deny its
+    /// vote to a successor that has a shorter log and has not learned of the removal.
     /// </summary>
     private void LearnCommit(Message message)
     {

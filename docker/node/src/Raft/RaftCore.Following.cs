@@ -25,7 +25,7 @@ public partial class RaftCore
         Send(response with { Index = lastKnown });
     }
 
-    /// <summary>Takes a leader's entries into the log. False if the log does not hold the entry before them.</summary>
+    /// <summary>Appends a leader's entries. Returns false if the preceding entry does not match.</summary>
     private protected virtual bool TryAppend(RaftLog log, Message message) => log.TryAppend(message.Index, message.LogTerm, message.Entries.AsSpan());
 
     private protected virtual void HandleHeartbeat(Message message)

@@ -7,7 +7,7 @@ public partial class RaftCore
     private bool _heartbeatIsDue;
     private int _quorumElapsed;
 
-    /// <summary>The transport could not deliver to a member: what was sent ahead may be lost.</summary>
+    /// <summary>Reports a failed delivery, so the leader returns to probing that member.</summary>
     public void ReportUnreachable(ulong id)
     {
         if (Role == Role.Leader && _tracker.Find(id) is { State: ProgressState.Replicate } member && id != Id)
@@ -15,8 +15,8 @@ public partial class RaftCore
     }
 
     /// <summary>
-    /// The transport has ended sending a snapshot. Must be called for every InstallSnapshot message that was handed out, or the member is
-    /// sent nothing more.
+    /// Reports the outcome of a snapshot transfer. Required for every InstallSnapshot message, or replication to that
+    /// member stalls.
     /// </summary>
     public void ReportSnapshot(ulong id, bool arrived)
     {
@@ -42,7 +42,7 @@ public partial class RaftCore
             _heartbeatIsDue = true;
     }
 
-    /// <summary>At most once a batch, however many ticks and rounds of reads it covers.</summary>
+    /// <summary>Broadcasts heartbeats if due, at most once per Ready batch.</summary>
     private void SendDueHeartbeats()
     {
         if (!_heartbeatIsDue)
@@ -100,7 +100,10 @@ public partial class RaftCore
     /// <summary>The last entry that a majority holds.</summary>
     protected virtual ulong ReachedByMajority() => _tracker.ReachedByMajority(member => member.Match);
 
-    /// <summary>An entry of an older term may still be replaced, though a majority holds it (Raft §5.4.2).</summary>
+    /// <summary>
+    /// Checks whether an entry is from the current term. Older ones may be overwritten even if a majority holds them
+    /// (Raft §5.4.2).
+    /// </summary>
     protected virtual bool MayCommitByCounting(ulong index) => _log.TermAt(index) == Term;
 
     private void CommitWhatMajorityHolds()

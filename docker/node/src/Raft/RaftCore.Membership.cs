@@ -6,7 +6,7 @@ namespace Elastickv.Node.Raft;
 /// </content>
 public partial class RaftCore
 {
-    /// <summary>The latest entry that may be a membership change, or this leader's first entry.</summary>
+    /// <summary>The index of this leader's latest membership change, or else of its first entry.</summary>
     private ulong _lastConfChange;
 
     /// <summary>Appends a membership change to the leader's log.</summary>

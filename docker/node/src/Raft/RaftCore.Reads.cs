@@ -3,7 +3,7 @@ namespace Elastickv.Node.Raft;
 /// <content>Linearizable reads by ReadIndex (Raft dissertation §6.4), confirmed by a majority and never by a clock.</content>
 public partial class RaftCore
 {
-    /// <summary>The empty entry with which this leader began its term.</summary>
+    /// <summary>The index of the no-op entry that began this leader's term.</summary>
     private ulong _firstOfTerm;
 
     /// <summary>Asks for the index that a read starting now must wait for. All requests of one batch share one round of heartbeats.</summary>
@@ -17,8 +17,8 @@ public partial class RaftCore
     }
 
     /// <summary>
-    /// Starts a round for what is waiting. Before an entry of its own term is committed, a leader may not know all that is
-    /// committed, so reads wait.
+    /// Starts a ReadIndex round for waiting reads, once an entry of this term is committed. Until then the commit index
+    /// may be stale.
     /// </summary>
     private void StartReadRound()
     {

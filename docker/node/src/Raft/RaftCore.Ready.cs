@@ -13,8 +13,8 @@ public partial class RaftCore
     private HardState _handedOut;
 
     /// <summary>
-    /// Takes the next batch of work, if there is any. Appends and read rounds are sent from here, so everything put in since the last
-    /// batch shares messages, storing and sync.
+    /// Takes the next batch of work, if any. Appends and read rounds are generated here, so inputs since the last batch
+    /// share messages and one sync.
     /// </summary>
     /// <exception cref="RaftInvariantException">The batch before has not been advanced.</exception>
     public bool TryTakeReady([NotNullWhen(true)] out Ready? ready)
@@ -45,7 +45,7 @@ public partial class RaftCore
         return true;
     }
 
-    /// <summary>The host has done all that the batch says: it is durable and applied.</summary>
+    /// <summary>Acknowledges that the host has persisted and applied a batch.</summary>
     public void Advance(Ready ready)
     {
         Invariant.Holds(ReferenceEquals(ready, _outstanding), $"advanced a batch that is not the one taken last");
@@ -91,7 +91,9 @@ public partial class RaftCore
         return (TakeAll(_outbox), after);
     }
 
-    /// <summary>A leader's messages promise nothing about its own disk.</summary>
+    /// <summary>
+    /// Checks whether a message may be sent before the WAL sync. A leader's messages do not imply local durability.
+    /// </summary>
     private static bool IsFreeToGo(Message message) =>
         message.Type is MessageType.Append or MessageType.Heartbeat or MessageType.InstallSnapshot or MessageType.TimeoutNow;
 

@@ -30,8 +30,8 @@ public partial class RaftCore
     }
 
     /// <summary>
-    /// Sends what follows <see cref="Progress.Next"/>, possibly nothing but the commit index, or a snapshot if that is compacted. False if
-    /// nothing was sent.
+    /// Sends entries from <see cref="Progress.Next"/>, an empty append, or a snapshot if they are compacted. Returns
+    /// false if nothing was sent.
     /// </summary>
     private bool TrySend(Progress member)
     {

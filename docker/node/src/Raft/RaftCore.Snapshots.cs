@@ -12,7 +12,9 @@ public partial class RaftCore
             ? new SnapshotMetadata(_log.Applied, term, ConfState)
             : null;
 
-    /// <summary>A snapshot from <see cref="DescribeSnapshot"/> is durable: it is what lagging members are sent from now on. Ignored if an equal or newer one is known.</summary>
+    /// <summary>
+    /// Records a durable local snapshot as the one to send to lagging members, unless an equal or newer one is known.
+    /// </summary>
     public void SnapshotTaken(SnapshotMetadata snapshot) => _log.SnapshotTaken(snapshot);
 
     /// <summary>

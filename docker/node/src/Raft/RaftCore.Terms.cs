@@ -4,15 +4,20 @@ namespace Elastickv.Node.Raft;
 public partial class RaftCore
 {
     /// <summary>
-    /// Ticks since a leader was heard, of whatever term; <see cref="RaftConfig.ElectionTicks"/> at most. A member with a past begins at 0: it cannot know what
-    /// it answered just before it ended, and a leader may hold a <see cref="LeaderLease"/> on that answer.
+    /// Ticks since the last message from any leader, capped at the election timeout. Starts at 0 after a restart, since
+    /// a <see cref="LeaderLease"/> may rest on a response sent just before it.
     /// </summary>
     private int _sinceLeader;
 
-    /// <summary>A member that lately heard from a leader does not help to depose it, unless the leader itself asked for the election.</summary>
+    /// <summary>
+    /// Whether this member leads or heard from a leader within the election timeout. If so, it grants votes only for a
+    /// leadership transfer.
+    /// </summary>
     private bool HearsFromLeader => Role == Role.Leader || _sinceLeader < _config.ElectionTicks;
 
-    /// <summary>Takes on a newer term where the message calls for it. False if the message is to be ignored.</summary>
+    /// <summary>
+    /// Adopts a message's higher term where Raft requires it. Returns false if the message must be ignored.
+    /// </summary>
     private bool TakeNewerTerm(Message message)
     {
         switch (message.Type)
@@ -30,8 +35,8 @@ public partial class RaftCore
     }
 
     /// <summary>
-    /// An old leader, or a candidate that cannot win, learns of the newer term. Otherwise a member that raised its term while cut off could
-    /// neither follow the leader (older term) nor depose it (PreVote).
+    /// Responds to a stale-term message with the current term. Otherwise a member that raised its term while
+    /// partitioned could neither follow the leader nor, with PreVote, depose it.
     /// </summary>
     private void AnswerStaleTerm(Message message)
     {
@@ -63,7 +68,7 @@ public partial class RaftCore
 
     private void BecomeFollower(ulong term, ulong leader)
     {
-        // What led has heard no leader for long.
+        // A former leader has not heard from another leader recently.
         if (Role == Role.Leader)
             _sinceLeader = _config.ElectionTicks;
         Reset(term);

@@ -3,15 +3,17 @@ namespace Elastickv.Node.Raft;
 /// <content>Handing over the lead (Raft dissertation §3.10).</content>
 public partial class RaftCore
 {
-    /// <summary>The member being handed the lead, or 0. Proposals are refused meanwhile.</summary>
+    /// <summary>The target of the leadership transfer, or 0. Proposals are rejected meanwhile.</summary>
     private ulong _transferTarget;
 
     private int _transferElapsed;
 
-    /// <summary>Whether the lead is being handed over.</summary>
+    /// <summary>Whether a leadership transfer is in progress.</summary>
     public bool IsTransferring => _transferTarget != 0;
 
-    /// <summary>Hands the lead to a voter, once that holds the whole log. Given up after <see cref="RaftConfig.ElectionTicks"/>.</summary>
+    /// <summary>
+    /// Transfers leadership to a voter once it has caught up. Aborts after <see cref="RaftConfig.ElectionTicks"/>.
+    /// </summary>
     /// <param name="target">The successor, or 0 for the voter that holds most of the log.</param>
     public TransferOutcome TransferLeadership(ulong target)
     {

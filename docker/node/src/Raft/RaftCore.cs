@@ -27,7 +27,6 @@ public partial class RaftCore
     private int _electionElapsed;
     private int _electionTimeout;
 
-    /// <param name="config">Constants.</param>
     /// <param name="initial">What the WAL and the state machine hold.</param>
     /// <param name="random">Source of the election timeouts; seeded by the caller.</param>
     /// <exception cref="RaftInvariantException">The initial state contradicts itself, for instance lacks entries that were applied.</exception>
@@ -82,13 +81,13 @@ public partial class RaftCore
 
     public bool IsVoter => _tracker.IsVoter(Id);
 
-    /// <summary>The members in ascending order of id; what is known of each is current on the leader only.</summary>
+    /// <summary>The members sorted by id. Their progress is current only on the leader.</summary>
     public ImmutableArray<Progress> Members => _tracker.Members;
 
-    /// <summary>Term of a retained entry or of the one before; null elsewhere.</summary>
+    /// <summary>Returns the term at an index; null outside the retained log and its compaction point.</summary>
     public ulong? TermAt(ulong index) => _log.TermAt(index);
 
-    /// <summary>One unit of time has passed.</summary>
+    /// <summary>Advances the election or heartbeat timer by one tick.</summary>
     public void Tick()
     {
         if (Role == Role.Leader)
@@ -97,7 +96,7 @@ public partial class RaftCore
             TickElection();
     }
 
-    /// <summary>A message arrived. One that is stale, misdirected or from a stranger is ignored.</summary>
+    /// <summary>Processes a peer's message. Misaddressed messages and responses from non-members are ignored.</summary>
     public void Step(Message message)
     {
         if (message.To != Id || message.From == Id)

@@ -49,7 +49,7 @@ internal sealed class RaftLog
         : index == _baseIndex ? _baseTerm
         : _entries[Position(index)].Term;
 
-    /// <summary>Whether a log that ends so holds at least everything that this one may have committed.</summary>
+    /// <summary>Checks whether a candidate's log is at least as up to date as this one (Raft §5.4.1).</summary>
     public bool IsUpToDate(ulong lastIndex, ulong lastTerm) => lastTerm > LastTerm || (lastTerm == LastTerm && lastIndex >= LastIndex);
 
     public void Append(Entry entry)
@@ -144,7 +144,7 @@ internal sealed class RaftLog
         Committed = index;
     }
 
-    /// <summary>The host has stored everything up to this entry. Ignored if the entry was replaced meanwhile.</summary>
+    /// <summary>Marks the log as durable up to an entry, unless that entry has since been replaced.</summary>
     public void StoredTo(ulong index, ulong term)
     {
         if (index > Stored && TermAt(index) == term)
@@ -167,7 +167,7 @@ internal sealed class RaftLog
         PendingSnapshot = snapshot;
     }
 
-    /// <summary>The host has installed a received snapshot.</summary>
+    /// <summary>Records that the host has installed a received snapshot.</summary>
     public void SnapshotInstalled(SnapshotMetadata snapshot)
     {
         Snapshot = snapshot;
@@ -176,7 +176,7 @@ internal sealed class RaftLog
             PendingSnapshot = null;
     }
 
-    /// <summary>The host has made a durable snapshot of its own state machine.</summary>
+    /// <summary>Records a durable local snapshot, unless it is outdated.</summary>
     public void SnapshotTaken(SnapshotMetadata snapshot)
     {
         if (snapshot.Index <= Math.Max(Snapshot.Index, _baseIndex))
@@ -209,8 +209,8 @@ internal sealed class RaftLog
     }
 
     /// <summary>
-    /// A leader proposes a membership change only after it applied the one before, so the last but one in a log is committed even if
-    /// a torn write lost that knowledge. Campaigning with a membership two steps old could elect two leaders.
+    /// Returns the index of the second-last membership change, which must be committed, since changes are proposed one
+    /// at a time. A torn write may lose the commit index, and a configuration two steps old could elect two leaders.
     /// </summary>
     private ulong LastImpliedCommit() => ConfChangesBetween(_baseIndex, LastIndex).SkipLast(1).LastOrDefault().Index;
 

@@ -1,8 +1,7 @@
 namespace Elastickv.Node.Raft;
 
 /// <summary>
-/// Read requests on their way to confirmation. All requests waiting when a round of heartbeats starts share it; a majority that
-/// answers a round also confirms every earlier one.
+/// Queues ReadIndex requests by heartbeat round. A quorum for one round also confirms all earlier rounds.
 /// </summary>
 internal sealed class ReadOnlyQueue(int limit)
 {
@@ -10,10 +9,10 @@ internal sealed class ReadOnlyQueue(int limit)
     private List<ulong> _waiting = [];
     private int _count;
 
-    /// <summary>The latest round ever started. Numbers are never used twice, so an answer cannot be taken for another round's.</summary>
+    /// <summary>The number of the latest read round. Numbers are never reused, so responses are unambiguous.</summary>
     public ulong LastRound { get; private set; }
 
-    /// <summary>The round that heartbeats ask about, or 0.</summary>
+    /// <summary>The read round to put in heartbeats, or 0 if none is pending.</summary>
     public ulong OpenRound => _rounds.Count > 0 ? LastRound : 0;
 
     public bool HasWaiting => _waiting.Count > 0;
@@ -48,7 +47,7 @@ internal sealed class ReadOnlyQueue(int limit)
         }
     }
 
-    /// <summary>The lead is lost: all requests fail.</summary>
+    /// <summary>Fails all pending reads after leadership is lost.</summary>
     public void Fail(List<ulong> into)
     {
         foreach (var round in _rounds)

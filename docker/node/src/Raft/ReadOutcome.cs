@@ -1,9 +1,11 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>What became of a read request at once.</summary>
+/// <summary>The immediate result of a ReadIndex request.</summary>
 public enum ReadOutcome
 {
-    /// <summary>It will come back in <see cref="Ready.ReadStates"/> or <see cref="Ready.FailedReads"/>.</summary>
+    /// <summary>
+    /// The read is queued, and will appear in <see cref="Ready.ReadStates"/> or <see cref="Ready.FailedReads"/>.
+    /// </summary>
     Accepted,
     NotLeader,
 

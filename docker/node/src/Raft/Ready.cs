@@ -28,17 +28,22 @@ public sealed record Ready
 
     public ImmutableArray<Entry> EntriesToStore { get; init; } = [];
 
-    /// <summary>Replaces log and state machine. Its bytes came with the InstallSnapshot message that was stepped last.</summary>
+    /// <summary>
+    /// A snapshot that replaces the log and state machine. Its bytes came with the last stepped InstallSnapshot
+    /// message.
+    /// </summary>
     public SnapshotMetadata? SnapshotToInstall { get; init; }
 
-    /// <summary>Whether messages of this batch promise durability. If false, only the commit index moved and no sync is needed.</summary>
+    /// <summary>
+    /// Whether the WAL must be synced before responses are sent. False if at most the commit index changed.
+    /// </summary>
     public bool MustSync { get; init; }
 
     public ImmutableArray<Message> MessagesBeforeStore { get; init; } = [];
 
     public ImmutableArray<Message> MessagesAfterStore { get; init; } = [];
 
-    /// <summary>Entries to apply; durable here once this batch is stored. Empty beside a snapshot.</summary>
+    /// <summary>Entries to apply after storing this batch. Empty if there is a snapshot to install.</summary>
     public ImmutableArray<Entry> CommittedEntries { get; init; } = [];
 
     public ImmutableArray<ReadState> ReadStates { get; init; } = [];

@@ -1,15 +1,15 @@
 namespace Elastickv.Node.Raft;
 
-/// <summary>What became of a request to hand over the lead.</summary>
+/// <summary>The result of a leadership transfer request.</summary>
 public enum TransferOutcome
 {
-    /// <summary>Under way, as long as <see cref="RaftCore.IsTransferring"/>.</summary>
+    /// <summary>The transfer has begun, and runs while <see cref="RaftCore.IsTransferring"/> is true.</summary>
     Started,
 
-    /// <summary>Another member leads, or this one does in a later term.</summary>
+    /// <summary>This member no longer leads the term in which the transfer began.</summary>
     HandedOver,
 
-    /// <summary>No other member led within an election timeout.</summary>
+    /// <summary>The target did not take over within an election timeout.</summary>
     GivenUp,
     NotLeader,
 

@@ -8,7 +8,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.RawKv;
 
 /// <summary>
-/// The catalogue of routes, which is one replicated value. As upstream, both halves of a split stay in their group.
+/// Serves ListRoutes and SplitRange from a route catalogue stored as one replicated value. As upstream, both halves of
+/// a split stay in their group.
 /// </summary>
 internal sealed class DistributionCalls(RawStore store, IConsensus group, ImmutableArray<ShardRange> ranges)
     : Distribution.DistributionBase
@@ -56,7 +57,7 @@ internal sealed class DistributionCalls(RawStore store, IConsensus group, Immuta
 
     private static RpcException Conflict() => new(RpcCode.Aborted, "catalog version conflict");
 
-    /// <summary>Empty before the first split.</summary>
+    /// <summary>Reads the serialized route catalogue; empty before the first split.</summary>
     private async Task<ReadOnlyMemory<byte>> ReadAsync() =>
         await store.RunAsync(RawCommands.Get, Key) is { IsEmpty: false } found ? found[1..] : default;
 

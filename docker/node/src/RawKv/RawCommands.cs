@@ -6,7 +6,9 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.RawKv;
 
-/// <summary>The inner commands on raw keys. A read answers with nothing, or with one byte and the value.</summary>
+/// <summary>
+/// The internal commands behind RawKV. A get returns an empty reply if absent, or a marker byte and the value.
+/// </summary>
 internal static class RawCommands
 {
     public static CommandSpec Get { get; } = new("!raw|get", 2, (ReadView view, Arguments words, RespWriter reply) =>
@@ -26,7 +28,8 @@ internal static class RawCommands
     });
 
     /// <summary>
-    /// Key, expected value (empty for none), new value. Answers with nothing if the value is another.
+    /// Compare-and-swap: takes a key, expected value (empty for absent) and new value. The reply is empty on a
+    /// mismatch.
     /// </summary>
     public static CommandSpec Swap { get; } = new("!raw|swap", 4, (WriteView view, Arguments words, RespWriter reply) =>
     {
@@ -36,7 +39,10 @@ internal static class RawCommands
         reply.Bulk(isExpected ? "1"u8 : default);
     });
 
-    /// <summary>First key, end (empty for none), limit. Answers with a <see cref="RawScanAtResponse"/>.</summary>
+    /// <summary>
+    /// Range scan: takes a start key, end key (empty for unbounded) and limit. Returns a
+    /// <see cref="RawScanAtResponse"/>.
+    /// </summary>
     public static CommandSpec Scan { get; } = new("!raw|scan", 4, (ReadView view, Arguments words, RespWriter reply) =>
     {
         var (prefix, start, end) = (RowOf([]), words[1].ToArray(), words[2].ToArray());

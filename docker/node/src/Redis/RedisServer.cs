@@ -31,16 +31,16 @@ public sealed class RedisServer : IAsyncDisposable
     private Task _accepting = Task.CompletedTask;
     private long _lastId;
 
-    /// <param name="log">Takes one line for what no client is told.</param>
+    /// <param name="log">Receives errors that are not reported to a client.</param>
     public RedisServer(
         RedisServerOptions options, IConsensus consensus, ISnapshotStore store, ITimestampSource clock, RedisMetrics metrics, TimeProvider time, Action<string> log)
         : this(options, consensus, consensus, consensus, RouteOutcome.Failed, store, clock, metrics, time, log)
     {
     }
 
-    /// <param name="readers">The group as it is asked whether a read may be served here.</param>
-    /// <param name="forwarded">The group as the writes meet it that other nodes send on.</param>
-    /// <param name="afterLoss">What becomes of a forwarded request whose answer was lost.</param>
+    /// <param name="readers">The group used to confirm leadership for reads.</param>
+    /// <param name="forwarded">The group used for writes forwarded by other nodes.</param>
+    /// <param name="afterLoss">Decides the outcome of a forwarded request whose reply was lost.</param>
     internal RedisServer(
         RedisServerOptions options, IConsensus consensus, IConsensus readers, IConsensus forwarded, Func<string, RouteOutcome> afterLoss, ISnapshotStore store, ITimestampSource clock,
         RedisMetrics metrics, TimeProvider time, Action<string> log)
@@ -64,10 +64,10 @@ public sealed class RedisServer : IAsyncDisposable
             dialect);
     }
 
-    /// <summary>Where it listens; with port 0 on the command line the port that was given. Valid after the start.</summary>
+    /// <summary>The bound address, including any dynamically assigned port. Valid after <c>Start</c>.</summary>
     public IPEndPoint LocalEndPoint => (IPEndPoint)_listener!.LocalEndPoint!;
 
-    /// <summary>The way to the leader, for other front ends of this node.</summary>
+    /// <summary>The command router, shared with this node's other front ends.</summary>
     internal CommandRouter Router => _services.Router;
 
     /// <summary>Opens the listener.</summary>
@@ -164,7 +164,7 @@ public sealed class RedisServer : IAsyncDisposable
         }
         catch (Exception e)
         {
-            // An outcome that cannot be named is not answered: a closed connection says exactly that.
+            // Closing the connection signals an indeterminate outcome to the client.
             _log($"redis: connection closed: {e.GetType().Name}: {e.Message}");
         }
         finally

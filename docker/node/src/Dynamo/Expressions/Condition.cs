@@ -4,7 +4,7 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>A condition on an item; an item that is not there is empty.</summary>
+/// <summary>A parsed DynamoDB condition expression. A missing item is evaluated as empty.</summary>
 internal abstract record Condition
 {
     public abstract bool Holds(JsonObject item);
@@ -24,7 +24,7 @@ internal abstract record Condition
         public override bool Holds(JsonObject item) => !Inner.Holds(item);
     }
 
-    /// <summary>Comparators, BETWEEN, IN and functions, by their names.</summary>
+    /// <summary>A leaf condition: a comparison, BETWEEN, IN or a function call.</summary>
     internal sealed record Test(string Name, Operand Left, ImmutableArray<Operand> Right) : Condition
     {
         public override bool Holds(JsonObject item)

@@ -3,11 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>Reads conditions: OR binds weakest, then AND, then NOT.</summary>
-/// <param name="tokens">The expression.</param>
+/// <summary>Parses condition expressions. OR has the lowest precedence, then AND, then NOT.</summary>
 internal sealed class ConditionReader(Tokens tokens)
 {
-    /// <summary>Conditions within conditions: an expression must not be able to exhaust a stack.</summary>
+    /// <summary>The nesting limit, which prevents stack overflow.</summary>
     private const int MaxDepth = 100;
 
     private static readonly string[] Comparators = ["=", "<>", "<=", ">=", "<", ">"];
@@ -15,8 +14,7 @@ internal sealed class ConditionReader(Tokens tokens)
 
     private int _depth;
 
-    /// <summary>The whole expression.</summary>
-    /// <exception cref="Values.DynamoException">It cannot be read.</exception>
+    /// <exception cref="Values.DynamoException">The expression is malformed.</exception>
     public static Condition Read(string text, Placeholders placeholders)
     {
         var tokens = new Tokens(text, placeholders);

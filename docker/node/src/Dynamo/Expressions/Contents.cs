@@ -3,10 +3,10 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>Functions that look into a value.</summary>
+/// <summary>Implements DynamoDB's <c>size</c>, <c>begins_with</c> and <c>contains</c> functions.</summary>
 internal static class Contents
 {
-    /// <summary>Characters of a string, bytes of a binary, items of all else that has some; null for numbers and truth values.</summary>
+    /// <summary>Returns the length of a string, binary or collection; null for other types.</summary>
     public static JsonObject? Size(JsonObject? value)
     {
         int? size = value is null ? null : (AttributeValue.TypeOf(value), AttributeValue.ContentOf(value)) switch
@@ -23,7 +23,7 @@ internal static class Contents
     public static bool BeginsWith(JsonObject value, JsonObject start) =>
         AreText(value, start) && AttributeValue.Bytes(value).AsSpan().StartsWith(AttributeValue.Bytes(start));
 
-    /// <summary>Whether a string or binary has a part, or a list or set an item.</summary>
+    /// <summary>Checks for a substring in a string or binary, or an element in a list or set.</summary>
     public static bool Contains(JsonObject value, JsonObject part)
     {
         if (AreText(value, part))

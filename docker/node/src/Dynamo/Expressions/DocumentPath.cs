@@ -4,16 +4,16 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>Where in an item a value is: the name of an attribute, then names in maps and places in lists.</summary>
+/// <summary>A path into a DynamoDB item: an attribute name, then map keys and list indexes.</summary>
 /// <param name="Steps">Strings and integers; the first is a string.</param>
 internal sealed record DocumentPath(ImmutableArray<object> Steps)
 {
     public string Attribute => (string)Steps[0];
 
-    /// <summary>The value there, or null.</summary>
+    /// <summary>Returns the value at this path, or null.</summary>
     public JsonObject? Find(JsonObject item) => Find(item, Steps.Length);
 
-    /// <exception cref="DynamoException">What the path leads through is not there.</exception>
+    /// <exception cref="DynamoException">The path's parent is missing or of the wrong type.</exception>
     public void Set(JsonObject item, JsonObject value)
     {
         JsonNode parent = Parent(item) ?? throw Invalid();
@@ -27,7 +27,7 @@ internal sealed record DocumentPath(ImmutableArray<object> Steps)
             throw Invalid();
     }
 
-    /// <exception cref="DynamoException">What the path leads through is not there.</exception>
+    /// <exception cref="DynamoException">The path's parent is missing.</exception>
     public void Remove(JsonObject item)
     {
         JsonNode parent = Parent(item) ?? throw Invalid();
@@ -37,7 +37,7 @@ internal sealed record DocumentPath(ImmutableArray<object> Steps)
             list.RemoveAt(place);
     }
 
-    /// <summary>Whether one path leads to the other, or is it.</summary>
+    /// <summary>Checks whether either path is a prefix of the other.</summary>
     public bool Overlaps(DocumentPath other) => Steps.Zip(other.Steps).All(pair => pair.First.Equals(pair.Second));
 
     private static DynamoException Invalid() => DynamoException.Validation("The document path provided in the update expression is invalid for update");

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>What a condition compares: it gives a value for an item, or null if the item has none.</summary>
-/// <param name="Path">Where it is, if it is just a part of the item.</param>
-/// <param name="Of">The value.</param>
+/// <summary>An operand of a condition expression.</summary>
+/// <param name="Path">The document path, if the operand is a plain path.</param>
+/// <param name="Of">Evaluates the operand on an item; null if absent.</param>
 internal sealed record Operand(DocumentPath? Path, Func<JsonObject, JsonObject?> Of);

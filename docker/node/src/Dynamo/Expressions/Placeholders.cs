@@ -3,7 +3,7 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>What <c>#name</c> and <c>:value</c> stand for in the expressions of one request.</summary>
+/// <summary>Resolves the <c>#name</c> and <c>:value</c> placeholders in one request's expressions.</summary>
 /// <param name="names">ExpressionAttributeNames, or null.</param>
 /// <param name="values">ExpressionAttributeValues, or null.</param>
 internal sealed class Placeholders(JsonNode? names, JsonNode? values)
@@ -26,7 +26,7 @@ internal sealed class Placeholders(JsonNode? names, JsonNode? values)
             ?? throw DynamoException.Validation($"An expression attribute value used in expression is not defined; attribute value: {placeholder}");
     }
 
-    /// <exception cref="DynamoException">Something was given that no expression uses.</exception>
+    /// <exception cref="DynamoException">A placeholder is defined but unused.</exception>
     public void RequireAllUsed()
     {
         if (_names.Keys.Concat(_values.Select(value => value.Key)).FirstOrDefault(key => !_used.Contains(key)) is { } unused)

@@ -4,7 +4,7 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>Takes parts out of an item and leaves them where they are in it; lists close up.</summary>
+/// <summary>Applies a projection expression to an item, preserving nesting and compacting lists.</summary>
 internal static class Projection
 {
     /// <param name="paths">The parts; null for everything.</param>

@@ -5,7 +5,7 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>The words of an expression, read one after the other.</summary>
+/// <summary>The token stream of a DynamoDB expression.</summary>
 internal sealed partial class Tokens
 {
     private const int MaxText = 4096;
@@ -30,12 +30,12 @@ internal sealed partial class Tokens
 
     public bool IsAtEnd => _next == _words.Length;
 
-    /// <summary>Whether the next word is a name, or a placeholder for one.</summary>
+    /// <summary>Whether the next token is an attribute name or <c>#name</c> placeholder.</summary>
     public bool IsAtName => Current.Length > 0 && (Current[0] is '#' or '_' || char.IsAsciiLetter(Current[0]));
 
     public bool IsAtFunction(string name) => Current == name && _next + 1 < _words.Length && _words[_next + 1] == "(";
 
-    /// <summary>Passes a word if it is the next one, in any case.</summary>
+    /// <summary>Consumes the next token if it matches, ignoring case.</summary>
     public bool TryTake(string word)
     {
         bool isNext = Current.Equals(word, StringComparison.OrdinalIgnoreCase);
@@ -77,7 +77,7 @@ internal sealed partial class Tokens
         return paths.DrainToImmutable();
     }
 
-    /// <summary>The value that the next word stands for, if it does for one.</summary>
+    /// <summary>Consumes a <c>:value</c> placeholder and returns its value; null for any other token.</summary>
     public System.Text.Json.Nodes.JsonObject? Value() => Current.StartsWith(':') ? _placeholders.Value(Take()) : null;
 
     public void End()

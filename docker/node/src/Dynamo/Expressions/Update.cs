@@ -4,16 +4,15 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Expressions;
 
-/// <summary>What an update does to an item: every new value is made of the item as it was.</summary>
-/// <param name="Sets">Places and what is put there; null empties the place.</param>
-/// <param name="Removes">Places that are emptied.</param>
+/// <summary>A parsed update expression. All new values are computed from the original item.</summary>
+/// <param name="Sets">Paths and their value functions; a null result removes the path.</param>
 internal sealed record Update(ImmutableArray<KeyValuePair<DocumentPath, Func<JsonObject, JsonObject?>>> Sets,
     ImmutableArray<DocumentPath> Removes)
 {
-    /// <summary>Every place that it changes.</summary>
+    /// <summary>All paths that the update sets or removes.</summary>
     public IEnumerable<DocumentPath> Paths => Sets.Select(set => set.Key).Concat(Removes);
 
-    /// <exception cref="DynamoException">It cannot be done to this item.</exception>
+    /// <exception cref="DynamoException">The update is invalid for this item.</exception>
     public JsonObject Apply(JsonObject old)
     {
         JsonObject item = AttributeValue.Copy(old);
@@ -24,7 +23,7 @@ internal sealed record Update(ImmutableArray<KeyValuePair<DocumentPath, Func<Jso
             else
                 path.Remove(item);
         }
-        // From the end of a list on, so that no place changes before it is emptied.
+        // Remove the highest list index first, so the others do not shift.
         foreach (DocumentPath path in Removes.OrderByDescending(path => path.Steps[^1] as int?))
             path.Remove(item);
         return item;

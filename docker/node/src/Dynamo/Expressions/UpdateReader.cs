@@ -5,16 +5,16 @@ using Elastickv.Node.Dynamo.Values;
 namespace Elastickv.Node.Dynamo.Expressions;
 
 /// <summary>
-/// Reads updates: SET with <c>+</c>, <c>-</c>, <c>if_not_exists</c> and <c>list_append</c>, REMOVE, ADD and DELETE.
+/// Parses update expressions: SET with <c>+</c>, <c>-</c>, <c>if_not_exists</c> and <c>list_append</c>, REMOVE, ADD and
+/// DELETE.
 /// </summary>
-/// <param name="tokens">The expression.</param>
 internal sealed class UpdateReader(Tokens tokens)
 {
     private const int MaxDepth = 30;
 
     private int _depth;
 
-    /// <exception cref="DynamoException">It cannot be read.</exception>
+    /// <exception cref="DynamoException">The expression is malformed.</exception>
     public static Update Read(string text, Placeholders placeholders)
     {
         var tokens = new Tokens(text, placeholders);
@@ -47,7 +47,7 @@ internal sealed class UpdateReader(Tokens tokens)
         return new Update(sets.DrainToImmutable(), removes.DrainToImmutable());
     }
 
-    /// <summary>ADD of a number or of members, or DELETE of members. A set that becomes empty is removed.</summary>
+    /// <summary>Parses an ADD or DELETE action. A set that becomes empty is removed.</summary>
     private KeyValuePair<DocumentPath, Func<JsonObject, JsonObject?>> Merge(string clause)
     {
         DocumentPath path = tokens.Path();

@@ -5,9 +5,8 @@ using Elastickv.Node.Redis.Data;
 namespace Elastickv.Node.Dynamo.Operations;
 
 /// <summary>One item before and after a write.</summary>
-/// <param name="Row">Its row key.</param>
-/// <param name="Old">Null if there was none.</param>
-/// <param name="New">Null if there is none any more; the same as before if nothing is written.</param>
+/// <param name="Old">Null if the item did not exist.</param>
+/// <param name="New">Null if deleted; the same instance as <c>Old</c> if unchanged.</param>
 internal sealed record ItemChange(byte[] Row, JsonObject? Old, JsonObject? New)
 {
     public void Write(WriteView view)

@@ -11,12 +11,12 @@ internal static class ItemOperations
 {
     public static Func<ReadView, JsonObject> Get(RequestBody body)
     {
-        // A leader answers every read by a state that nothing acknowledged is missing from.
+        // Every read is linearizable, so the flag is ignored.
         _ = body.Flag("ConsistentRead", otherwise: false);
         return Read(body);
     }
 
-    /// <summary>Reads one item; the answer has no member if there is none.</summary>
+    /// <summary>Parses a single-item read. Its response is empty if the item is missing.</summary>
     public static Func<ReadView, JsonObject> Read(RequestBody body)
     {
         string name = body.Text("TableName");

@@ -10,7 +10,7 @@ namespace Elastickv.Node.Dynamo.Operations;
 /// <summary>A write of one item: alone, or in a transaction.</summary>
 internal sealed class ItemWrite
 {
-    /// <summary>Bytes of an item in JSON.</summary>
+    /// <summary>The maximum item size, measured as JSON.</summary>
     private const int MaxItemBytes = 400 * 1024;
 
     private readonly string _table;
@@ -25,7 +25,7 @@ internal sealed class ItemWrite
         _condition = body.Condition("ConditionExpression");
     }
 
-    /// <summary>The parts of items that an update changes.</summary>
+    /// <summary>The parsed update expression, if the request has one.</summary>
     public Update? Update { get; private init; }
 
     public static ItemWrite Put(RequestBody body)
@@ -45,8 +45,8 @@ internal sealed class ItemWrite
         return new ItemWrite(body, key, isWholeItem: false, old => update is null ? old ?? key : update.Apply(old ?? key)) { Update = update };
     }
 
-    /// <summary>Judges the condition and makes the new item; writes nothing.</summary>
-    /// <exception cref="DynamoException">It cannot be done.</exception>
+    /// <summary>Evaluates the condition and computes the new item, without writing it.</summary>
+    /// <exception cref="DynamoException">The condition failed or the write is invalid.</exception>
     public ItemChange Prepare(ReadView view)
     {
         TableDefinition table = TableRows.Find(view, _table);

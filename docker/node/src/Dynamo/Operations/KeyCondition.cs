@@ -5,13 +5,13 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>What a Query looks for: one hash key, and perhaps a range of range keys.</summary>
+/// <summary>Validates a Query's key condition: one hash key and an optional range key test.</summary>
 internal static class KeyCondition
 {
     private static readonly string[] Ranges = ["=", "<", "<=", ">", ">=", "BETWEEN", "begins_with"];
 
-    /// <summary>The hash key's value.</summary>
-    /// <exception cref="DynamoException">The condition is about something else.</exception>
+    /// <summary>Validates a key condition and returns its hash key value.</summary>
+    /// <exception cref="DynamoException">The condition does not match the key schema.</exception>
     public static JsonObject Hash(Condition condition, TableDefinition table, TableIndex index)
     {
         Condition.Test[] tests = condition switch

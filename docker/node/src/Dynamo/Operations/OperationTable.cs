@@ -3,7 +3,7 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>Every operation by name: from a request to what it does to the store.</summary>
+/// <summary>Maps DynamoDB operation names to parsers, which return the request's handler.</summary>
 internal static class OperationTable
 {
     public static IReadOnlyDictionary<string, Func<RequestBody, Func<ReadView, JsonObject>>> Reads { get; } = new Dictionary<string, Func<RequestBody, Func<ReadView, JsonObject>>>

@@ -6,7 +6,9 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>Members of a request, or of a part of one. What nobody asks for is not known here, and refused.</summary>
+/// <summary>
+/// Reads the members and expressions of a DynamoDB request. Unread members are rejected as unsupported.
+/// </summary>
 internal sealed class RequestBody(JsonObject members) : RequestMembers(members)
 {
     private Placeholders? _placeholders;
@@ -16,7 +18,7 @@ internal sealed class RequestBody(JsonObject members) : RequestMembers(members)
     public ImmutableArray<RequestBody> Parts(string name) =>
         Node(name) is JsonArray { Count: > 0 } parts ? [.. parts.Select(part => new RequestBody(part as JsonObject ?? throw Missing(name)))] : throw Missing(name);
 
-    /// <summary>A member that is an object, or null.</summary>
+    /// <summary>Returns a nested object member, or null.</summary>
     public RequestBody? Part(string name) => Node(name) is JsonObject part ? new RequestBody(part) : null;
 
     public Condition? Condition(string name) => TextOrNull(name) is { } text ? ConditionReader.Read(text, Placeholders()) : null;
@@ -33,14 +35,14 @@ internal sealed class RequestBody(JsonObject members) : RequestMembers(members)
         return paths;
     }
 
-    /// <summary>One of several words; the first if there is none.</summary>
+    /// <summary>Reads a member that must be one of <c>words</c>, defaulting to the first.</summary>
     public string Choice(string name, params ReadOnlySpan<string> words)
     {
         string chosen = TextOrNull(name) ?? words[0];
         return words.Contains(chosen) ? chosen : throw DynamoException.Validation($"{name} {chosen} is not supported here");
     }
 
-    /// <exception cref="AwsException">The request has members or placeholders that were not asked for.</exception>
+    /// <exception cref="AwsException">The request has unread members or unused placeholders.</exception>
     public override void RequireNothingElse()
     {
         base.RequireNothingElse();

@@ -6,7 +6,9 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>CreateTable, DescribeTable, ListTables and DeleteTable. A table is there as soon as the answer is.</summary>
+/// <summary>
+/// Implements CreateTable, DescribeTable, ListTables and DeleteTable. Changes take effect before the response.
+/// </summary>
 internal static class TableOperations
 {
     private const int MostNames = 100;
@@ -27,7 +29,7 @@ internal static class TableOperations
         if (body.Node(Indexes) is not null)
             description[Indexes] = new JsonArray([.. body.Parts(Indexes).Select(ReadIndex)]);
 
-        // How much a table may take is nothing that this node limits.
+        // This node does not limit throughput.
         _ = (body.Choice("BillingMode", "PROVISIONED", "PAY_PER_REQUEST"), body.Node("ProvisionedThroughput"));
         var table = new TableDefinition(description);
         string[] defined = [.. ((JsonArray)description["AttributeDefinitions"]!).Select(one => one!["AttributeName"]!.GetValue<string>())];

@@ -8,7 +8,7 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Dynamo.Operations;
 
-/// <summary>TransactGetItems and TransactWriteItems: all of it at one moment, or nothing.</summary>
+/// <summary>Implements the atomic operations TransactGetItems and TransactWriteItems.</summary>
 internal static class TransactionOperations
 {
     private const int MaxItems = 100;

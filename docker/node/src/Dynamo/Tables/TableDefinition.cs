@@ -3,8 +3,8 @@ using Elastickv.Node.Dynamo.Values;
 
 namespace Elastickv.Node.Dynamo.Tables;
 
-/// <summary>What a table's items are found by.</summary>
-/// <param name="description">The table as clients are told of it, and as it is stored.</param>
+/// <summary>The key schema and indexes of a DynamoDB table.</summary>
+/// <param name="description">The table description, as stored and returned to clients.</param>
 internal sealed class TableDefinition(JsonObject description)
 {
     private const int MaxHashBytes = 2048, MaxRangeBytes = 1024;
@@ -15,7 +15,7 @@ internal sealed class TableDefinition(JsonObject description)
 
     public string HashKey { get; } = KeyOfType(description, "HASH") ?? throw DynamoException.Validation("No Hash Key specified in schema. All Dynamo DB tables must have exactly one hash key");
 
-    /// <summary>Null if the hash key alone names an item.</summary>
+    /// <summary>The range key's attribute name; null if the table has none.</summary>
     public string? RangeKey { get; } = KeyOfType(description, "RANGE");
 
     public IEnumerable<string> Keys => RangeKey is null ? [HashKey] : [HashKey, RangeKey];
@@ -32,7 +32,7 @@ internal sealed class TableDefinition(JsonObject description)
         ? new TableIndex(this, description)
         : Indexes.FirstOrDefault(index => index.Name == name) ?? throw DynamoException.Validation("unknown index");
 
-    /// <summary>The value of a key attribute.</summary>
+    /// <summary>Validates and returns a key attribute's value.</summary>
     /// <exception cref="DynamoException">It is missing, empty, too long or of another type than the table has it.</exception>
     public JsonObject KeyValue(JsonObject attributes, string key)
     {

@@ -4,10 +4,9 @@ using Elastickv.Node.Dynamo.Values;
 namespace Elastickv.Node.Dynamo.Tables;
 
 /// <summary>
-/// An order in which a table is read: that of its own key, or a global secondary index. An index is computed from the
-/// items when it is read. Rows of its own would put attribute values into row keys, which are never encrypted.
+/// A table's primary or global secondary index. Computed at read time, because index rows would put attribute values
+/// into row keys, which are never encrypted.
 /// </summary>
-/// <param name="table">The table.</param>
 /// <param name="description">The description of the index, or of the table.</param>
 internal sealed class TableIndex(TableDefinition table, JsonObject description)
 {
@@ -20,7 +19,7 @@ internal sealed class TableIndex(TableDefinition table, JsonObject description)
 
     public string? RangeKey { get; } = TableDefinition.KeyOfType(description, "RANGE");
 
-    /// <summary>The attributes that order its items: its own keys, and then those of the table.</summary>
+    /// <summary>The index's sort attributes: its own keys, then the table's.</summary>
     public IEnumerable<string> Keys =>
         new[] { HashKey, RangeKey }.OfType<string>().Union(table.Keys, StringComparer.Ordinal);
 
@@ -34,7 +33,7 @@ internal sealed class TableIndex(TableDefinition table, JsonObject description)
 
     public JsonObject KeyIn(JsonObject item) => Select(item, name => Keys.Contains(name, StringComparer.Ordinal));
 
-    /// <exception cref="DynamoException">One of them lacks a key.</exception>
+    /// <exception cref="DynamoException">An item lacks a key attribute.</exception>
     public int Compare(JsonObject one, JsonObject other) => Keys
         .Select(key => AttributeValue.Compare(table.KeyValue(one, key), table.KeyValue(other, key)) ?? 0)
         .FirstOrDefault(order => order != 0);

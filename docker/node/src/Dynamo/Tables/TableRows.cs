@@ -13,7 +13,7 @@ namespace Elastickv.Node.Dynamo.Tables;
 /// </summary>
 internal static class TableRows
 {
-    /// <exception cref="DynamoException">There is none.</exception>
+    /// <exception cref="DynamoException">The table does not exist.</exception>
     public static TableDefinition Find(ReadView view, string table) => TryFind(view, table) ?? throw DynamoException.NoTable(table);
 
     public static TableDefinition? TryFind(ReadView view, string table) => view.Get(TableKey(table)) is { } row ? new TableDefinition(Json.Parse(row)) : null;
@@ -37,7 +37,7 @@ internal static class TableRows
 
     public static JsonObject? Item(ReadView view, byte[] itemKey) => view.Get(itemKey) is { } row ? Json.Parse(row) : null;
 
-    /// <summary>Rows of items that begin alike, in the order of their keys.</summary>
+    /// <summary>Scans the items under a row key prefix, in key order.</summary>
     public static IEnumerable<KeyValuePair<byte[], JsonObject>> Items(ReadView view, byte[] prefix) =>
         view.Scan(prefix).Select(row => KeyValuePair.Create(row.Key, Json.Parse(row.Value)));
 

@@ -4,15 +4,15 @@ using System.Text.Json.Nodes;
 namespace Elastickv.Node.Dynamo.Values;
 
 /// <summary>
-/// Values of attributes: a JSON object of one member, whose name is the type. Once read they are in one form each, so that equal values are equal JSON: numbers without an exponent,
-/// sets in order, binaries in plain base64.
+/// Helpers for DynamoDB attribute values. Parsing canonicalizes them, so equal values are equal JSON: no exponents,
+/// sorted sets, normalized base64.
 /// </summary>
 internal static class AttributeValue
 {
     private const int MaxDepth = 32;
 
-    /// <summary>A value as a client sent it, in its one form.</summary>
-    /// <exception cref="DynamoException">It is none.</exception>
+    /// <summary>Validates and canonicalizes a client's attribute value.</summary>
+    /// <exception cref="DynamoException">The value is invalid.</exception>
     public static JsonObject Read(JsonNode? node, int depth = 0)
     {
         if (depth > MaxDepth)
@@ -36,7 +36,7 @@ internal static class AttributeValue
         });
     }
 
-    /// <summary>Attributes by name: an item, a key, or the content of a map.</summary>
+    /// <summary>Validates and canonicalizes an attribute map, such as an item or key.</summary>
     public static JsonObject Map(JsonNode? node, int depth = 0)
     {
         var map = new JsonObject();
@@ -51,10 +51,9 @@ internal static class AttributeValue
 
     public static JsonNode ContentOf(JsonObject value) => value.First().Value!;
 
-    /// <summary>A copy that can be put into another item.</summary>
     public static JsonObject Copy(JsonObject value) => (JsonObject)value.DeepClone();
 
-    /// <summary>How two strings, numbers or binaries stand to each other; null for all else.</summary>
+    /// <summary>Compares two strings, numbers or binaries; null for other or mismatched types.</summary>
     public static int? Compare(JsonObject one, JsonObject other)
     {
         string type = TypeOf(one);
@@ -65,7 +64,7 @@ internal static class AttributeValue
 
     public static Number NumberOf(JsonObject value) => Number.Parse(ContentOf(value).GetValue<string>());
 
-    /// <summary>A string's text in UTF-8, the bytes of a binary, the digits of a number.</summary>
+    /// <summary>Returns a binary's decoded bytes, or a string's or number's UTF-8 text.</summary>
     public static byte[] Bytes(JsonObject scalar)
     {
         string text = ContentOf(scalar).GetValue<string>();

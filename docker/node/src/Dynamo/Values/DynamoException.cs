@@ -3,14 +3,13 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Dynamo.Values;
 
-/// <summary>A request is refused, in the protocol's own words; nothing was changed by it.</summary>
-/// <param name="type">The error's name with its namespace, as <c>__type</c> tells it.</param>
-/// <param name="message">What is wrong.</param>
+/// <summary>A DynamoDB error for a rejected request that changed nothing.</summary>
+/// <param name="type">The namespaced error name for <c>__type</c>.</param>
 internal sealed class DynamoException(string type, string message) : AwsException(type, message)
 {
     private const string Model = "com.amazonaws.dynamodb.v20120810#";
 
-    /// <summary>Why each operation of a transaction was or was not to blame; null for other errors.</summary>
+    /// <summary>One reason per operation of a cancelled transaction; null for other errors.</summary>
     public JsonArray? CancellationReasons { get; private init; }
 
     public override JsonObject ToJson()

@@ -3,7 +3,9 @@ using System.Numerics;
 
 namespace Elastickv.Node.Dynamo.Values;
 
-/// <summary>A number of up to 38 decimal digits, exact. Equal numbers have one form: digits that do not end in 0, times a power of ten.</summary>
+/// <summary>
+/// An exact decimal of up to 38 digits, normalized to a mantissa without trailing zeros and an exponent.
+/// </summary>
 internal readonly record struct Number : IComparable<Number>
 {
     private const int MaxDigits = 38, MaxMagnitude = 125, MinMagnitude = -130, MaxText = 400;
@@ -58,7 +60,7 @@ internal readonly record struct Number : IComparable<Number>
         return a.CompareTo(b);
     }
 
-    /// <summary>Without an exponent.</summary>
+    /// <summary>Formats the number without an exponent.</summary>
     public override string ToString()
     {
         string digits = BigInteger.Abs(Digits).ToString(CultureInfo.InvariantCulture);

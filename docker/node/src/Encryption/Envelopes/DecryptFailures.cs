@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Node.Encryption.Envelopes;
 
-/// <summary>Counts values that did not open, by the reasons of spec §12.6. Safe to use from any thread.</summary>
+/// <summary>Thread-safe counters of decryption failures, by the reasons of spec §12.6.</summary>
 public sealed class DecryptFailures
 {
     private static readonly string[] Reasons = ["tag_mismatch", "unknown_key_id", "truncated", "bad_version"];
@@ -12,7 +12,7 @@ public sealed class DecryptFailures
     public ImmutableSortedDictionary<string, long> Counts =>
         Reasons.Select((reason, i) => KeyValuePair.Create(reason, Volatile.Read(ref _counts[i]))).ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>Counts a failure; errors that are none of the envelope's are not counted.</summary>
+    /// <summary>Counts an envelope error, and ignores other errors.</summary>
     public void Count(EncryptionError error)
     {
         var reason = error switch

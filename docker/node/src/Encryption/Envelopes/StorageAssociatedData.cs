@@ -3,8 +3,9 @@ using System.Buffers.Binary;
 namespace Elastickv.Node.Encryption.Envelopes;
 
 /// <summary>
-/// What a storage envelope is bound to (spec §2.4): <c>version ‖ flag ‖ key_id BE4 ‖ value header 9 ‖ row key</c>. The row key holds the
-/// inverted commit timestamp, so a ciphertext cannot move to another key or version, nor change its expiry.
+/// Builds a storage envelope's associated data (spec §2.4): <c>version ‖ flag ‖ key_id BE4 ‖ value header 9 ‖ row
+/// key</c>. The row key includes the commit timestamp, so a ciphertext cannot move to another key or version, or change
+/// its expiry.
 /// </summary>
 internal static class StorageAssociatedData
 {

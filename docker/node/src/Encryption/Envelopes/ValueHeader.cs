@@ -11,14 +11,13 @@ namespace Elastickv.Node.Encryption.Envelopes;
 /// <param name="ExpireAt">HLC units, 0 for none.</param>
 public readonly record struct ValueHeader(bool IsTombstone, bool IsEncrypted, ulong ExpireAt)
 {
-    /// <summary>Length in bytes.</summary>
     public const int Size = 9;
 
     private const byte TombstoneBit = 0b001;
     private const byte EncryptedState = 0b010;
     private const byte KnownBits = TombstoneBit | EncryptedState;
 
-    /// <summary>Reads and judges the header of a row.</summary>
+    /// <summary>Parses and validates a row's header.</summary>
     /// <exception cref="EncryptionException">
     /// <see cref="EncryptionError.EncryptedValueMalformed"/> for a short row, <see cref="EncryptionError.EncryptedValueReservedState"/>
     /// for a reserved state or bit.

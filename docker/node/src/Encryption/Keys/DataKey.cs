@@ -19,8 +19,8 @@ public sealed class DataKey
     private readonly byte[] _bytes;
 
     /// <summary>
-    /// OpenSSL's overhead per call alone would use up the budget of small writes. libsodium has little, but needs a
-    /// processor with AES instructions; without them this is null.
+    /// The libsodium key, used because OpenSSL's per-call overhead is too high for small writes. Null without AES
+    /// instructions.
     /// </summary>
     private readonly Key? _sodium;
 
@@ -70,7 +70,7 @@ public sealed class DataKey
             throw new EncryptionException(EncryptionError.Integrity);
     }
 
-    /// <summary>Whether the tag fits: for trial decryption, where a mismatch is the usual case.</summary>
+    /// <summary>Checks the authentication tag without throwing, for trial decryption.</summary>
     public bool Authenticates(ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag, ReadOnlySpan<byte> associatedData)
     {
         var rented = ArrayPool<byte>.Shared.Rent(ciphertext.Length);

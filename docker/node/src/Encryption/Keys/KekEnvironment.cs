@@ -11,7 +11,9 @@ public static class KekEnvironment
 {
     public const string VariableName = "ELASTICKV_KEK_BASE64";
 
-    /// <summary>The KEK, or null if the variable is not set. Call it once, before other threads read the environment.</summary>
+    /// <summary>
+    /// Reads and removes the KEK variable; null if unset. Call once, before other threads read the environment.
+    /// </summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekFileInvalid"/> if the value is not base64 of 32 bytes.</exception>
     public static KekWrapper? Take()
     {

@@ -2,10 +2,10 @@ using Elastickv.Node.Encryption.Keys.Services;
 
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>Where the KEK comes from: a file, the environment or a key service (spec §1.2, §1.3, §15.2).</summary>
+/// <summary>Loads the KEK from a file, the environment or a key service (spec §1.2, §1.3, §15.2).</summary>
 public static class KekSource
 {
-    /// <summary>The KEK, or null if no source is named.</summary>
+    /// <summary>Loads the KEK, or returns null if no source is configured.</summary>
     /// <param name="file"><c>--kekFile</c>, empty if not given.</param>
     /// <param name="uri"><c>--kekUri</c>, empty if not given.</param>
     /// <param name="nextFile"><c>--kekNextFile</c>, the key that is to replace it, empty if not given.</param>

@@ -18,7 +18,6 @@ public sealed class KekWrapper
 
     /// <param name="kek">32 bytes.</param>
     /// <param name="identity">Where the key came from, for messages: <c>file:PATH</c>.</param>
-    /// <param name="time">Measures what unwrapping takes; the system's if null.</param>
     public KekWrapper(ReadOnlySpan<byte> kek, string identity, TimeProvider? time = null)
     {
         _kek = new LocalKek(new DataKey(kek), identity);
@@ -27,7 +26,7 @@ public sealed class KekWrapper
         Fingerprint = [.. HMACSHA256.HashData(kek, "elastickv kek fingerprint v1"u8)[..FingerprintSize]];
     }
 
-    /// <summary>A KEK in a key service. Its URI stands for it in the fingerprint.</summary>
+    /// <summary>Creates a wrapper for a KEK in a key service, fingerprinted by its URI.</summary>
     internal KekWrapper(IKek service, string uri)
     {
         _kek = service;
@@ -43,18 +42,20 @@ public sealed class KekWrapper
 
     public string Identity { get; }
 
-    /// <summary>What unwrapping has taken so far.</summary>
+    /// <summary>The count and total duration of unwraps.</summary>
     public UnwrapTimes Times { get; } = new();
 
-    /// <summary>Eight bytes by which nodes can tell whether they have the same key; they say nothing about it.</summary>
+    /// <summary>An 8-byte digest that lets nodes compare KEKs without revealing them.</summary>
     public ImmutableArray<byte> Fingerprint { get; }
 
-    /// <summary>The key that is to replace this one. While there is one, keys wrapped under either unwrap.</summary>
+    /// <summary>
+    /// The replacement KEK, or null. While it is set, keys wrapped under either KEK can be unwrapped.
+    /// </summary>
     public KekWrapper? Next { get; }
 
     public KekWrapper WithNext(KekWrapper next) => new(this, next);
 
-    /// <summary>Whether bytes are a key wrapped under this KEK itself, not under the next.</summary>
+    /// <summary>Checks whether a key is wrapped under this KEK rather than <c>Next</c> or another.</summary>
     public bool IsOwn(ReadOnlySpan<byte> wrapped)
     {
         try
@@ -76,7 +77,7 @@ public sealed class KekWrapper
         return _kek.Wrap(dataKey);
     }
 
-    /// <summary>The 32 bytes of a wrapped data key.</summary>
+    /// <summary>Decrypts a wrapped data key with this KEK or <c>Next</c>.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.KekUnwrapFailed"/> for any length but 60 or a wrong tag.</exception>
     public byte[] Unwrap(ReadOnlySpan<byte> wrapped)
     {

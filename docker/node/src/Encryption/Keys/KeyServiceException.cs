@@ -1,4 +1,6 @@
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>The key service is unreachable or denies access. That says nothing about the key, and may pass.</summary>
+/// <summary>
+/// The key service is unreachable or denies access. This may be transient, and does not imply a wrong key.
+/// </summary>
 internal sealed class KeyServiceException(string message, Exception? cause = null) : Exception(message, cause);

@@ -16,7 +16,7 @@ public sealed class Keystore
 
     public bool Has(uint keyId) => _keys.ContainsKey(keyId);
 
-    /// <summary>Loads a key. The same bytes again change nothing.</summary>
+    /// <summary>Loads a key. Loading the same bytes again is a no-op.</summary>
     /// <exception cref="EncryptionException">
     /// <see cref="EncryptionError.ReservedKeyId"/>, <see cref="EncryptionError.BadKeySize"/>, or
     /// <see cref="EncryptionError.KeyConflict"/> if the id is loaded with other bytes.
@@ -58,6 +58,6 @@ public sealed class Keystore
         }
     }
 
-    /// <summary>All loaded keys, for trial opening.</summary>
+    /// <summary>All loaded keys, for trial decryption.</summary>
     public IReadOnlyDictionary<uint, DataKey> All => _keys;
 }

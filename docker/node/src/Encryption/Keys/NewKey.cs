@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>Makes data keys. The key itself never leaves this class.</summary>
+/// <summary>Generates data keys and exposes them only wrapped.</summary>
 internal static class NewKey
 {
     /// <summary>A fresh random DEK, wrapped (spec §1.4).</summary>

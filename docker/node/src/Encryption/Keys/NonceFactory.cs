@@ -3,16 +3,14 @@ using System.Buffers.Binary;
 namespace Elastickv.Node.Encryption.Keys;
 
 /// <summary>
-/// Nonces of one purpose and one process life: <c>BE2 node_id16 ‖ BE2 local_epoch ‖ BE8 write_count</c> (spec §2.5). The first
-/// nonce carries count 1. No nonce is ever given twice: the epoch must have been raised on disk before this object is made.
-/// Thread-safe.
+/// Thread-safe nonce generator for one key purpose and process: <c>BE2 node_id16 ‖ BE2 local_epoch ‖ BE8
+/// write_count</c>, counting from 1 (spec §2.5). Nonces are unique only if the incremented epoch is durable first.
 /// </summary>
 /// <param name="nodeId16">Low 16 bits of the node's full id.</param>
-/// <param name="localEpoch">This node's epoch in this process life.</param>
-/// <param name="ceiling">Writes allowed under one key in one process life.</param>
+/// <param name="ceiling">Writes allowed per key and process.</param>
 public class NonceFactory(ushort nodeId16, ushort localEpoch, ulong ceiling = NonceFactory.DefaultCeiling)
 {
-    /// <summary>2^32 writes for each key and process life.</summary>
+    /// <summary>The default limit of 2^32 writes per key and process.</summary>
     public const ulong DefaultCeiling = 1UL << 32;
 
     private ulong _count;
@@ -22,10 +20,10 @@ public class NonceFactory(ushort nodeId16, ushort localEpoch, ulong ceiling = No
 
     public ushort LocalEpoch => localEpoch;
 
-    /// <summary>Nonces given so far in this process life.</summary>
+    /// <summary>Nonces issued since the process started.</summary>
     public ulong WriteCount => Volatile.Read(ref _count);
 
-    /// <summary>Nonces given under the present key.</summary>
+    /// <summary>Nonces issued under the active key.</summary>
     public ulong WritesUnderKey => WriteCount - Volatile.Read(ref _countAtKeyChange);
 
     /// <summary>
@@ -35,7 +33,9 @@ public class NonceFactory(ushort nodeId16, ushort localEpoch, ulong ceiling = No
     public bool AdmissionStopped => WritesUnderKey >= ceiling - (ceiling / 10);
 
     /// <summary>Writes the next nonce, 12 bytes.</summary>
-    /// <exception cref="EncryptionException"><see cref="EncryptionError.WriteCountExhausted"/>, and from then on always.</exception>
+    /// <exception cref="EncryptionException">
+    /// <see cref="EncryptionError.WriteCountExhausted"/>, until the key changes.
+    /// </exception>
     public virtual void Next(Span<byte> nonce)
     {
         var count = Take();
@@ -44,7 +44,7 @@ public class NonceFactory(ushort nodeId16, ushort localEpoch, ulong ceiling = No
         BinaryPrimitives.WriteUInt64BigEndian(nonce[4..], count);
     }
 
-    /// <summary>Another key is active now: its writes are counted from zero against the ceiling. The count itself goes on.</summary>
+    /// <summary>Resets the per-key write budget after a rotation. The nonce counter keeps increasing.</summary>
     public void KeyChanged() => Volatile.Write(ref _countAtKeyChange, WriteCount);
 
     // Never increments past the ceiling, so that exhaustion stays and the counter cannot wrap into used values.

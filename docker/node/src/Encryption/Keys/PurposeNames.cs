@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Encryption.Keys;
 
-/// <summary>The sidecar's words for a <see cref="Purpose"/> (spec §1.1).</summary>
+/// <summary>Converts a <see cref="Purpose"/> to and from its name in the sidecar (spec §1.1).</summary>
 public static class PurposeNames
 {
     public static string Name(this Purpose purpose) => purpose switch

@@ -3,8 +3,8 @@ using Elastickv.Node.Files;
 namespace Elastickv.Node.Encryption.Sidecars;
 
 /// <summary>
-/// Tries at start whether the sidecar's directory can do what a durable write needs (spec §4.3): create, rename, flush the directory.
-/// Leaves no file behind.
+/// Checks at startup that the sidecar's directory supports create, rename and directory fsync (spec §4.3). Removes its
+/// probe file.
 /// </summary>
 public static class FilesystemProbe
 {
@@ -52,7 +52,7 @@ public static class FilesystemProbe
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The probe's verdict counts; a left-over probe file harms nobody.
+            // A leftover probe file is harmless, and must not mask the result.
         }
     }
 }

@@ -16,7 +16,7 @@ public sealed record Sidecar
 
     public ulong StorageEnvelopeCutoverIndex { get; init; }
 
-    /// <summary>0 while phase 2 is not active.</summary>
+    /// <summary>The log index of the raft cutover; 0 before it.</summary>
     public ulong RaftEnvelopeCutoverIndex { get; init; }
 
     /// <summary>Active storage key, 0 before bootstrap.</summary>
@@ -45,13 +45,13 @@ public sealed record Sidecar
 
     public Sidecar WithKey(uint keyId, SidecarKey key) => this with { Keys = Keys.SetItem(keyId, key) };
 
-    /// <summary>Without a key that is active for no purpose; an active one stays.</summary>
+    /// <summary>Returns a copy without the given key, unless that key is active.</summary>
     public Sidecar WithoutInactiveKey(uint keyId) => keyId == ActiveStorage || keyId == ActiveRaft ? this : this with { Keys = Keys.Remove(keyId) };
 
     /// <summary>Records an applied entry; a lower index changes nothing.</summary>
     public Sidecar WithAppliedIndex(ulong index) => this with { RaftAppliedIndex = Math.Max(RaftAppliedIndex, index) };
 
-    /// <summary>Judges the keys and the active ids (spec §4.2).</summary>
+    /// <summary>Checks key ids and purposes, and that each active id names a key of its purpose (spec §4.2).</summary>
     /// <exception cref="EncryptionException">
     /// <see cref="EncryptionError.SidecarReservedKeyId"/>, <see cref="EncryptionError.SidecarPurpose"/>,
     /// <see cref="EncryptionError.SidecarActiveKeyMissing"/> or <see cref="EncryptionError.SidecarActivePurposeMismatch"/>.

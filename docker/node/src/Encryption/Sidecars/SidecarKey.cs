@@ -8,16 +8,19 @@ public sealed record SidecarKey
 {
     public required Purpose Purpose { get; init; }
 
-    /// <summary>The key under the KEK, 60 bytes.</summary>
+    /// <summary>The data key encrypted by the KEK; 60 bytes with a local KEK.</summary>
     public required ImmutableArray<byte> Wrapped { get; init; }
 
-    /// <summary>RFC 3339, UTC; for people only, may differ between replicas.</summary>
+    /// <summary>The creation time in RFC 3339 UTC. Informational; may differ between replicas.</summary>
     public required string Created { get; init; }
 
     /// <summary>This node's epoch under this key.</summary>
     public required ushort LocalEpoch { get; init; }
 
-    /// <summary>See <see cref="DekBinding"/>. Empty in sidecars written by others; written as the optional member <c>binding</c>.</summary>
+    /// <summary>
+    /// The optional <see cref="DekBinding"/> HMAC that ties the key to its id and purpose. Empty in other
+    /// implementations' sidecars.
+    /// </summary>
     public ImmutableArray<byte> Binding { get; init; } = [];
 
     public bool Equals(SidecarKey? other) =>

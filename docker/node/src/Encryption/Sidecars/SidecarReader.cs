@@ -5,7 +5,7 @@ using Elastickv.Node.Encryption.Keys;
 
 namespace Elastickv.Node.Encryption.Sidecars;
 
-/// <summary>Reads the JSON of spec §4.2, versions 1 and 2, and judges it. Unknown members are ignored.</summary>
+/// <summary>Parses and validates sidecar JSON, versions 1 and 2 (spec §4.2). Ignores unknown members.</summary>
 public static class SidecarReader
 {
     private const int OldestVersion = 1;

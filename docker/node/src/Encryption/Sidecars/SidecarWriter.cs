@@ -6,7 +6,10 @@ using Elastickv.Node.Encryption.Keys;
 
 namespace Elastickv.Node.Encryption.Sidecars;
 
-/// <summary>Writes the JSON of spec §4.2, version 2: two spaces, all members always, keys in the order of their decimal strings.</summary>
+/// <summary>
+/// Serializes version 2 sidecar JSON (spec §4.2), with two-space indentation, defaults included, and key ids in string
+/// order.
+/// </summary>
 public static class SidecarWriter
 {
     public const int Version = 2;

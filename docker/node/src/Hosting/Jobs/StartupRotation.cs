@@ -11,8 +11,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Hosting.Jobs;
 
 /// <summary>
-/// <c>--encryption-rotate-on-startup</c> (spec §9): gives each purpose a new key once, if this node leads, before it serves clients. A follower serves at once and
-/// keeps the wish for the case that it comes to lead in this process life. A purpose that got a new key meanwhile, from whomever, needs no other.
+/// Implements <c>--encryption-rotate-on-startup</c> (spec §9). A leader rotates both keys before serving clients. A
+/// follower serves immediately, and rotates if it becomes leader. Keys already rotated since startup are skipped.
 /// </summary>
 internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, RotateMethod rotate, NodeLog log, TimeProvider time) : IAsyncDisposable
 {
@@ -21,11 +21,13 @@ internal sealed class StartupRotation(NodeCipher cipher, IConsensus consensus, R
     private readonly CancellationTokenSource _stop = new();
     private Task _run = Task.CompletedTask;
 
-    /// <summary>Whether a purpose still waits for its new key: until then a leader lets nobody else change the keys.</summary>
+    /// <summary>
+    /// Whether a key still awaits its startup rotation, which blocks other key changes on the leader.
+    /// </summary>
     public bool IsPending => Pending().Any();
 
-    /// <summary>Starts, and waits until this node may serve clients.</summary>
-    /// <exception cref="RefusalException">No new key can be given, ever.</exception>
+    /// <summary>Starts the rotation, and waits until it finishes or another node is leader.</summary>
+    /// <exception cref="RefusalException">No higher key id is available.</exception>
     public async Task WaitBeforeServingAsync()
     {
         _run = Task.Run(RunAsync);

@@ -11,8 +11,8 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Hosting.Jobs;
 
 /// <summary>
-/// Brings this process life's epochs into the writer registry (spec §5.4 b and c): at the start, and again when a bootstrap, cutover or rotation made
-/// another key active. A leader proposes the entry; everyone else asks the leader.
+/// Registers this process's epochs in the writer registry, at startup and after a bootstrap, cutover or rotation (spec
+/// §5.4 b and c). Followers send their registration to the leader.
 /// </summary>
 internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, RpcClient rpc, NodeLog log) : IAsyncDisposable
 {
@@ -31,13 +31,15 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>The registrations to attempt now.</summary>
     public Func<IEnumerable<Registration>> Due { get; init; } = cipher.MissingRegistrations;
 
-    /// <summary>Whether it logs the lines of the real elastickv.</summary>
+    /// <summary>Whether to log upstream's messages.</summary>
     public bool LogsAsUpstream { get; init; }
 
     public void Start() =>
         _run = Task.WhenAll(Task.Run(RunAsync), LogsAsUpstream ? LogFailedRenewalsAsync() : Task.CompletedTask);
 
-    /// <summary>Something happened: look again if it was a change of keys or of the lead. Cheap; called on the loop's thread.</summary>
+    /// <summary>
+    /// Wakes the registrar if the sidecar or leader changed. Cheap; called on the Raft loop's thread.
+    /// </summary>
     public void Poke()
     {
         var now = (cipher.Sidecar, consensus.Status.LeaderId);
@@ -74,7 +76,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
             }
             catch (Exception e)
             {
-                // Whatever it was: a node that gives up here would write under an epoch that nobody can check for the rest of its life.
+                // Retry on any error: giving up would leave this process writing under an unregistered epoch.
                 if (_stop.IsCancellationRequested)
                     return;
                 if (LogsAsUpstream)
@@ -94,7 +96,9 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
             ? $"backoff={backoff.Milliseconds}ms"
             : string.Create(CultureInfo.InvariantCulture, $"backoff={backoff.TotalSeconds}s")));
 
-    /// <summary>Upstream's leader renews its clock's lease every second, which fails until it has registered.</summary>
+    /// <summary>
+    /// Logs upstream's failed clock lease renewal every second, while this node is an unregistered leader.
+    /// </summary>
     private async Task LogFailedRenewalsAsync()
     {
         while (!_stop.IsCancellationRequested)
@@ -122,7 +126,10 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
             : $"encryption: registered as writer of key_id {registration.DekId} with epoch {registration.LocalEpoch}");
     }
 
-    /// <summary>Asks for as long as that member leads: one that hangs must not keep its successor waiting, who may propose nothing before it is registered.</summary>
+    /// <summary>
+    /// Sends a registration to the leader, and abandons the call if the leader changes. A hung call must not block a
+    /// successor, which cannot propose until registered.
+    /// </summary>
     private async Task AskAsync(string leader, Registration registration)
     {
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);

@@ -5,8 +5,8 @@ namespace Elastickv.Node.Hosting.Startup;
 /// <summary>The folder of everything that a node keeps, <c>&lt;raftDataDir&gt;/&lt;raftId&gt;</c> (spec §12.5).</summary>
 internal static class DataDirectory
 {
-    /// <summary>Makes it, if it is not there.</summary>
-    /// <exception cref="RefusalException">It cannot be made.</exception>
+    /// <summary>Creates the data directory if it is missing.</summary>
+    /// <exception cref="RefusalException">Creation failed.</exception>
     public static void Ensure(string path)
     {
         try

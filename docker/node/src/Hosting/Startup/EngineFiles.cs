@@ -4,6 +4,6 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Hosting.Startup;
 
-/// <summary>The opened files of a group and what its log held.</summary>
+/// <summary>A Raft group's open files and replayed WAL contents.</summary>
 internal sealed record EngineFiles(
     SnapshotDirectory Snapshots, RowStore Rows, WriteAheadLog Wal, WalReplay Replay, bool HadLog);

@@ -7,12 +7,12 @@ using Elastickv.Node.StateMachine;
 
 namespace Elastickv.Node.Hosting.Startup;
 
-/// <summary>What a group is made of.</summary>
+/// <summary>The options and dependencies for opening a <see cref="GroupEngine"/>.</summary>
 internal sealed record EngineSettings
 {
     public required NodeOptions Options { get; init; }
 
-    /// <summary>Whom this node knows, itself included.</summary>
+    /// <summary>The known members, including this node.</summary>
     public required Members Members { get; init; }
 
     public required ICommandExecutor Executor { get; init; }
@@ -25,12 +25,12 @@ internal sealed record EngineSettings
 
     public required TimeProvider Time { get; init; }
 
-    /// <summary>Shared by all groups of the node.</summary>
+    /// <summary>The hybrid logical clock, shared by all groups of the node.</summary>
     public required HybridLogicalClock Clock { get; init; }
 
-    /// <summary>Seeded by the caller; gives election timeouts and the first proposal id.</summary>
+    /// <summary>The seeded source of election timeouts and the first proposal id.</summary>
     public required Random Random { get; init; }
 
-    /// <summary>Called on the loop's thread whenever it has done all there was to do; must not block.</summary>
+    /// <summary>Called on the Raft loop's thread after all pending work; must not block.</summary>
     public Action Settled { get; init; } = () => { };
 }

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Hosting.Startup;
 public sealed class EngineStoppedException(Exception cause, ulong group = 1)
     : Exception($"failed to serve: raft group {group} engine stopped: {cause.Message}", cause)
 {
-    /// <summary>The line by which operators know why a replica halted (spec §3.3).</summary>
+    /// <summary>The log line that explains the halt to operators (spec §3.3).</summary>
     internal string Diagnosis => InnerException switch
     {
         EncryptionException e when e.Is(EncryptionError.RaftUnwrapFailed) =>

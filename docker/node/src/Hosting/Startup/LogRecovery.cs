@@ -5,10 +5,10 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Hosting.Startup;
 
-/// <summary>Makes the core's initial state of what the WAL holds.</summary>
+/// <summary>Builds the Raft core's initial state from the WAL.</summary>
 internal static class LogRecovery
 {
-    /// <summary>Whether the log has no past: nothing was ever voted, stored or received.</summary>
+    /// <summary>Checks whether the WAL has no hard state, entries or snapshot.</summary>
     public static bool IsFresh(WalReplay replay) => replay.HardState == default && replay.Entries.Count == 0 && Newest(replay).Index == 0;
 
     /// <summary>The newest durable snapshot; index 0 if there is none.</summary>
@@ -16,7 +16,9 @@ internal static class LogRecovery
         ? new SnapshotMetadata(marker.Index, marker.Term, marker.ConfState)
         : new SnapshotMetadata(0, 0, ConfState.Empty);
 
-    /// <summary>Founds a group: stores its first entries, the same on every member, and starts from them.</summary>
+    /// <summary>
+    /// Bootstraps a group by persisting its initial membership entries, which are identical on every member.
+    /// </summary>
     public static InitialState Found(WriteAheadLog wal, IEnumerable<GroupMember> members)
     {
         // Addresses are each node's own view and so stay out of the log.
@@ -28,10 +30,9 @@ internal static class LogRecovery
     }
 
     /// <summary>
-    /// Goes on from a log with a past. The log in memory begins at an older snapshot than the newest, if the entries between are still there, so that
-    /// a follower that is a little behind needs no snapshot from a leader that was restarted.
+    /// Builds the initial state from an existing WAL. Starts at an older snapshot if its entries remain, so a slightly
+    /// lagging follower needs no snapshot from a restarted leader.
     /// </summary>
-    /// <param name="replay">What the WAL holds.</param>
     /// <param name="applied">Last entry in the store.</param>
     /// <param name="catchUp">Entries to keep before the newest snapshot, if they are there.</param>
     public static InitialState Resume(WalReplay replay, ulong applied, ulong catchUp)
@@ -49,7 +50,7 @@ internal static class LogRecovery
         };
     }
 
-    /// <summary>Whether every entry from a marker to the newest snapshot is there.</summary>
+    /// <summary>Checks whether the WAL holds every entry from a snapshot marker to the newest snapshot.</summary>
     private static bool IsContinued(WalReplay replay, SnapshotMarker marker, ulong newest)
     {
         if (marker.Index == newest)

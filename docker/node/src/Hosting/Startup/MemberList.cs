@@ -5,7 +5,7 @@ using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Hosting.Startup;
 
-/// <summary>The members this node can reach: those of its own command line, and what its peers file remembers beyond them.</summary>
+/// <summary>Loads and saves the known members, merging the command line with the peers file.</summary>
 internal static class MemberList
 {
     public static Members Load(NodeOptions options)
@@ -24,7 +24,7 @@ internal static class MemberList
         return new Members(all, file?.Index ?? 0, given.Select(member => member.Id)) { AdoptsAddresses = adopts };
     }
 
-    /// <summary>Remembers the members, if there are news.</summary>
+    /// <summary>Writes the peers file if it has changed.</summary>
     public static void Save(NodeOptions options, Members members)
     {
         var peers = members.All.Select(member => new PersistedPeer(NodeIdentity.Of(member.Id).FullId, member.Id, member.Address, member.IsLearner))

@@ -6,11 +6,14 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Hosting.Startup;
 
-/// <summary>Brings the rows up to the newest snapshot: after a power loss, or a crash between a received snapshot and its restore, they are behind it.</summary>
+/// <summary>
+/// Restores the store from the newest snapshot if it lags, as after a power loss or a crash during an install.
+/// </summary>
 internal static class RowRecovery
 {
-    /// <summary>Rows that are gone can only come back from the newest snapshot. Asked before a new store is made in their place.</summary>
-    /// <exception cref="RefusalException">There is neither.</exception>
+    /// <summary>
+    /// Refuses to start if both the store and the newest snapshot's file are missing. Call before creating a new store.
+    /// </summary>
     public static void RequireSource(string rowDirectory, SnapshotDirectory directory, SnapshotMetadata newest)
     {
         if (newest.Index != 0 && !File.Exists(Path.Combine(rowDirectory, RowStore.FileName)) && !File.Exists(directory.PathOf(newest.Index)))

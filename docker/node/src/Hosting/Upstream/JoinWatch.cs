@@ -4,14 +4,15 @@ using Elastickv.Node.StateMachine.Writers;
 
 namespace Elastickv.Node.Hosting.Upstream;
 
-/// <summary>
-/// A node that was started with upstream's join flags serves clients only once it is a member and has caught up.
-/// </summary>
+/// <summary>Keeps a joining node's client ports closed until it is a caught-up member, as upstream does.</summary>
 internal static class JoinWatch
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Opens the client ports at that moment, and later logs upstream's alarm about being a voter.</summary>
+    /// <summary>
+    /// Opens the client ports once the node has joined and caught up. Later logs upstream's alarm when it becomes a
+    /// voter.
+    /// </summary>
     public static async Task RunAsync(
         IConsensus consensus, Func<Task> openClientPorts, NodeLog log, TimeProvider time,
         CancellationToken cancellationToken)

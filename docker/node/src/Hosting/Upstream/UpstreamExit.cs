@@ -11,16 +11,14 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Hosting.Upstream;
 
-/// <summary>What the real elastickv writes to stderr when it refuses to start, halts or panics.</summary>
+/// <summary>Formats upstream's stderr output for a refused start, halt or panic.</summary>
 internal static class UpstreamExit
 {
     private const string RaftModule = "go.etcd.io/raft/v3";
     private const string Engine = "github.com/bootjp/elastickv/internal/raftengine/etcd";
     private const string EngineFile = "internal/raftengine/etcd/engine.go";
 
-    /// <summary>
-    /// The panic that the error is upstream, with its stack; null if it ends the process with exit code 1.
-    /// </summary>
+    /// <summary>Returns upstream's panic text for the error, or null if upstream would exit with code 1.</summary>
     public static string? Panic(Exception error)
     {
         if (error.InnerException is not RaftInvariantException { LostEntries: var (commit, last) })
@@ -41,7 +39,7 @@ internal static class UpstreamExit
             ($"created by {Engine}.Open in goroutine 1", $"{EngineFile}:710 +0x12f9"));
     }
 
-    /// <summary>The last lines of the log, without their times.</summary>
+    /// <summary>Returns upstream's final log lines for the error, without timestamps.</summary>
     public static IReadOnlyList<string> Lines(Exception error, NodeOptions options) => error switch
     {
         EngineStoppedException { InnerException: EncryptionException halt } when UpstreamErrorText.IsHalt(halt) =>
@@ -62,7 +60,7 @@ internal static class UpstreamExit
         _ => [error.Message],
     };
 
-    /// <summary>What the engine logs when it fails.</summary>
+    /// <summary>Formats upstream's engine shutdown log line.</summary>
     public static string ShutdownLine(string error, NodeOptions options) =>
         $"ERROR etcd raft engine shutting down due to error node_id={options.RaftId} "
         + $"raft_node_id={NodeIdentity.Of(options.RaftId).FullId} err={Quote(error)}";
@@ -110,7 +108,10 @@ internal static class UpstreamExit
     private static string Permissions(UnixFileMode mode) =>
         string.Concat("rwxrwxrwx".Select((letter, place) => ((int)mode & (0x100 >> place)) == 0 ? '-' : letter));
 
-    /// <summary>The web server names the address that it could not bind; the Redis listener does not.</summary>
+    /// <summary>
+    /// Returns the address that was already in use, or null for other errors. Defaults to the Redis address, whose bind
+    /// error names none.
+    /// </summary>
     private static string? TakenAddress(Exception error, NodeOptions options)
     {
         if (error.GetBaseException() is not SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse })

@@ -4,7 +4,7 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Reads the words of a command as what they stand for.</summary>
+/// <summary>Parses Redis command arguments.</summary>
 internal static class ArgumentReader
 {
     public static long Integer(this Arguments arguments, int index) =>
@@ -12,7 +12,7 @@ internal static class ArgumentReader
 
     public static double Float(this Arguments arguments, int index) => ParseFloat(arguments[index]);
 
-    /// <summary>The last word of a blocking pop: seconds, 0 for no limit.</summary>
+    /// <summary>Parses a blocking pop's last argument as a timeout in seconds; 0 means none.</summary>
     public static double Timeout(this Arguments arguments) =>
         Utf8Parser.TryParse(arguments[arguments.Count - 1], out double seconds, out int consumed)
         && consumed == arguments[arguments.Count - 1].Length && double.IsFinite(seconds) && seconds >= 0
@@ -22,7 +22,9 @@ internal static class ArgumentReader
     public static bool Is(this Arguments arguments, int index, ReadOnlySpan<byte> upperCaseWord) =>
         System.Text.Ascii.EqualsIgnoreCase(arguments[index], upperCaseWord);
 
-    /// <summary>A finite or infinite number; -0 is read as 0, since equal scores must have equal rows.</summary>
+    /// <summary>
+    /// Parses a float, allowing infinities. Normalizes -0 to 0, since equal scores must encode equally.
+    /// </summary>
     public static double ParseFloat(ReadOnlySpan<byte> text)
     {
         if (System.Text.Ascii.EqualsIgnoreCase(text, "inf"u8) || System.Text.Ascii.EqualsIgnoreCase(text, "+inf"u8))
@@ -34,7 +36,9 @@ internal static class ArgumentReader
         return value + 0.0;
     }
 
-    /// <summary>Passes a type on if it is the wanted one or none.</summary>
+    /// <summary>
+    /// Returns the key's type if it is the wanted one or the key is absent; otherwise throws WRONGTYPE.
+    /// </summary>
     public static RedisType OrWrongType(this RedisType actual, RedisType wanted) =>
         actual == wanted || actual == RedisType.None ? actual : throw CommandException.WrongType();
 }

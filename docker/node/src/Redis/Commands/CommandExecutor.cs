@@ -10,7 +10,6 @@ namespace Elastickv.Node.Redis.Commands;
 /// Executes replicated commands while their entry is applied. An error of a command is part of its reply; anything else, such as a row that fails
 /// its integrity check, is thrown, since the other replicas may not meet it. Used by one thread.
 /// </summary>
-/// <param name="limits">Bounds of replies.</param>
 /// <param name="inner">Commands of other front ends, or null.</param>
 public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = null) : ICommandExecutor, IDisposable
 {
@@ -33,7 +32,10 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
 
     public void Dispose() => _reply.Dispose();
 
-    /// <summary>Every command runs, even if the replies of those before it did not fit: what is written must not depend on a limit of replies.</summary>
+    /// <summary>
+    /// Runs one command of a request. Returns false if its reply overflowed, without throwing, since writes must not
+    /// depend on the reply limit.
+    /// </summary>
     private bool TryRun(WriteView view, Arguments arguments)
     {
         int start = _reply.Length;
@@ -58,9 +60,9 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
         }
     }
 
-    /// <summary>Carries out one command.</summary>
-    /// <exception cref="CommandException">It cannot be carried out.</exception>
-    /// <exception cref="ReplyTooLargeException">It was, but its reply does not fit.</exception>
+    /// <summary>Looks up and executes a Redis command.</summary>
+    /// <exception cref="CommandException">The command was rejected.</exception>
+    /// <exception cref="ReplyTooLargeException">The command ran, but its reply is too large.</exception>
     internal static void Run(WriteView view, Arguments arguments, RespWriter reply)
     {
         CommandSpec? spec = arguments.Count == 0 ? null : CommandTable.Find(arguments[0]);

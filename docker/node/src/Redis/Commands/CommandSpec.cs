@@ -2,11 +2,11 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>A keyed command. Its first argument is a key.</summary>
+/// <summary>The name, arity and handler of a command that accesses the store.</summary>
 public sealed class CommandSpec
 {
     /// <param name="name">In lower case.</param>
-    /// <param name="arity">Number of words with the name; negative: at least so many.</param>
+    /// <param name="arity">The argument count including the name; negative for a minimum.</param>
     public CommandSpec(string name, int arity, ReadHandler read)
     {
         (Name, Arity, Read) = (name, arity, read);
@@ -22,21 +22,21 @@ public sealed class CommandSpec
 
     public int Arity { get; }
 
-    /// <summary>Set on a command that changes nothing. It sees one state of the store, however many rows it reads.</summary>
+    /// <summary>The handler of a read-only command, which sees one consistent snapshot; null for writes.</summary>
     public ReadHandler? Read { get; }
 
-    /// <summary>Answers the usual case of <see cref="Read"/> from a single row, so that no snapshot is needed, or declines.</summary>
+    /// <summary>An optional fast path for <see cref="Read"/> that reads one row without a snapshot.</summary>
     public PointRead? PointRead { get; init; }
 
-    /// <summary>Set on a command that goes through the log.</summary>
+    /// <summary>The handler of a replicated command; null for reads.</summary>
     public WriteHandler? Write { get; }
 
     /// <summary>Whether all arguments are keys, not only the first.</summary>
     public bool HasManyKeys => Name is "del" or "exists";
 
     /// <summary>
-    /// Whether it answers with a null array only once the time is over that its last argument says, in seconds; 0 for never. The connection waits, and looks again and again: in the log, in a
-    /// transaction and in a script it is one look.
+    /// Whether this is a blocking pop, which the connection polls until its timeout. In the log, a transaction or a
+    /// script, it is tried once.
     /// </summary>
     public bool Waits => Name is "blpop" or "bzpopmin";
 
@@ -44,12 +44,10 @@ public sealed class CommandSpec
 
     internal bool ListsKeys => Name is "scan" or "keys" or "dbsize";
 
-    /// <summary>For a command of another front end: names what it may change, so that writes can conflict.</summary>
+    /// <summary>Lists the keys that a non-Redis command may write, for conflict detection.</summary>
     internal Func<Arguments, IEnumerable<string>>? WrittenKeys { get; init; }
 
-    /// <summary>
-    /// For a command of another front end: how often it is tried if it conflicts; null for as often as Redis commands.
-    /// </summary>
+    /// <summary>The attempts that a non-Redis command gets on conflict; null for the Redis default.</summary>
     internal int? ConflictAttempts { get; init; }
 
     public bool Accepts(int words) => Arity >= 0 ? words == Arity : words >= -Arity;

@@ -21,7 +21,7 @@ public static class CommandTable
 
     public static IEnumerable<CommandSpec> All => Specs.Values.OrderBy(spec => spec.Name, StringComparer.Ordinal);
 
-    /// <summary>The command of a name in any case, or null.</summary>
+    /// <summary>Finds a command by case-insensitive name, or returns null.</summary>
     public static CommandSpec? Find(ReadOnlySpan<byte> name)
     {
         if (name.Length > LongestName)
@@ -32,7 +32,7 @@ public static class CommandTable
         return ByName.TryGetValue(lower[..name.Length], out CommandSpec? spec) ? spec : null;
     }
 
-    /// <summary>The reply to a command nobody knows. A name is shown only as far as it can be part of an error line.</summary>
+    /// <summary>Formats the error for an unknown command, with its name truncated and sanitized.</summary>
     public static string Unsupported(ReadOnlySpan<byte> name)
     {
         string shown = Encoding.ASCII.GetString(name[..Math.Min(name.Length, LongestName)]);

@@ -1,12 +1,12 @@
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Ends of values, in unix milliseconds.</summary>
+/// <summary>Computes expiry times in Unix milliseconds.</summary>
 internal static class Expiry
 {
     public const long Millisecond = 1;
     public const long Second = 1000;
 
-    /// <summary>The end a positive time from now.</summary>
+    /// <summary>Converts a positive TTL to an absolute expiry time.</summary>
     public static long After(long nowMs, long amount, long unit, string command)
     {
         if (amount <= 0 || amount > (long.MaxValue - nowMs) / unit)

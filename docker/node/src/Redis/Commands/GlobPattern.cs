@@ -1,6 +1,8 @@
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Patterns as KEYS and SCAN take them: <c>*</c>, <c>?</c>, <c>[a-c]</c>, <c>[^a]</c>, and <c>\</c> before what stands for itself.</summary>
+/// <summary>
+/// Matches the glob patterns of KEYS and SCAN: <c>*</c>, <c>?</c>, <c>[a-c]</c>, <c>[^a]</c> and <c>\</c> escapes.
+/// </summary>
 internal static class GlobPattern
 {
     public static bool Matches(ReadOnlySpan<byte> pattern, ReadOnlySpan<byte> text)
@@ -17,7 +19,7 @@ internal static class GlobPattern
         return text.IsEmpty;
     }
 
-    /// <summary>What every match begins with.</summary>
+    /// <summary>Returns the part of the pattern before its first special character.</summary>
     public static byte[] LiteralPrefix(byte[] pattern) =>
         pattern.AsSpan().IndexOfAny(@"*?[\"u8) is >= 0 and var special ? pattern[..special] : pattern;
 
@@ -34,7 +36,7 @@ internal static class GlobPattern
         return false;
     }
 
-    /// <summary>Takes the pattern's first item away.</summary>
+    /// <summary>Matches one byte against the pattern's first element, and consumes that element.</summary>
     private static bool MatchesOne(ref ReadOnlySpan<byte> pattern, byte letter)
     {
         int close = pattern[0] == '[' ? pattern.IndexOf((byte)']') : -1;

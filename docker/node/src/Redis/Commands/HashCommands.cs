@@ -4,7 +4,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on hashes.</summary>
 internal static class HashCommands
 {
     public static CommandSpec[] All { get; } =

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Positions in a sequence as Redis counts them: from 0, or from the end with -1 as the last.</summary>
+/// <summary>Resolves Redis indexes, where negative values count from the end.</summary>
 internal static class IndexRange
 {
     /// <summary>First position and number of elements from <paramref name="from"/> to <paramref name="to"/>, both included.</summary>

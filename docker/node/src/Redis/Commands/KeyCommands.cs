@@ -89,7 +89,7 @@ internal static class KeyCommands
             return;
         }
 
-        // An end that has come already removes the value.
+        // A non-positive TTL deletes the key.
         if (amount <= 0)
             Keyspace.Remove(view, key);
         else

@@ -4,5 +4,5 @@ using Elastickv.Node.Redis.Protocol;
 namespace Elastickv.Node.Redis.Commands;
 
 /// <summary>Tries to answer a command from a single row.</summary>
-/// <returns>Whether it did; if not, nothing was written.</returns>
+/// <returns>False if the command needs a full read; no reply was written then.</returns>
 public delegate bool PointRead(ReadView view, Arguments arguments, RespWriter reply);

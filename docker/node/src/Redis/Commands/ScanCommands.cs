@@ -5,7 +5,7 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on all keys. Each sees one state of the store.</summary>
+/// <summary>Implements KEYS, SCAN and DBSIZE, each on one consistent snapshot.</summary>
 internal static class ScanCommands
 {
     private const int UsualCount = 10;
@@ -21,8 +21,8 @@ internal static class ScanCommands
     private static void DbSize(ReadView view, Arguments arguments, RespWriter reply) => reply.Integer(AllKeys.Of(view).Count());
 
     /// <summary>
-    /// Keys come in the order of a hash, and the cursor is the hash from which to go on. So nothing is kept between two calls, and a key that is there all the time is found, whatever comes and
-    /// goes around it.
+    /// Implements SCAN in hash order, with the next hash as a stateless cursor. A key present throughout the scan is
+    /// always returned.
     /// </summary>
     private static void Scan(ReadView view, Arguments arguments, RespWriter reply)
     {
@@ -58,7 +58,7 @@ internal static class ScanCommands
     private static IEnumerable<byte[]> Candidates(ReadView view, byte[] pattern) =>
         AllKeys.StartingWith(view, GlobPattern.LiteralPrefix(pattern));
 
-    /// <summary>FNV-1a, never 0: that is where a scan begins and ends.</summary>
+    /// <summary>Computes a key's FNV-1a hash, avoiding 0, which is the start and end cursor.</summary>
     private static ulong HashOf(byte[] key) => Math.Max(1, key.Aggregate(0xCBF29CE484222325, (hash, letter) => unchecked((hash ^ letter) * 0x100000001B3)));
 
     private static void Reply(List<byte[]> keys, RespWriter reply)

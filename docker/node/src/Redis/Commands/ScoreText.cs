@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Scores as Redis prints them: integers plainly, others with as many digits as tell them apart.</summary>
+/// <summary>Formats scores as Redis does: plain integers, or the shortest round-trip form.</summary>
 internal static class ScoreText
 {
     private const double PlainIntegers = 1e17;

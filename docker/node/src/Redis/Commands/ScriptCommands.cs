@@ -5,12 +5,12 @@ using Elastickv.Node.Redis.Scripts;
 namespace Elastickv.Node.Redis.Commands;
 
 /// <summary>
-/// EVAL: a script is one entry of the log, and every replica runs it while the entry is applied. It takes effect as a whole or, if it ends in an error, not at all. The leader makes an
-/// EVAL of each EVALSHA (see <see cref="ScriptCache"/>).
+/// Implements EVAL. Every replica runs the script at apply time, and discards its writes if it fails. The leader
+/// converts EVALSHA to EVAL (see <see cref="ScriptCache"/>).
 /// </summary>
 internal static class ScriptCommands
 {
-    /// <summary>Words before the keys: the command, the script, and the number of keys.</summary>
+    /// <summary>The index of the first key, after the command, script and key count.</summary>
     private const int FirstKey = 3;
 
     public static CommandSpec[] All { get; } = [new("eval", -FirstKey, Eval), new("evalsha", -FirstKey, NoScript)];

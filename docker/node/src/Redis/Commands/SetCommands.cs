@@ -3,7 +3,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on sets.</summary>
 internal static class SetCommands
 {
     public static CommandSpec[] All { get; } =

@@ -2,10 +2,10 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>What may follow <c>SET key value</c>: EX or PX, NX or XX, GET (spec §13.1); anything else is a syntax error.</summary>
+/// <summary>The supported options of SET: EX or PX, NX or XX, and GET (spec §13.1).</summary>
 internal readonly record struct SetOptions
 {
-    /// <summary>Unix milliseconds; 0 is never.</summary>
+    /// <summary>The expiry in Unix milliseconds; 0 for none.</summary>
     public long ExpiresAt { get; init; }
 
     public bool OnlyIfAbsent { get; init; }

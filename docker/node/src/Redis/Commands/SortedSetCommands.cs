@@ -3,7 +3,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on sorted sets.</summary>
 internal static class SortedSetCommands
 {
     public static CommandSpec[] All { get; } =

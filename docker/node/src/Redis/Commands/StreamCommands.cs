@@ -4,7 +4,7 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on streams. XREAD answers at once here; the connection does the waiting.</summary>
+/// <summary>Implements the stream commands. XREAD never blocks here; the connection handles BLOCK.</summary>
 internal static class StreamCommands
 {
     public static CommandSpec[] All { get; } =
@@ -32,7 +32,7 @@ internal static class StreamCommands
         reply.Bulk(Encoding.ASCII.GetBytes(id.ToString()));
     }
 
-    /// <summary>Ids rise, also where the clock does not.</summary>
+    /// <summary>Generates or validates an XADD id, which must increase even if the clock does not.</summary>
     private static StreamId NewId(ReadOnlySpan<byte> text, StreamId last, long nowMs)
     {
         if (text.SequenceEqual("*"u8))
@@ -94,7 +94,7 @@ internal static class StreamCommands
         reply.Integer(Keyspace.Open(view, arguments[1]).OrWrongType(RedisType.Stream) == RedisType.Stream ? Streams.Trim(view, arguments[1], most) : 0);
     }
 
-    /// <summary>Reads <c>MAXLEN [=|~] N</c>; what may be about right is exact here.</summary>
+    /// <summary>Parses <c>MAXLEN [=|~] N</c>. Approximate trimming is treated as exact.</summary>
     private static long Threshold(Arguments arguments, ref int place)
     {
         place++;

@@ -4,7 +4,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Commands;
 
-/// <summary>Commands on strings.</summary>
 internal static class StringCommands
 {
     public static CommandSpec[] All { get; } =

@@ -8,7 +8,9 @@ internal static class WrittenKeys
 {
     private const int FirstKeyOfScript = 3;
 
-    /// <summary>The keys, one character for each byte; none for a read or an unknown command.</summary>
+    /// <summary>
+    /// Returns the keys that a command may write, as Latin-1 strings; none for reads or unknown commands.
+    /// </summary>
     public static IEnumerable<string> Of(Arguments command, InnerCommands inner)
     {
         if (inner.Find(command[0]) is { } request)

@@ -3,7 +3,7 @@ using Elastickv.Node.Redis.Protocol;
 namespace Elastickv.Node.Redis.Commands;
 
 /// <summary>The conditions of ZADD: NX, XX, GT and LT. The real node has neither CH nor INCR.</summary>
-/// <param name="FirstScore">The index of the first word after them.</param>
+/// <param name="FirstScore">The index of the first score argument.</param>
 internal readonly record struct ZAddOptions(int FirstScore)
 {
     private bool OnlyNew { get; init; }

@@ -4,7 +4,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Configuration;
 
-/// <summary>The places in the Redis front end where another part can be put in. The defaults are correct.</summary>
+/// <summary>Hooks in the Redis front end that planted defects can replace.</summary>
 internal sealed record ClientSeams
 {
     /// <summary>Runs before SCAN, KEYS or DBSIZE is served, with the command and whether this node leads.</summary>
@@ -23,6 +23,6 @@ internal sealed record ClientSeams
     /// <summary>The rows from which the leader answers a read, given its command and a snapshot.</summary>
     public Func<Arguments, IStoreReader, IStoreReader> RowsOfRead { get; init; } = (_, snapshot) => snapshot;
 
-    /// <summary>The text that a Redis client gets for an error of the cluster.</summary>
+    /// <summary>Maps a cluster error to the text sent to Redis clients.</summary>
     public Func<string, string> ErrorText { get; init; } = error => error;
 }

@@ -5,7 +5,6 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Configuration;
 
-/// <summary>How the Redis front end of a node is set up.</summary>
 public sealed record RedisServerOptions
 {
     /// <summary><c>--redisAddress</c>, <c>host:port</c>.</summary>
@@ -22,10 +21,12 @@ public sealed record RedisServerOptions
     /// <summary>How long one command may take in all (spec §12.2).</summary>
     public TimeSpan CommandLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a command that certainly has not been sent or proposed looks for a leader (spec §12.2).</summary>
+    /// <summary>
+    /// How long to wait for a leader while a command has definitely not been sent or proposed (spec §12.2).
+    /// </summary>
     public TimeSpan LeaderSearch { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Pause between two looks for a leader (spec §12.2).</summary>
+    /// <summary>The polling interval while waiting for a leader (spec §12.2).</summary>
     public TimeSpan LeaderPoll { get; init; } = TimeSpan.FromMilliseconds(25);
 
     /// <summary>How long a leader may take to answer a forwarded command (spec §12.2).</summary>
@@ -34,20 +35,21 @@ public sealed record RedisServerOptions
     /// <summary>How long opening a connection to a leader may take, the first answer on it included.</summary>
     public TimeSpan DialLimit { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a fence may take before the read fails.</summary>
+    /// <summary>Timeout of a read's ReadIndex fence.</summary>
     public TimeSpan FenceLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Connections to one leader.</summary>
+    /// <summary>The maximum number of forwarding connections per leader.</summary>
     public int ConnectionsPerPeer { get; init; } = 256;
 
     /// <summary>
-    /// Whose replies and errors the node gives. The upstream profile also replaces timeouts and limits.
+    /// Selects the reference node's or upstream's replies and errors. The upstream profile also overrides timeouts and
+    /// limits.
     /// </summary>
     public NodeProfile Profile { get; init; }
 
     internal ClientSeams Seams { get; init; } = new();
 
-    /// <summary>Carries out every request if there are several groups; otherwise null.</summary>
+    /// <summary>The coordinator that executes all requests on a multi-group node; otherwise null.</summary>
     internal IShardCoordinator? Shards { get; init; }
 
     /// <summary>The value of an environment variable, or null.</summary>
@@ -65,10 +67,10 @@ public sealed record RedisServerOptions
     /// <summary>Writes to one key that begin within this time conflict; zero if writes never conflict.</summary>
     internal TimeSpan ConflictWindow { get; init; }
 
-    /// <summary>Words the reason of a NOTLEADER error.</summary>
+    /// <summary>Formats the reason in a NOTLEADER error.</summary>
     internal Func<string, string> NotLeaderReason { get; init; } = reason => reason;
 
-    /// <summary>Null on a correct node.</summary>
+    /// <summary>A planted defect's write interceptor; null on a correct node.</summary>
     internal WriteInterceptor? Interceptor { get; init; }
 
     /// <summary>How many heavy commands may run at once; 0 for no limit.</summary>

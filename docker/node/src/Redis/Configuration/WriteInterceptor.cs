@@ -1,4 +1,4 @@
 namespace Elastickv.Node.Redis.Configuration;
 
-/// <summary>Sees a client's write at the leader. Returns its reply in RESP2, or null to have it run as usual.</summary>
+/// <summary>Intercepts a client's write at the leader. Returns a RESP2 reply, or null to execute it normally.</summary>
 internal delegate Task<byte[]?> WriteInterceptor(Replicated.Request request, CancellationToken cancellationToken);

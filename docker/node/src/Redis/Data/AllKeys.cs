@@ -5,10 +5,10 @@ namespace Elastickv.Node.Redis.Data;
 /// <summary>Finds the user keys that have a live value, whatever its type.</summary>
 public static class AllKeys
 {
-    /// <summary>Every key once, in no order.</summary>
+    /// <summary>Enumerates all live keys, in no particular order.</summary>
     public static IEnumerable<byte[]> Of(ReadView view) => StartingWith(view, []);
 
-    /// <summary>Every key with a prefix once, in no order. Other strings are not read, and so not decrypted.</summary>
+    /// <summary>Enumerates live keys with a prefix, unordered, without decrypting other strings.</summary>
     internal static IEnumerable<byte[]> StartingWith(ReadView view, byte[] prefix)
     {
         byte[] stringRows = KeyLayout.String(default, default).ToArray();
@@ -16,7 +16,7 @@ public static class AllKeys
             .Where(row => !StringBody.Parse(row.Value).IsExpired(view.NowMs))
             .Select(row => row.Key[stringRows.Length..]);
 
-        // Rows that upstream's writers leave beside a meta row look like those of other keys: whether there is a value decides.
+        // Upstream's delta rows can look like other keys' meta rows, so check that a value exists.
         IEnumerable<byte[]> collections =
         [
             .. Rows(view, KeyLayout.ListMeta(default, default), prefix),
@@ -35,7 +35,7 @@ public static class AllKeys
         return view.Scan([.. begin, .. keyPrefix]).Select(row => row.Key[begin.Length..]);
     }
 
-    /// <summary>Keys that stand behind their length.</summary>
+    /// <summary>Enumerates the user keys of meta rows that store them length-prefixed.</summary>
     private static IEnumerable<byte[]> Sized(ReadView view, byte[] emptyKey) => Rows(view, emptyKey.AsSpan(..^sizeof(int)), [])
         .Where(rest => rest.Length >= sizeof(int) && BinaryPrimitives.ReadInt32BigEndian(rest) == rest.Length - sizeof(int))
         .Select(rest => rest[sizeof(int)..]);

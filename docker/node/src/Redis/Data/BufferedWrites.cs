@@ -2,8 +2,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Writes that are kept until it is certain that all of them are to be done. Reads see them.</summary>
-/// <param name="store">Takes them in the end.</param>
+/// <summary>A transaction that buffers writes until <c>Flush</c>. Reads see the buffered writes.</summary>
 public sealed class BufferedWrites(IStoreTransaction store) : IStoreTransaction
 {
     private static readonly Comparer<byte[]> ByBytes = Comparer<byte[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
@@ -37,7 +36,7 @@ public sealed class BufferedWrites(IStoreTransaction store) : IStoreTransaction
 
     public void Delete(ReadOnlySpan<byte> userKey) => _writes[userKey.ToArray()] = (null, 0);
 
-    /// <summary>Does all of them.</summary>
+    /// <summary>Applies the buffered writes to the underlying transaction.</summary>
     public void Flush()
     {
         foreach ((byte[] key, (byte[]? value, ulong expireAt)) in _writes)

@@ -16,7 +16,7 @@ internal static class CollectionLength
         return length >= 0 ? length : throw new CorruptValueException("collection of negative length");
     }
 
-    /// <summary>Records a count and folds the deltas into it; at 0 the row goes.</summary>
+    /// <summary>Stores a collection's length and deletes its delta rows. Length 0 deletes the length row too.</summary>
     public static void Write(WriteView view, byte[] metaKey, byte[] deltaPrefix, long length)
     {
         foreach ((byte[] delta, _) in Deltas(view.Read, deltaPrefix))

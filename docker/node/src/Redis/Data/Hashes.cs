@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis hashes: one field a row, and a count.</summary>
+/// <summary>Stores Redis hashes as one row per field, plus a count.</summary>
 public static class Hashes
 {
     public static long Length(ReadView view, ReadOnlySpan<byte> key) =>
@@ -15,7 +15,7 @@ public static class Hashes
         return view.Scan(prefix).Select(row => KeyValuePair.Create(row.Key[prefix.Length..], row.Value)).ToList();
     }
 
-    /// <returns>Whether the field is new. The count is the caller's to write.</returns>
+    /// <returns>Whether the field is new. The caller must update the count.</returns>
     public static bool Put(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> field, ReadOnlySpan<byte> value)
     {
         byte[] row = KeyLayout.HashField(key, field);
@@ -24,7 +24,7 @@ public static class Hashes
         return isNew;
     }
 
-    /// <returns>Whether the field was there. The count is the caller's to write.</returns>
+    /// <returns>Whether the field existed. The caller must update the count.</returns>
     public static bool Delete(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> field)
     {
         byte[] row = KeyLayout.HashField(key, field);
@@ -41,7 +41,7 @@ public static class Hashes
             Keyspace.WriteTtl(view, key, 0, hadTtl: true);
     }
 
-    /// <summary>Removes the hash itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the hash's field, count and TTL rows.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         foreach ((byte[] field, _) in Fields(view.Read, key))

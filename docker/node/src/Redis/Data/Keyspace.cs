@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>What every Redis key has, whatever its type: a type, an expiry, and an end.</summary>
+/// <summary>Type lookup, expiry and deletion for Redis keys of any type.</summary>
 public static class Keyspace
 {
     /// <summary>Type of the live value, or <see cref="RedisType.None"/>.</summary>
@@ -12,10 +12,12 @@ public static class Keyspace
         return IsOver(expiresAt, view.NowMs) ? RedisType.None : stored;
     }
 
-    /// <summary>Type of the live value after what is left of an expired one has been removed.</summary>
+    /// <summary>Deletes the key if it has expired, then returns its type.</summary>
     public static RedisType Open(WriteView view, ReadOnlySpan<byte> key) => Open(view, key, out _);
 
-    /// <summary>The same, and whether the live value expires. Asking for that later would decrypt it again.</summary>
+    /// <summary>
+    /// Deletes the key if expired, then returns its type and whether it has a TTL, with a single decryption.
+    /// </summary>
     internal static RedisType Open(WriteView view, ReadOnlySpan<byte> key, out bool hasTtl)
     {
         RedisType stored = StoredType(view.Read, key, out long expiresAt);
@@ -28,7 +30,7 @@ public static class Keyspace
     }
 
     /// <summary>Removes a live or expired value of any type.</summary>
-    /// <returns>Whether a live one was there.</returns>
+    /// <returns>Whether an unexpired value existed.</returns>
     public static bool Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         RedisType stored = StoredType(view.Read, key, out long expiresAt);
@@ -36,14 +38,14 @@ public static class Keyspace
         return stored != RedisType.None && !IsOver(expiresAt, view.NowMs);
     }
 
-    /// <summary>When the value ends, in unix milliseconds; 0 is never. For a key that has a value.</summary>
+    /// <summary>Returns an existing key's expiry in Unix milliseconds; 0 for none.</summary>
     public static long ExpiresAt(ReadView view, ReadOnlySpan<byte> key)
     {
         StoredType(view, key, out long expiresAt);
         return expiresAt;
     }
 
-    /// <summary>Gives a live value a new end; 0 is never.</summary>
+    /// <summary>Sets a live key's expiry in Unix milliseconds; 0 removes it.</summary>
     public static void SetExpiry(WriteView view, ReadOnlySpan<byte> key, RedisType type, long expiresAt)
     {
         if (type == RedisType.String)

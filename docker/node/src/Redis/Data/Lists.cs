@@ -2,13 +2,13 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis lists: one item a row, numbered from head to tail.</summary>
+/// <summary>Stores Redis lists as one row per item, numbered from head to tail.</summary>
 public static class Lists
 {
     private const int DeltaSuffixBytes = 12;
     private const int DeltaBytes = 16;
 
-    /// <summary>Where the items are; of length 0 if there is no list.</summary>
+    /// <summary>Reads a list's head and length, including deltas. The length is 0 if there is no list.</summary>
     public static ListMeta Meta(ReadView view, ReadOnlySpan<byte> key)
     {
         byte[]? row = view.Get(KeyLayout.ListMeta(key, stackalloc byte[KeyLayout.StackBytes]));
@@ -32,7 +32,7 @@ public static class Lists
     public static void DeleteItem(WriteView view, ReadOnlySpan<byte> key, long sequence) =>
         view.Delete(KeyLayout.ListItem(key, sequence, stackalloc byte[KeyLayout.StackBytes]));
 
-    /// <summary>Records where the items are, and folds upstream's deltas into it. A list that became empty ceases to exist.</summary>
+    /// <summary>Stores a list's head and length, replacing upstream's deltas. An empty list is deleted.</summary>
     public static void PutMeta(WriteView view, ReadOnlySpan<byte> key, ListMeta meta)
     {
         foreach ((byte[] delta, _) in Deltas(view.Read, key))
@@ -44,7 +44,7 @@ public static class Lists
             RemoveEmpty(view, key, row);
     }
 
-    /// <summary>Removes the list itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the list's item, meta and TTL rows.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         ListMeta meta = Meta(view.Read, key);

@@ -2,14 +2,13 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>The store as a command sees it at one time.</summary>
-/// <param name="Store">Rows by internal key.</param>
-/// <param name="Now">Time against which expiry is judged, in HLC units (milliseconds &lt;&lt; 16).</param>
+/// <summary>A command's read access to the store, with a fixed time for expiry.</summary>
+/// <param name="Now">The time for expiry checks, in HLC units (milliseconds × 2^16).</param>
 public readonly record struct ReadView(IStoreReader Store, ulong Now)
 {
     private const int LogicalBits = 16;
 
-    /// <summary>Unix milliseconds.</summary>
+    /// <summary>The view's time in Unix milliseconds.</summary>
     public long NowMs => (long)(Now >> LogicalBits);
 
     public static ReadView At(IStoreReader store, DateTimeOffset time) =>

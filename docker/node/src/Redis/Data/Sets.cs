@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis sets: one member a row, and a count.</summary>
+/// <summary>Stores Redis sets as one row per member, plus a count.</summary>
 public static class Sets
 {
     public static long Length(ReadView view, ReadOnlySpan<byte> key) =>
@@ -16,7 +16,7 @@ public static class Sets
         return view.Scan(prefix).Select(row => row.Key[prefix.Length..]).ToList();
     }
 
-    /// <returns>Whether the member is new. The count is the caller's to write.</returns>
+    /// <returns>Whether the member is new. The caller must update the count.</returns>
     public static bool Add(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> member)
     {
         byte[] row = KeyLayout.SetMember(key, member);
@@ -26,7 +26,7 @@ public static class Sets
         return true;
     }
 
-    /// <returns>Whether the member was there. The count is the caller's to write.</returns>
+    /// <returns>Whether the member existed. The caller must update the count.</returns>
     public static bool Delete(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> member)
     {
         byte[] row = KeyLayout.SetMember(key, member);
@@ -43,7 +43,7 @@ public static class Sets
             Keyspace.WriteTtl(view, key, 0, hadTtl: true);
     }
 
-    /// <summary>Removes the set itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the set's member, count and TTL rows.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         foreach (byte[] member in Members(view.Read, key))

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis sorted sets: the score by member, the members by score, and a count.</summary>
+/// <summary>Stores Redis sorted sets as member rows, a score index and a count.</summary>
 public static class SortedSets
 {
     private const int ScoreBytes = 8;
@@ -26,7 +26,7 @@ public static class SortedSets
         return view.Scan(prefix).Select(row => Parse(row.Key.AsSpan(prefix.Length))).ToList();
     }
 
-    /// <summary>Writes a member's score. The count is the caller's to write.</summary>
+    /// <summary>Writes a member's score. The caller must update the count.</summary>
     public static void Put(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> member, double score, double? oldScore)
     {
         if (oldScore is { } old)
@@ -37,7 +37,7 @@ public static class SortedSets
         view.Put(KeyLayout.SortedSetScore(key, Compose(score, member)), default);
     }
 
-    /// <summary>Removes one member. The count is the caller's to write.</summary>
+    /// <summary>Removes one member. The caller must update the count.</summary>
     public static void Delete(WriteView view, ReadOnlySpan<byte> key, ReadOnlySpan<byte> member, double score)
     {
         view.Delete(KeyLayout.SortedSetMember(key, member));
@@ -51,7 +51,7 @@ public static class SortedSets
             Keyspace.WriteTtl(view, key, 0, hadTtl: true);
     }
 
-    /// <summary>Removes the sorted set itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the sorted set's member, index, count and TTL rows.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         foreach (ScoredMember member in Members(view.Read, key))

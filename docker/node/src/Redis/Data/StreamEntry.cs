@@ -2,9 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>An entry of a stream.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Words">Fields and values in turn.</param>
+/// <param name="Words">Alternating field names and values.</param>
 public sealed record StreamEntry(StreamId Id, IReadOnlyList<byte[]> Words)
 {
     public static StreamEntry Parse(StreamId id, ReadOnlySpan<byte> stored)

@@ -6,7 +6,7 @@ namespace Elastickv.Node.Redis.Data;
 
 /// <summary>The id of an entry of a stream, <c>MS-NUMBER</c>.</summary>
 /// <param name="Ms">Unix milliseconds.</param>
-/// <param name="Number">Tells entries of one millisecond apart.</param>
+/// <param name="Number">The sequence number within the millisecond.</param>
 public readonly record struct StreamId(long Ms, long Number) : IComparable<StreamId>
 {
     public const int Bytes = 16;
@@ -20,8 +20,7 @@ public readonly record struct StreamId(long Ms, long Number) : IComparable<Strea
     public StreamId Previous => Number == 0 ? new StreamId(Ms - 1, long.MaxValue) : this with { Number = Number - 1 };
 
     /// <param name="text">The id; its number may be left out.</param>
-    /// <param name="number">What its number is then.</param>
-    /// <param name="id">The id.</param>
+    /// <param name="number">The sequence number to use if omitted.</param>
     public static bool TryParse(ReadOnlySpan<byte> text, long number, out StreamId id)
     {
         int dash = text.IndexOf((byte)'-');

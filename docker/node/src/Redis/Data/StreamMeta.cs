@@ -2,9 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>What is known of a stream besides its entries.</summary>
-/// <param name="Last">The greatest id that it ever had.</param>
-/// <param name="Length">How many entries it has.</param>
+/// <summary>A stream's highest id ever assigned, and its current entry count.</summary>
 public readonly record struct StreamMeta(StreamId Last, long Length)
 {
     private const int Bytes = StreamId.Bytes + sizeof(long);

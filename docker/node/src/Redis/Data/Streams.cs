@@ -1,9 +1,12 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis streams: one entry a row, in the order of the ids. A stream from which everything was trimmed is still there, since ids must go on rising.</summary>
+/// <summary>
+/// Stores Redis streams as one row per entry, in id order. An emptied stream keeps its metadata, since ids must keep
+/// increasing.
+/// </summary>
 public static class Streams
 {
-    /// <summary>Null if there is no stream.</summary>
+    /// <summary>Reads a stream's metadata; null if it does not exist.</summary>
     public static StreamMeta? Meta(ReadView view, ReadOnlySpan<byte> key) => view.Get(KeyLayout.StreamMeta(key)) is { } row ? StreamMeta.Parse(row) : null;
 
     /// <summary>All entries in the order of their ids.</summary>
@@ -20,7 +23,7 @@ public static class Streams
     }
 
     /// <summary>Removes the oldest entries.</summary>
-    /// <returns>How many there were too many.</returns>
+    /// <returns>The number of entries removed.</returns>
     public static long Trim(WriteView view, ReadOnlySpan<byte> key, long most)
     {
         if (Meta(view.Read, key) is not { } meta || meta.Length <= most)
@@ -32,7 +35,7 @@ public static class Streams
         return surplus;
     }
 
-    /// <summary>Removes the stream itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the stream's rows. The caller must delete its TTL row.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key)
     {
         Trim(view, key, 0);

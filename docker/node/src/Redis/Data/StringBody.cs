@@ -16,7 +16,7 @@ public readonly ref struct StringBody
 
     public ReadOnlySpan<byte> Value { get; }
 
-    /// <summary>Unix milliseconds; 0 is never.</summary>
+    /// <summary>The expiry in Unix milliseconds; 0 for none.</summary>
     public long ExpiresAt { get; }
 
     public bool IsExpired(long nowMs) => ExpiresAt != 0 && ExpiresAt <= nowMs;

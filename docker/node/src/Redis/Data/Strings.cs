@@ -1,9 +1,9 @@
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>Rows of Redis strings.</summary>
+/// <summary>Reads and writes the rows of Redis strings.</summary>
 public static class Strings
 {
-    /// <summary>The stored string, expired or not.</summary>
+    /// <summary>Reads a string, even if it has expired.</summary>
     public static bool TryRead(ReadView view, ReadOnlySpan<byte> key, out StringBody body)
     {
         byte[]? stored = view.Get(KeyLayout.String(key, stackalloc byte[KeyLayout.StackBytes]));
@@ -19,7 +19,7 @@ public static class Strings
         Keyspace.WriteTtl(view, key, expiresAt, hadTtl);
     }
 
-    /// <summary>Removes the string itself; its TTL row is the keyspace's.</summary>
+    /// <summary>Deletes the string's row. The caller must delete its TTL row.</summary>
     public static void Remove(WriteView view, ReadOnlySpan<byte> key) =>
         view.Delete(KeyLayout.String(key, stackalloc byte[KeyLayout.StackBytes]));
 

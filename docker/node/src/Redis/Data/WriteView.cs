@@ -2,7 +2,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Data;
 
-/// <summary>The store as a command sees and changes it while its entry is applied.</summary>
+/// <summary>A command's read and write access to the store during apply.</summary>
 /// <param name="Store">The entry's transaction.</param>
 /// <param name="Now">The request's timestamp, in HLC units (milliseconds &lt;&lt; 16).</param>
 public readonly record struct WriteView(IStoreTransaction Store, ulong Now)

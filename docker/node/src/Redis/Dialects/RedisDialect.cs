@@ -7,8 +7,8 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.Redis.Dialects;
 
 /// <summary>
-/// Everything in which the Redis front end depends on the node's profile. This class is the reference profile, which
-/// follows Redis; <see cref="UpstreamRedisDialect"/> overrides what the real elastickv does differently.
+/// The profile-specific behavior of the Redis front end. This base class follows Redis;
+/// <see cref="UpstreamRedisDialect"/> imitates the real elastickv.
 /// </summary>
 internal class RedisDialect
 {
@@ -24,7 +24,7 @@ internal class RedisDialect
     /// <summary>Applies the profile's timeouts and limits.</summary>
     public virtual RedisServerOptions Configure(RedisServerOptions options) => options;
 
-    /// <summary>The keyed command of a name, or null if clients cannot call it.</summary>
+    /// <summary>Finds a store command by name; null if clients cannot call it.</summary>
     public virtual CommandSpec? Find(ReadOnlySpan<byte> name) => CommandTable.Find(name);
 
     /// <summary>The error for an unknown command.</summary>
@@ -56,13 +56,11 @@ internal class RedisDialect
         _ => seconds.Value,
     };
 
-    /// <summary>What a follower's client gets for the leader's reply.</summary>
+    /// <summary>Transforms the leader's reply before a follower sends it to its client.</summary>
     public virtual ReadOnlyMemory<byte> Relay(RoutedRequest request, ReadOnlyMemory<byte> reply) => reply;
 
-    /// <summary>Answers a command about the connection or the node in the profile's own way.</summary>
-    /// <param name="command">The command.</param>
+    /// <summary>Handles a connection or server command that has a profile-specific reply.</summary>
     /// <param name="node">The node's role (<c>master</c> or <c>slave</c>) and the leader's Redis address.</param>
-    /// <param name="reply">Takes the reply.</param>
-    /// <returns>Whether it did; if not, nothing was written.</returns>
+    /// <returns>False if the command was not handled; no reply was written then.</returns>
     public virtual bool TryAnswer(Arguments command, (string Role, string Leader) node, RespWriter reply) => false;
 }

@@ -32,7 +32,7 @@ internal sealed class ScanPanic() : Defect("scan-panic", "U-01")
         },
     };
 
-    /// <summary>What the node prints when it serves the command; null if it survives.</summary>
+    /// <summary>Returns the Go panic text that the command causes, or null if it causes none.</summary>
     internal static string? FindPanic(Arguments command, bool isLeader)
     {
         if (command.Is(0, "SCAN"u8))

@@ -7,7 +7,6 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>Changes what <c>redis.pcall</c> does in the scripts that use it.</summary>
-/// <param name="executor">Executes commands.</param>
 /// <param name="before">Lua that defines <c>changed(name, key, ...)</c>, and may call the original <c>try</c>.</param>
 /// <param name="after">Lua that runs when the script has returned.</param>
 internal sealed class ScriptWrapping(ICommandExecutor executor, string before, string after = "") : ICommandExecutor

@@ -55,7 +55,7 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
         }
     }
 
-    /// <summary>Upstream's deletion of a key looks for rows of every type.</summary>
+    /// <summary>A transaction that deletes a key's hidden sorted set along with its string, as upstream does.</summary>
     private sealed class DeletingAllTypes(IStoreTransaction transaction) : TransactionDecorator(transaction)
     {
         public override void Delete(ReadOnlySpan<byte> userKey)

@@ -4,7 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Clients;
 
 /// <summary>
-/// The subscriber keeps a wrapper of its connection that is back in a pool. That is empty unless a command has taken it.
+/// Defect: closing a subscriber's connection panics. Upstream keeps a pooled connection wrapper, which is nil unless
+/// another command is using it.
 /// </summary>
 internal sealed class SubscriberPanic() : Defect("subscriber-panic", "U-02")
 {

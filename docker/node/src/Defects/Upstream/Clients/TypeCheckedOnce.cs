@@ -4,7 +4,7 @@ namespace Elastickv.Node.Defects.Upstream.Clients;
 
 internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
 {
-    /// <summary>The old value waits under another name while the second call runs.</summary>
+    /// <summary>Lua that lets a repeated wrong-type call succeed, by moving the old value to a scratch key.</summary>
     private const string Call = """
         local refused, replaced = {}, nil
         local families = { G = 'string', I = 'string', L = 'list', R = 'list', H = 'hash', S = 'set', Z = 'zset' }
@@ -24,7 +24,9 @@ internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
         end
         """;
 
-    /// <summary>The real node stores an addition to a list or sorted set behind the old value.</summary>
+    /// <summary>
+    /// Lua that restores the old value if a list or sorted set replaced it, since upstream's old value shadows those.
+    /// </summary>
     private const string Commit = """
         if replaced then
           local kind = redis.call('TYPE', replaced).ok
@@ -38,7 +40,7 @@ internal sealed class TypeCheckedOnce() : Defect("type-checked-once", "U-35")
 
     public override Detector FoundBy => new("redis-commands", "redis-model");
 
-    /// <summary>Whether an old value waits under this name. The real node has no such key.</summary>
+    /// <summary>Checks whether a key is this defect's scratch key, which upstream does not have.</summary>
     public static bool IsScratch(ReadOnlySpan<byte> key) => key.EndsWith("~"u8);
 
     public override NodeSeams Plant(NodeSeams seams) => seams with

@@ -3,7 +3,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Crashes;
 
 /// <summary>
-/// Upstream creates the log before it saves the first members, and founds no group if there is a log.
+/// Defect: a node with an empty WAL does not bootstrap. Upstream creates the WAL before saving the initial members.
 /// </summary>
 internal sealed class EmptyLogNotFounded() : Defect("U-88", "U-88")
 {

@@ -6,7 +6,7 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.Defects.Upstream.Crashes;
 
 /// <summary>
-/// The guard takes a missing store for an empty registry, before the start would move the store back.
+/// Defect: the startup guard treats a missing store as an empty registry, before recovery can rename the store back.
 /// </summary>
 internal sealed class GuardBeforeStoreRecovery() : Defect("U-85", "U-85")
 {

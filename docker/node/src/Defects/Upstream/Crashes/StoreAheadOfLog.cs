@@ -13,7 +13,7 @@ internal sealed class StoreAheadOfLog() : Defect("U-86", "U-86")
 {
     private const string Engine = "github.com/bootjp/elastickv/internal/raftengine/etcd";
 
-    /// <summary>The rows of the default group, if the guard runs at all.</summary>
+    /// <summary>The default group's store; null if the startup guard has not run.</summary>
     private RowStore? _guarded;
 
     public override string Summary =>

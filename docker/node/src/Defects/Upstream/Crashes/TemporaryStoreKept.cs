@@ -22,7 +22,10 @@ internal sealed class TemporaryStoreKept() : Defect("U-87", "U-87")
         Start = seams.Start with { RecoverStore = RecoverBackup },
     };
 
-    /// <summary>Open SQLite connections cannot follow a swap, so the old store returns, and is overwritten.</summary>
+    /// <summary>
+    /// Imitates upstream's two renames, but moves the old store back, since open SQLite connections cannot follow a
+    /// swap.
+    /// </summary>
     private static void SwapInTemporaryStore(FsmSnapshot snapshot, string store)
     {
         var temporary = $"{store}-pebble-native-{Random.Shared.Next()}";

@@ -4,7 +4,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// A bootstrap asks no member for its capability, and a node calls itself capable as soon as it has a sidecar path.
+/// Defect: bootstrap skips the capability check, and any node with a sidecar path reports itself capable.
 /// </summary>
 internal sealed class BootstrapUnchecked() : Defect("bootstrap-unchecked", "U-13")
 {

@@ -13,7 +13,10 @@ namespace Elastickv.Node.Defects.Upstream.Keys;
 /// </summary>
 internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-registering", "U-27")
 {
-    /// <summary>Upstream takes up to 1 s. This is longer, so that a busy machine cannot miss the moment.</summary>
+    /// <summary>
+    /// The registration delay after the cutover. Longer than upstream's 1 s, so that a busy machine cannot miss the
+    /// window.
+    /// </summary>
     private static readonly TimeSpan Poll = TimeSpan.FromSeconds(1.9);
 
     public override string Summary =>
@@ -45,9 +48,7 @@ internal sealed class EncryptsBeforeRegistering() : Defect("encrypts-before-regi
         };
     }
 
-    /// <summary>
-    /// Before a cutover, the registry still has the leader's old epoch, and an operator knows no other.
-    /// </summary>
+    /// <summary>Accepts the leader's old registered epoch before a cutover, since an operator knows no other.</summary>
     private sealed class Unregistered(WriterChecks inner, IConsensus group, IEncryptionState state)
         : WriterChecks(group, state)
     {

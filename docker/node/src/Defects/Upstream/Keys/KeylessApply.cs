@@ -11,8 +11,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// How upstream applies entries on a node that lacks keys: a part of the defects that leave a node without them, and
-/// not in the catalogue. It skips sealed entries, applies registrations, and halts at a rotation or cutover.
+/// Imitates an upstream node without keys: skips sealed entries, applies registrations, and halts at a rotation or
+/// cutover. Included by other defects, and not in the catalogue.
 /// </summary>
 internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
 {
@@ -52,7 +52,10 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
             }),
         };
 
-    /// <summary>Upstream's entries carry finished rows, so it applies them without opening an old value.</summary>
+    /// <summary>
+    /// Treats values without a loaded key as missing. Upstream's entries carry finished rows, so it never decrypts old
+    /// values during apply.
+    /// </summary>
     private sealed class Blind(ICommandExecutor executor) : ICommandExecutor
     {
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction) =>

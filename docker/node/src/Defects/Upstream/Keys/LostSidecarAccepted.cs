@@ -3,7 +3,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// No guard runs without a sidecar, but for the raft cutover in the newest snapshot's header.
+/// Defect: a missing sidecar skips all startup guards except the check of the newest snapshot's raft cutover.
 /// </summary>
 internal sealed class LostSidecarAccepted() : Defect("lost-sidecar-accepted", "U-12")
 {

@@ -8,8 +8,8 @@ using Elastickv.Proto;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// A newcomer begins with a snapshot, which holds no keys. The leader registers it at epoch 0 without asking it
-/// anything.
+/// Defect: a new member starts from a snapshot without keys. The leader registers it at epoch 0 with no capability
+/// check.
 /// </summary>
 internal sealed class NewcomerWithoutKeys() : Defect("newcomer-without-keys", "U-18")
 {

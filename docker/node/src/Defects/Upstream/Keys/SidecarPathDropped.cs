@@ -4,7 +4,7 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
 /// <summary>
-/// Only the file that --encryptionSidecarPath names tells a node that its disk is encrypted.
+/// Defect: without <c>--encryptionSidecarPath</c>, a node does not detect that its disk is encrypted.
 /// </summary>
 internal sealed class SidecarPathDropped() : Defect("sidecar-path-dropped", "U-15")
 {

@@ -3,9 +3,7 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Keys;
 
-/// <summary>
-/// Restoring a snapshot leaves the sidecar alone, whatever entries the snapshot stands for.
-/// </summary>
+/// <summary>Defect: installing a snapshot does not update the sidecar for the key changes that it covers.</summary>
 internal sealed class SnapshotSkipsKeys() : Defect("snapshot-skips-keys", "U-11")
 {
     public override string Summary =>

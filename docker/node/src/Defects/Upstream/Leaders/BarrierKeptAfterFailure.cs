@@ -27,7 +27,7 @@ internal sealed class BarrierKeptAfterFailure() : Defect("barrier-kept-after-fai
     private sealed class Shut(IConsensus group) : ConsensusDecorator(group)
     {
         /// <summary>
-        /// Upstream's transfers take about this long, and refuse proposals meanwhile; ours take a moment.
+        /// A delay that makes leadership transfers as slow as upstream's, which reject proposals meanwhile.
         /// </summary>
         private static readonly TimeSpan TransferTime = TimeSpan.FromMilliseconds(250);
 

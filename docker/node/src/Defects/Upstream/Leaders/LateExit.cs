@@ -9,8 +9,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// After a failure of its engine, upstream drops its unsent messages, closes its ports, and waits for the streams that
-/// its peers keep to it. Those to a former leader are idle, and last longest.
+/// Defect: the process exits late after an engine failure. Upstream drops unsent messages, closes its ports and waits
+/// for peer streams to end; a former leader's idle streams take longest.
 /// </summary>
 internal sealed class LateExit() : Plantable("U-50")
 {
@@ -49,7 +49,7 @@ internal sealed class LateExit() : Plantable("U-50")
     }
 
     /// <summary>
-    /// While an admin call commits, one follower's appends sometimes wait for the next batch, which a halt prevents.
+    /// Sometimes holds one follower's appends for a batch while an admin call commits, so that a halt loses them.
     /// </summary>
     private static LoopFilters DelayCommits()
     {
@@ -74,7 +74,7 @@ internal sealed class LateExit() : Plantable("U-50")
         };
     }
 
-    /// <summary>The process lives long enough to answer an admin call with the halt that it caused.</summary>
+    /// <summary>Fails an admin call with the text of the halt that it caused, before the process exits.</summary>
     private sealed class ReportingHalts(IConsensus group, Task<Exception> failure) : ConsensusDecorator(group)
     {
         private static readonly TimeSpan ReportTimeout = TimeSpan.FromMilliseconds(200);

@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// The lease counts from when the acknowledgements of a majority were received, not from when they were asked for.
-/// Old ones that waited in a socket during a pause or a partition renew it.
+/// Defect: the leader lease starts when acknowledgements arrive, not when the requests were sent. Old ones delayed by a
+/// pause or partition renew it.
 /// </summary>
 internal sealed class LeaseFromReceipt() : Defect("lease-from-receipt", "U-07")
 {

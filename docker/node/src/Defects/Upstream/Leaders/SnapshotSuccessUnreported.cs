@@ -4,8 +4,8 @@ using Elastickv.Node.Seams;
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
 /// <summary>
-/// Raft is told when a snapshot failed, but not when it was sent. The follower's answer makes up for that, unless it is
-/// lost or the log was compacted again meanwhile.
+/// Defect: successful snapshot transfers are not reported to Raft. The follower stalls if its response is lost or the
+/// log is compacted again meanwhile.
 /// </summary>
 internal sealed class SnapshotSuccessUnreported() : Defect("snapshot-success-unreported", "U-25")
 {

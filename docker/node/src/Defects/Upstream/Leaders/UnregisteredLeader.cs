@@ -6,7 +6,10 @@ using Elastickv.Node.StateMachine.Rollout;
 
 namespace Elastickv.Node.Defects.Upstream.Leaders;
 
-/// <summary>An election does not wake a node's registration. Until its next attempt, it refuses every write.</summary>
+/// <summary>
+/// Defect: winning an election does not trigger writer registration, so the leader rejects writes until its next
+/// attempt.
+/// </summary>
 internal sealed class UnregisteredLeader() : Plantable("U-52")
 {
     private const string CeilingExhausted =

@@ -9,15 +9,14 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// Upstream replays its log before it has loaded its routes, and some kinds of writes then fail for good. It syncs each
-/// entry, so a backlog takes a while, and only a kill during one leaves entries to replay. This node's store also falls
-/// behind when the power fails, so a marker file tells the two apart.
+/// Defect: a kill while applying a backlog loses some writes, because upstream replays its log before loading its
+/// routes. A marker file distinguishes that from a power loss, which also leaves this node entries to replay.
 /// </summary>
 internal sealed class BacklogLostInReplay() : Defect("backlog-lost-in-replay", "U-24")
 {
     private static readonly TimeSpan BacklogTime = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>What becomes of the batch that this thread's loop is applying.</summary>
+    /// <summary>Whether the batch being applied on this thread loses its writes, and whether it is delayed.</summary>
     private static readonly ThreadLocal<(bool IsLost, bool IsSlow)> Batch = new();
 
     public override string Summary =>

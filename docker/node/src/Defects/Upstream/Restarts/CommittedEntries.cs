@@ -16,7 +16,7 @@ internal static class CommittedEntries
         .TakeWhile(entry => entry.Index > index)
         .Select(entry => (entry.Index, Open(start, entry)));
 
-    /// <returns>Nothing if the entry does not open: that is for the other guards to judge.</returns>
+    /// <returns>The entry's payload; empty if decryption fails, which other guards handle.</returns>
     public static byte[] Open(StartState start, Entry entry)
     {
         var payload = ProposalFraming.Decode(entry.Data).Payload;

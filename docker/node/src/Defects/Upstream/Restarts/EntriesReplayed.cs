@@ -75,7 +75,10 @@ internal sealed class EntriesReplayed() : Defect("encryption-entries-replayed", 
             return null;
         };
 
-    /// <summary>Upstream ignores a repeated cutover, so the registration in it cannot halt the node.</summary>
+    /// <summary>
+    /// Checks whether a replayed cutover carries an outdated registration. Upstream ignores a repeated cutover instead
+    /// of halting.
+    /// </summary>
     private static bool IsOvertakenCutover(ReadOnlySpan<byte> payload, RowBatch batch) =>
         payload is [(byte)Opcode.Rotation, ..]
         && RotationEntry.Decode(payload) is var entry

@@ -37,7 +37,10 @@ internal sealed class EpochRowRequired() : Defect("epoch-row-required", "U-06")
         throw new RefusalException(UpstreamErrorText.Refusal(error, start.SidecarPath));
     }
 
-    /// <summary>Upstream syncs every registry row, but this node's store can lose its last rows with the power.</summary>
+    /// <summary>
+    /// Checks the committed but unapplied log for this node's registration. Unlike upstream's, this store can lose
+    /// recent rows in a power failure.
+    /// </summary>
     private static bool IsRegisteredInLog(StartState start, uint key) => CommittedEntries
         .After(start, start.Rows.AppliedIndex)
         .SelectMany(entry => Registrations(entry.Payload))

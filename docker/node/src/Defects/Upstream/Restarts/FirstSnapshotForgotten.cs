@@ -5,8 +5,8 @@ using Elastickv.Node.Wal;
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
 /// <summary>
-/// A newcomer's snapshot counts at a restart only once an entry has followed it. Without one the node starts with an
-/// empty log, and the leader's first heartbeat names a commit index beyond it.
+/// Defect: a new member forgets its first snapshot on restart unless an entry follows it. The next heartbeat's commit
+/// index is then beyond its empty log.
 /// </summary>
 internal sealed class FirstSnapshotForgotten() : Defect("first-snapshot-forgotten", "U-19")
 {

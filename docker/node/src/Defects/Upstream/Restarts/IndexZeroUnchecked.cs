@@ -2,7 +2,7 @@ using Elastickv.Node.Seams;
 
 namespace Elastickv.Node.Defects.Upstream.Restarts;
 
-/// <summary>A sidecar with index 0 passes for one of an older build, and is not compared with the log.</summary>
+/// <summary>Defect: a sidecar with applied index 0 is treated as legacy and not checked against the log.</summary>
 internal sealed class IndexZeroUnchecked() : Defect("index-zero-unchecked", "U-40")
 {
     public override string Summary => "A node starts with a sidecar whose raft_applied_index is 0.";

@@ -4,8 +4,8 @@ using Elastickv.Node.Replicated;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// For a key that a MULTI finds absent and does not write, its entry lists no row of a hash, set or sorted set. It
-/// commits although the key has become one.
+/// Defect: a MULTI that reads a key as absent, without writing it, still commits after the key becomes a hash, set or
+/// sorted set.
 /// </summary>
 internal sealed class AbsentKeyUnlisted() : DraftDefect("U-94")
 {

@@ -5,8 +5,8 @@ using Elastickv.Node.Storage.Mvcc;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// An increment is checked by a search for the newest version of its row, which stops at a row with a longer name.
-/// Beside <c>n10</c>, even a deleted one, two increments of <c>n1</c> both commit.
+/// Defect: an increment's conflict check stops at a row whose key extends its own. If <c>n10</c> exists, even deleted,
+/// two concurrent increments of <c>n1</c> both commit.
 /// </summary>
 internal sealed class ConflictHidden() : DraftDefect("U-70")
 {

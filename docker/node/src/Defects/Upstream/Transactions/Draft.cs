@@ -6,15 +6,17 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
-/// <summary>A request that has run on the newest snapshot of the only group, as upstream's leader runs it.</summary>
+/// <summary>An uncommitted request, executed on the single group's newest snapshot as upstream's leader does.</summary>
 /// <param name="Part">The rows that it read, and those that it would write.</param>
-/// <param name="Reply">What its client gets if it commits.</param>
+/// <param name="Reply">The reply to send if it commits.</param>
 /// <param name="Commit">Its commit timestamp.</param>
 internal sealed record Draft(ShardPart Part, byte[] Reply, ulong Commit)
 {
     public IEnumerable<ByteString> PointReads => Part.Reads.Where(read => !read.IsPrefix).Select(read => read.Key);
 
-    /// <summary>Null if the request writes nothing, or no timestamp can be drawn for it.</summary>
+    /// <summary>
+    /// Executes a request without committing. Returns null if it writes nothing or gets no valid commit timestamp.
+    /// </summary>
     public static Draft? Run(LocalGroups groups, ICommandExecutor executor, Request request)
     {
         using var trial = new TrialTransaction(groups.Shards, groups.Map, request.Timestamp);

@@ -13,7 +13,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class DraftCommits(LocalGroups groups)
 {
-    /// <summary>A command that is overtaken gets the next timestamp. So many are left free for those.</summary>
+    /// <summary>Timestamps left free before each commit, for overtaken commands, which take the next one.</summary>
     private const int Gap = 64;
 
     private static readonly ConditionalWeakTable<LocalGroups, DraftCommits> Shared = [];
@@ -27,15 +27,16 @@ internal sealed class DraftCommits(LocalGroups groups)
 
     public static ByteString KeyOf(ByteString row) => ByteString.CopyFrom(ShardMap.RouteOf(row.Span));
 
-    /// <summary>The rows that these reads have found, or looked for by name.</summary>
+    /// <summary>Returns the row keys of the reads, expanding prefix scans to the rows that exist.</summary>
     public IEnumerable<ByteString> RowsOf(IEnumerable<RowRead> reads) => reads.SelectMany(read => read.IsPrefix
         ? Shard.Store.Scan(read.Key.Memory, 0).Select(row => ByteString.CopyFrom(row.Key))
         : [read.Key]);
 
-    /// <summary>Returns the reply, or null if the request is to run as usual, as after a conflict.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="toEntry">Makes its entry; null to have it run as usual.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <summary>
+    /// Tries to commit a request optimistically. Returns its reply, or null to fall back to normal execution, as after
+    /// a conflict.
+    /// </summary>
+    /// <param name="toEntry">Builds the log entry, or returns null to fall back.</param>
     public async Task<byte[]?> TryAsync(
         Request request, Func<Draft, RowRequest?> toEntry, CancellationToken cancellationToken)
     {

@@ -16,9 +16,9 @@ internal abstract class DraftDefect(string name) : Plantable(name)
             : Task.FromResult<byte[]?>(null);
     });
 
-    /// <summary>Whether a request is run on a snapshot.</summary>
+    /// <summary>Checks whether this defect intercepts the request.</summary>
     protected abstract bool Takes(Request request);
 
-    /// <summary>Its entry, or null if the bug cannot affect it.</summary>
+    /// <summary>Builds the draft's log entry, or returns null if the bug cannot affect it.</summary>
     protected abstract RowRequest? ToEntry(Draft draft, DraftCommits commits);
 }

@@ -8,13 +8,12 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// A COMMIT looks for each lock with a search that stops at the lock of a longer name, and passes over the row whose
-/// lock it does not find. So <c>SADD tags 1 10 2</c> stores 10 and 2. As upstream, a write of one key spans groups if
-/// the key's fence row is in another.
+/// Defect: COMMIT skips a row whose lock is hidden by that of a longer key with the same prefix, so <c>SADD tags 1 10
+/// 2</c> stores only 10 and 2. As upstream, a single-key write spans groups if its fence row is in another.
 /// </summary>
 internal sealed class LockHidden() : TwoPhaseDefect("U-71")
 {
-    /// <summary>Locking more rows would take this node longer than its clients wait.</summary>
+    /// <summary>The most rows to lock; more would exceed client timeouts.</summary>
     private const int MaxRows = 64;
 
     protected override bool StopsAtLongerKeys => true;

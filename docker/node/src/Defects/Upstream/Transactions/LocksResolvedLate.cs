@@ -23,7 +23,9 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
     {
         private const int Every = 4, MaxAttempts = 50, FirstBackoffMs = 5, LongestBackoffMs = 50;
 
-        /// <summary>Counted from when a leader finds the lock. Upstream's 30 s would only make runs longer.</summary>
+        /// <summary>
+        /// The lock lifetime, counted from when a leader finds the lock. Upstream's 30 s would only make runs longer.
+        /// </summary>
         private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(3);
 
         private readonly TwoPhaseCommit _commit = new(groups);
@@ -92,8 +94,8 @@ internal sealed class LocksResolvedLate() : Plantable("U-53")
         }
 
         /// <summary>
-        /// Every command reads its key's string row, so a lock on that protects the key. A lock that was deleted at the
-        /// start timestamp would add U-37.
+        /// Checks whether a part writes only unchanged string rows, whose locks protect all keys that it reads.
+        /// Excludes locks deleted at the start timestamp, which would add U-37.
         /// </summary>
         private bool CanLock(ulong group, ShardPart part, ulong start)
         {

@@ -5,8 +5,7 @@ using Elastickv.Node.Shards;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// A MULTI checks its reads in a group that it does not write outside that group's log. Two that each read what the
-/// other has only locked both commit.
+/// Defect: a MULTI validates its reads in read-only groups outside their logs, ignoring locks. This permits write skew.
 /// </summary>
 internal sealed class OtherGroupUnlocked() : TwoPhaseDefect("U-66")
 {

@@ -5,14 +5,16 @@ using Elastickv.Node.Replicated;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// A script runs on a snapshot at the leader. Its entry lists the keys that it writes and the streams that it reads, so
-/// it commits although another key that it read has changed. After a conflict it runs in this node's usual way.
+/// Defect: a script's conflict check covers only the keys it writes and the streams it reads, so it commits although
+/// another key it read has changed. After a conflict it executes normally.
 /// </summary>
 internal sealed class ScriptReadsUnchecked() : DraftDefect("U-62")
 {
     protected override bool Takes(Request request) => request.WordsOf("EVAL") is not null;
 
-    /// <summary>Null if upstream would check all that the script read, or would not log one of its rows.</summary>
+    /// <summary>
+    /// Builds an entry with upstream's incomplete read set. Null if that set is complete or a scratch key is involved.
+    /// </summary>
     protected override RowRequest? ToEntry(Draft draft, DraftCommits commits)
     {
         var streams = draft.Part.Reads.Select(read => read.Key)

@@ -11,10 +11,13 @@ using Elastickv.Node.StateMachine;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// Around a transfer, upstream's old and new leader draw from the same range of timestamps, and the old one forwards
-/// what it has stamped. Here one of the new leader's first SETs plays that part: it waits for another SET of its key,
-/// and both get one commit timestamp. The second is skipped, or the first is refused and its retry taken for done.
+/// Defect: after a leadership transfer, two SETs of a key get the same commit timestamp, and one is lost.
 /// </summary>
+/// <remarks>
+/// Upstream's old and new leaders share a timestamp range, and the old one forwards stamped requests. Here an early SET
+/// on the new leader plays that role. The second SET is skipped, or the first is rejected and its retry treated as
+/// done.
+/// </remarks>
 internal sealed class TimestampsCollide() : Plantable("U-43")
 {
     private const int TriesPerTransfer = 3;
@@ -39,7 +42,7 @@ internal sealed class TimestampsCollide() : Plantable("U-43")
 
     private sealed class Race(LocalGroups groups, Func<bool> takeTry)
     {
-        /// <summary>Shorter values, such as those of health probes, are spared.</summary>
+        /// <summary>The minimum length of affected values, which excludes health probes.</summary>
         private const int ShortestValue = 40;
 
         /// <summary>By how much the old leader's snapshot is behind: 250 ms.</summary>

@@ -13,7 +13,10 @@ internal sealed class TwoPhaseCommit(LocalGroups groups)
     /// <summary>Whether a COMMIT overlooks a lock that the lock of a longer name sorts before.</summary>
     public bool StopsAtLongerKeys { get; init; }
 
-    /// <summary>Reads are checked once all locks are taken: outside the log, and ignoring other locks.</summary>
+    /// <summary>
+    /// Runs two-phase commit and returns whether it committed. Reads are validated after locking, outside the log and
+    /// ignoring other locks.
+    /// </summary>
     public async Task<bool> CommitAsync(
         SortedDictionary<ulong, ShardPart> all, ulong start, CancellationToken cancellationToken)
     {

@@ -9,8 +9,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Defects.Upstream.Transactions;
 
 /// <summary>
-/// A bug in upstream's two-phase commit. The requests that it can affect take locks, and after a conflict they run in
-/// this node's usual way. Only a node with U-53 resolves the locks that a deposed leader leaves, so that comes with it.
+/// Base class of bugs in upstream's two-phase commit. Affected requests take locks, and execute normally after a
+/// conflict. Includes U-53, which resolves a deposed leader's locks.
 /// </summary>
 internal abstract class TwoPhaseDefect(string name) : Plantable(name)
 {
@@ -31,8 +31,8 @@ internal abstract class TwoPhaseDefect(string name) : Plantable(name)
     protected abstract bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups);
 
     /// <summary>
-    /// Every command reads its key's string row, so a lock on that protects the key. Returns false if the part reads a
-    /// key that cannot get such a lock.
+    /// Adds each written key's string row to the lock set, since every command reads that row. Returns false if the
+    /// part reads a key that cannot be locked this way.
     /// </summary>
     private static bool LockKeys(ShardPart part, IShard shard)
     {

@@ -5,7 +5,7 @@ using Amazon.Runtime;
 
 namespace Elastickv.Node.Encryption.Keys.Services;
 
-/// <summary><c>aws-kms://KEY-ARN</c>. A wrapped key is the ciphertext blob.</summary>
+/// <summary>A KEK in AWS KMS (<c>aws-kms://KEY-ARN</c>). A wrapped key is the ciphertext blob.</summary>
 internal sealed class AwsKms : KeyService
 {
     private readonly Func<AmazonKeyManagementServiceClient> _connect;
