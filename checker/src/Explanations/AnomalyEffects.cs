@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Recognizes the findings that follow from an excused anomaly of the same key.</summary>
-/// <param name="evidence">The run's evidence.</param>
-/// <param name="excused">The findings that an explanation excuses.</param>
+/// <summary>Recognizes findings that are side effects of a known issue's anomaly on the same key.</summary>
+/// <param name="excused">The findings attributed to the issue.</param>
 /// <param name="windows">The windows of its trigger.</param>
 internal sealed class AnomalyEffects(RunEvidence evidence, IEnumerable<Finding> excused, List<TriggerWindow> windows)
 {
@@ -16,8 +15,8 @@ internal sealed class AnomalyEffects(RunEvidence evidence, IEnumerable<Finding> 
         .ToLookup(finding => finding.Key, StringComparer.Ordinal);
 
     /// <summary>
-    /// A disk is compared with the last read of each key, so a stale read makes a correct row look outdated. A checker
-    /// names only the first wrong read of a key, so any read of it within the windows counts.
+    /// Checks whether a stale-row finding relies on a read that the known issue may have made stale. Any read in the
+    /// trigger windows counts, since checkers report only a key's first bad read.
     /// </summary>
     public bool RestsOnExcusedRead(Finding finding) => finding.Kind == StaleRow
         && _anomalies[finding.Key].Any(anomaly => anomaly.Capture is null)
@@ -25,8 +24,8 @@ internal sealed class AnomalyEffects(RunEvidence evidence, IEnumerable<Finding> 
             && windows.Exists(window => window.Covers(read.Node, read.Time)));
 
     /// <summary>
-    /// A write that is lost or repeated shows as a stale read only if a client happens to read it. A version that a
-    /// disk lacks, or holds twice, never follows from another anomaly.
+    /// Checks whether a finding is a weaker symptom of a known anomaly on its key, such as a stale read after a lost
+    /// write. Missing or duplicate versions on disk never are.
     /// </summary>
     public bool IsWeakerAnomaly(Finding finding) =>
         evidence.MechanismOf(finding) is { Scope: MechanismScope.Key } mechanism

@@ -5,12 +5,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>A cause as one run showed it.</summary>
-/// <param name="Cause">The cause.</param>
-/// <param name="Timeline">The timeline of the run.</param>
+/// <summary>A root cause found in a run, together with that run's timeline.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CauseOccurrence(Cause Cause, ImmutableArray<RunEvent> Timeline)
 {
-    /// <summary>The parts of all causes of the run. A bound counts similar findings under whichever cause.</summary>
+    /// <summary>
+    /// The finding groups of all the run's causes, because a known issue's limit counts similar findings across causes.
+    /// </summary>
     public ImmutableArray<CausePart> AllParts { get; init; } = Cause.Parts;
 }

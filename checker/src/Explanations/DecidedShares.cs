@@ -4,10 +4,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Counts the requests that the checkers decided, against those that each workload sent.</summary>
+/// <summary>
+/// Computes how many of each workload's requests were actually verified, rather than failed, skipped or attributed to
+/// known issues.
+/// </summary>
 internal static class DecidedShares
 {
-    /// <summary>To be called once every known issue has been applied.</summary>
+    /// <summary>
+    /// Counts the verified reads and writes of each workload. Call after all known issues are applied.
+    /// </summary>
     public static ImmutableArray<DecidedShare> Count(
         RunEvidence evidence, ImmutableArray<KeyValuePair<string, History>> workloads) =>
         [.. workloads.SelectMany(workload => Count(evidence, workload.Key, workload.Value))];

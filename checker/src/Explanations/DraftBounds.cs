@@ -2,17 +2,17 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>How a drafted explanation is limited, from the narrowest to the widest.</summary>
+/// <summary>The limits on which findings a drafted known-issue entry matches, from narrowest to widest.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum DraftBounds
 {
-    /// <summary>By its trigger, that trigger's nodes, and the number of findings.</summary>
+    /// <summary>Limits matches by the trigger's time and nodes, and by the number of findings.</summary>
     Narrow,
 
-    /// <summary>By the time of its trigger.</summary>
+    /// <summary>Limits matches to the trigger's time window.</summary>
     Time,
 
-    /// <summary>By the signatures of its findings.</summary>
+    /// <summary>Limits matches only by the findings' signatures.</summary>
     Signature,
 
     /// <summary>There is no explanation, and the entry matches by symptom.</summary>

@@ -4,13 +4,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Keeps a workload from passing because most of its reads or writes were excused.</summary>
+/// <summary>Makes a workload inconclusive if known issues removed most of its reads or writes from the check.</summary>
 internal static class ExcusedWorkloads
 {
     private const string Name = "excused";
 
     /// <summary>
-    /// Returns an inconclusive result if there is such a workload, or anything else was left untested.
+    /// Returns an inconclusive result if known issues cover over half of a workload's reads or writes, or left anything
+    /// else untested.
     /// </summary>
     public static ImmutableArray<CheckResult> Check(
         RunEvidence evidence, List<ExplanationContext> showed, ImmutableArray<KeyValuePair<string, History>> workloads)

@@ -7,7 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Arranges the outcome of the second check for a reader: one cause for each issue that showed, and the new ones.
+/// Groups findings for the report after known issues are applied: one cause per reproduced issue, plus the unexplained
+/// causes.
 /// </summary>
 internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, string> nameOf)
 {
@@ -26,8 +27,8 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
         [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
 
     /// <summary>
-    /// An issue that explains why a node did not serve explains only a part, if the node's log has a halt of its own.
-    /// Where it explains one stop of the node, other layers may log that stop in other words.
+    /// Finds halts in node logs that no known issue explains. If another stop of the same node is explained, only
+    /// corruption counts, since one stop may be logged in several ways.
     /// </summary>
     private ImmutableArray<Cause> FindHiddenHalts(List<ExplanationContext> showed)
     {
@@ -57,7 +58,7 @@ internal sealed class ExplainedCauses(RunEvidence evidence, Func<Operation, stri
         ];
         var parts = CauseFinder.Find(evidence.Run, results, nameOf, context.Excuses);
 
-        // That a history has no order, or that a cluster does not serve, says least about the bug.
+        // Non-linearizability and unavailability are the least specific symptoms.
         var main = parts.MinBy(part => (
             part.Mechanism == MechanismCatalogue.NotLinearizable
                 || evidence.MechanismOf(part.First).Scope == MechanismScope.Service,

@@ -2,24 +2,27 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>A known issue, as far as <see cref="SecondCheck"/> needs it.</summary>
-/// <param name="Id">Its id.</param>
+/// <summary>The description of a known bug that <see cref="SecondCheck"/> uses to attribute findings to it.</summary>
 /// <param name="Label">What its causes are labelled with.</param>
 /// <param name="Explains">The evidence that it explains.</param>
 public sealed record ExplainedIssue(string Id, string Label, ImmutableArray<IssueExplanation> Explains)
 {
-    /// <summary>What the bug is, for people.</summary>
+    /// <summary>A human-readable description of the bug.</summary>
     public string? Summary { get; init; }
 
-    /// <summary>Whether the run avoided it or worked around it, so that it must not show.</summary>
+    /// <summary>Whether the run avoided or worked around the bug, so that it is not expected to occur.</summary>
     public bool IsAvoided { get; init; }
 
-    /// <summary>Whether the run is its scenario. Its triggers are then counted even if nothing went wrong.</summary>
+    /// <summary>
+    /// Whether the run is this issue's reproduction scenario, in which triggers are counted even without a violation.
+    /// </summary>
     public bool IsProvoked { get; init; }
 
-    /// <summary>What counts as a trigger in its scenario; null for the triggers of its explanations.</summary>
+    /// <summary>
+    /// Defines one reproduction attempt in the issue's scenario. If null, its explanations' triggers are counted.
+    /// </summary>
     public IssueTry? Try { get; init; }
 
-    /// <summary>The checkers that it quarantines in this run.</summary>
+    /// <summary>The checkers that are quarantined in this run because of the issue.</summary>
     public ImmutableArray<string> Quarantines { get; init; } = [];
 }

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What the explanations of one known issue read, and where they record what they explain.</summary>
+/// <summary>
+/// The working state for applying one known issue to a run: the evidence, and the findings attributed to the issue.
+/// </summary>
 internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue issue)
 {
     private readonly List<Predicate<Finding>> _excuses = [];
@@ -14,7 +16,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
 
     public ExplainedIssue Issue => issue;
 
-    /// <summary>What all issues of the run share.</summary>
+    /// <summary>The run's evidence, shared by all known issues.</summary>
     public RunEvidence Evidence => evidence;
 
     /// <summary>The run as it was recorded, without any correction.</summary>
@@ -22,10 +24,10 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
 
     public HistoryEditor History => evidence.History;
 
-    /// <summary>The violations that this issue has removed.</summary>
+    /// <summary>The violations attributed to this known issue.</summary>
     public List<Finding> Explained { get; } = [];
 
-    /// <summary>What those violations turned out to be. If there are any, the cause shows them instead.</summary>
+    /// <summary>More specific findings that are reported in place of <c>Explained</c>, if there are any.</summary>
     public List<Finding> Diagnoses { get; } = [];
 
     /// <summary>Whether the disks proved that the bug took effect, with or without a violation.</summary>
@@ -46,8 +48,8 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     };
 
     /// <summary>
-    /// From when the triggers of an explanation count; null for never. An avoided issue must not show, until the suite
-    /// has failed to work around it.
+    /// Returns the time from which an explanation applies, or null for never. For an avoided issue, that is when its
+    /// workaround first failed.
     /// </summary>
     public long? AppliesFrom(IssueExplanation explanation) => FindExposures(explanation).FirstOrDefault()?.Begin;
 
@@ -59,7 +61,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         HasSign |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
     }
 
-    /// <summary>Records how often the bug had the chance to show.</summary>
+    /// <summary>Records how often the bug's trigger occurred, keeping the highest count.</summary>
     public void Witness(int triggers) => _triggers = Math.Max(_triggers, triggers);
 
     /// <summary>Records for the verdict what was weakened or corrected, such as 14 of 9,120 reads.</summary>
@@ -69,15 +71,21 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
             _counts.Add(new ExcusedEvidence(count, total, unit));
     }
 
-    /// <summary>Records, as a clause, why something is not excused. It is shown if a violation remains.</summary>
+    /// <summary>
+    /// Records why the known issue does not cover some evidence. The reason is a clause, shown if a violation remains.
+    /// </summary>
     public void Decline(string reason) => _declined.Add(reason);
 
-    /// <summary>Excuses the violations that match. The predicate is called once all issues have been applied.</summary>
+    /// <summary>
+    /// Attributes matching violations to this known issue. The predicate runs after all issues are applied.
+    /// </summary>
     public void Excuse(Predicate<Finding> matches) => _excuses.Add(matches);
 
     public bool Excuses(Finding finding) => !finding.IsRemainder && _excuses.Exists(matches => matches(finding));
 
-    /// <summary>Finds and witnesses the windows of a trigger. Without a trigger there is one, the whole run.</summary>
+    /// <summary>
+    /// Finds a trigger's time windows and records their count. A null trigger yields one window for the whole run.
+    /// </summary>
     public List<TriggerWindow> FindWindows(IssueTrigger? trigger)
     {
         if (trigger is null)

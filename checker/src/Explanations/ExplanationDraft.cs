@@ -4,22 +4,26 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Drafts explanations that cover a cause, with a margin for its next occurrence.</summary>
+/// <summary>
+/// Generates the matching rules of a known-issue entry from an observed failure, with a margin for future runs.
+/// </summary>
 public static class ExplanationDraft
 {
-    /// <summary>A run may have this many times the findings that were seen, and at least <see cref="Few"/>.</summary>
+    /// <summary>The factor by which the drafted limit on findings exceeds the observed count.</summary>
     private const int Margin = 4;
 
     private const int Few = 20;
 
     /// <summary>
-    /// Returns none if the cause does not list all of its findings; it can then be known only by its symptom.
+    /// Drafts the narrowest known-issue rules that cover a cause. Returns none if its list of findings is truncated.
     /// </summary>
     public static ImmutableArray<IssueExplanation> Create(Cause cause, ImmutableArray<RunEvent> timeline) =>
         Create([new CauseOccurrence(cause, timeline)], _ => DraftBounds.Narrow);
 
-    /// <summary>The same for all occurrences of one bug.</summary>
-    /// <param name="occurrences">The occurrences.</param>
+    /// <summary>
+    /// Drafts known-issue rules that cover all occurrences of one bug. Returns none if it can be matched only by
+    /// symptom.
+    /// </summary>
     /// <param name="boundsOf">How the findings with a signature are limited.</param>
     public static ImmutableArray<IssueExplanation> Create(
         IReadOnlyList<CauseOccurrence> occurrences, Func<string, DraftBounds> boundsOf)

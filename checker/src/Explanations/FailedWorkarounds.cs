@@ -4,11 +4,12 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Tells where and when a run was exposed to an issue that it meant to work around.</summary>
+/// <summary>Finds the nodes and periods in which a known issue's workaround was not in effect.</summary>
 internal static class FailedWorkarounds
 {
     /// <summary>
-    /// One window for each failure and node that it concerns, until the workaround succeeds for that node.
+    /// Returns a time window for each workaround failure and affected node, lasting until the workaround next succeeds
+    /// there.
     /// </summary>
     public static List<TriggerWindow> Find(RunRecord run, string issue)
     {
@@ -35,7 +36,9 @@ internal static class FailedWorkarounds
         ];
     }
 
-    /// <summary>What is done for the whole cluster passes over a node that is down or cut off.</summary>
+    /// <summary>
+    /// Checks whether a node was down or disconnected at a time, and so missed a cluster-wide workaround.
+    /// </summary>
     private static bool IsAway(RunRecord run, string node, long time) =>
         Period.Faults(run.Timeline).Any(fault =>
             fault.Does(FaultActions.Disconnects) && fault.Nodes.Contains(node) && fault.Covers(time))

@@ -10,13 +10,13 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <param name="Error">A regular expression for the node's error.</param>
 public sealed record FailuresExplanation(string Error) : IssueExplanation
 {
-    /// <summary>The commands; empty for all.</summary>
+    /// <summary>The commands whose failures match; empty for all.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
     /// <summary>The role of the node that got the request.</summary>
     public NodeRole Through { get; init; }
 
-    /// <summary>Limits them to the nodes and the time of a trigger.</summary>
+    /// <summary>The trigger whose nodes and time window the failures must fall in; null for the whole run.</summary>
     public IssueTrigger? When { get; init; }
 
     /// <summary>
@@ -32,11 +32,11 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     public IssueTrigger? ShownBy { get; init; }
 
     /// <summary>
-    /// Whether a request must have lost a race: it overlaps a write of its workload that may have won.
+    /// Whether a failure matches only if it overlaps a possibly successful write of the same workload.
     /// </summary>
     public bool OverlapsWrite { get; init; }
 
-    /// <summary>Whether a fault or an election must have been able to reach the request.</summary>
+    /// <summary>Whether a failure matches only if a fault or election could have affected the request.</summary>
     [JsonInclude]
     internal bool Disturbed { get; init; }
 
@@ -99,7 +99,9 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         && (winner.IsOk || winner.Completion.Failure.IsUnanswered())
         && winner.Request.Writes && winner.Request.Workload == loser.Request.Workload);
 
-    /// <summary>Whether an outage can be its reason.</summary>
+    /// <summary>
+    /// Checks whether an outage could explain a failure. Wrong replies and decryption errors never qualify.
+    /// </summary>
     private static bool CanFollow(Operation failed) =>
         !failed.Failure.IsWrongReply() && !DecryptionFailures.IsOne(failed.Error);
 
@@ -113,7 +115,10 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
         return isNew;
     }
 
-    /// <summary>A node may log the same while no node leads, and is then not the reason why writes fail.</summary>
+    /// <summary>
+    /// Checks whether a node may have been leader at a time. Stricter with <c>ShownBy</c>, since a node may log the
+    /// same error while there is no leader.
+    /// </summary>
     private bool Leads(Leadership leadership, string node, long time) => leadership.MayHaveTakenOver(node, time)
         && (ShownBy is null || !leadership.IsKnown
             || leadership.FindFirstLead(node, time, time + Parameters.ToNanoseconds(1)) is not null);

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What a trigger can demand that a fault does to its nodes.</summary>
+/// <summary>The kinds of fault effect by which a known issue's trigger can select faults.</summary>
 [JsonConverter(typeof(KebabCaseEnum<FaultEffect>))]
 internal enum FaultEffect
 {

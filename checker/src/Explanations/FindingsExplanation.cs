@@ -4,37 +4,39 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Excuses single findings, and nothing that is merely grouped with them.</summary>
+/// <summary>A known-issue rule that matches individual findings, but not others grouped under the same cause.</summary>
 public sealed record FindingsExplanation : IssueExplanation
 {
-    /// <summary>The signatures of the findings themselves.</summary>
+    /// <summary>The signatures to match, compared with each finding's own rather than its cause's.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];
 
-    /// <summary>The checker that reports them; null for any.</summary>
+    /// <summary>The checker that must have reported the finding; null for any.</summary>
     public string? Checker { get; init; }
 
-    /// <summary>Their <c>kind</c> in <c>verdict.json</c>; null for any.</summary>
+    /// <summary>The finding's required <c>kind</c> in <c>verdict.json</c>; null for any.</summary>
     public string? FindingKind { get; init; }
 
-    /// <summary>What their checker must have established about them.</summary>
+    /// <summary>A fact that the finding must carry; null for any.</summary>
     public FindingFact? Fact { get; init; }
 
-    /// <summary>A regular expression for their message, which a later release may reword.</summary>
+    /// <summary>A regular expression for the finding's message, which a later release may reword.</summary>
     public string? Message { get; init; }
 
-    /// <summary>A regular expression for their key.</summary>
+    /// <summary>A regular expression that the finding's key must match.</summary>
     public string? Key { get; init; }
 
-    /// <summary>A regular expression for their file.</summary>
+    /// <summary>A regular expression that the finding's file path must match.</summary>
     public string? File { get; init; }
 
-    /// <summary>Limits them to the nodes and the time of a trigger.</summary>
+    /// <summary>The trigger whose nodes and time window the findings must fall in; null for the whole run.</summary>
     public IssueTrigger? When { get; init; }
 
-    /// <summary>If the first check has more such findings than this, none is excused.</summary>
+    /// <summary>The maximum number of matching findings. If a run has more, none is attributed to the issue.</summary>
     public int? AtMost { get; init; }
 
-    /// <summary>Whether weaker anomalies of their keys are excused too, such as a stale read of a lost write.</summary>
+    /// <summary>
+    /// Whether weaker anomalies on the same keys also match, such as a stale read after a lost write.
+    /// </summary>
     public bool WithEffects { get; init; }
 
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);
@@ -50,7 +52,9 @@ public sealed record FindingsExplanation : IssueExplanation
         Parameters.Require(AtMost is null or > 0, "\"at-most\" must be 1 or more");
     }
 
-    /// <summary>A trigger may take a replay of the log, which a finding without a key is not worth then.</summary>
+    /// <summary>
+    /// Rejects keyless findings when <c>Key</c> is set, to avoid evaluating a trigger that may replay the log.
+    /// </summary>
     internal override bool MayExcuse(Finding finding) => Key is null || finding.Key is not null;
 
     internal override void Apply(ExplanationContext context)

@@ -23,16 +23,16 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
     /// <summary>The id of the known issue that is making corrections.</summary>
     public string Issue { get; set; } = "";
 
-    /// <summary>Grows with every correction.</summary>
+    /// <summary>A counter that increases with every correction to the history.</summary>
     public int Version { get; private set; }
 
-    /// <summary>Grows with those that do more than excuse a failure.</summary>
+    /// <summary>The number of corrections, excluding calls to <c>ExcuseFailure</c>.</summary>
     public int Edits => Version - _excuses;
 
-    /// <summary>The completions of the operations that no longer prove what they did.</summary>
+    /// <summary>The completion indexes of operations that were removed or are now checked less strictly.</summary>
     public HashSet<long> Weakened { get; } = [];
 
-    /// <summary>The event of an index, with the replacements so far.</summary>
+    /// <summary>Gets the event at a history index, or its replacement if it has one.</summary>
     public Operation this[long index] => _replaced.GetValueOrDefault(index) ?? recorded[(int)index];
 
     /// <summary>
@@ -60,7 +60,7 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
         Version++;
     }
 
-    /// <summary>Takes back the added operations of a key that end after an event.</summary>
+    /// <summary>Removes the previously added operations on a key that complete after a history index.</summary>
     public void RemoveAdded(string? key, long after) =>
         Version += _added.RemoveAll(added => added.Invocation.Key == key && added.Completion.Index > after);
 
@@ -86,7 +86,7 @@ internal sealed class HistoryEditor(History recorded) : IHistoryEdits
         Version++;
     }
 
-    /// <summary>Lets an operation begin earlier, in a process of its own. Its result stays.</summary>
+    /// <summary>Moves an operation's invocation to an earlier time, in a new process, keeping its result.</summary>
     /// <returns>Whether it had not been weakened before.</returns>
     public bool InvokeAt(Attempt attempt, long time)
     {

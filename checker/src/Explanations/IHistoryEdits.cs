@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What corrections need of the history's editor, which documents these members.</summary>
+/// <summary>
+/// The editing operations that history corrections need. See <see cref="HistoryEditor"/> for details.
+/// </summary>
 internal interface IHistoryEdits
 {
     HashSet<long> Weakened { get; }

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// The evidence that a known issue explains: one item of its <c>explains</c>. An explanation corrects operations or
-/// excuses findings, within its trigger and bounds. <see cref="SecondCheck"/> then checks what is left.
+/// A rule in a known issue's <c>explains</c> list. Within its trigger and limits, it corrects operations or attributes
+/// findings to the issue; <see cref="SecondCheck"/> then checks the remainder.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(FindingsExplanation), "findings")]
@@ -28,22 +28,24 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 [JsonDerivedType(typeof(DestroyedObjectsExplanation), "destroyed-objects")]
 public abstract record IssueExplanation
 {
-    /// <summary>Whether it also applies in runs that avoid its issue, because only a part can be avoided.</summary>
+    /// <summary>
+    /// Whether the rule also applies in runs that avoid the issue, because it can be avoided only partly.
+    /// </summary>
     public bool EvenIfAvoided { get; init; }
 
-    /// <summary>The triggers that it names, nested ones too.</summary>
+    /// <summary>All triggers of this rule, including nested ones.</summary>
     internal virtual IEnumerable<IssueTrigger> Triggers => [];
 
     internal abstract ExplanationStage Stage { get; }
 
-    /// <summary>Itself, and what it does in other stages.</summary>
+    /// <summary>This rule and any sub-rules that run in other stages.</summary>
     internal virtual IEnumerable<IssueExplanation> Parts => [this];
 
-    /// <summary>Whether it gives failed requests a reason, which they need even if they are no violation.</summary>
+    /// <summary>Whether the rule classifies failed requests, and so must run even when there is no violation.</summary>
     internal virtual bool ExplainsFailures => false;
 
     /// <summary>
-    /// Rejects parameters with which it would explain everything or, through a misspelt name, nothing.
+    /// Rejects parameters that would make the rule match everything or, through a misspelled name, nothing.
     /// </summary>
     /// <param name="namesOf">The names that an event can have; empty where they are not known.</param>
     /// <exception cref="FormatException">A parameter is wrong; the message has the remedy.</exception>
@@ -60,7 +62,10 @@ public abstract record IssueExplanation
             ? StepAnalysis.Of(evidence).Apply(result, isExcused)
             : DamagedKeys.Of(evidence).Diagnose(result, isExcused);
 
-    /// <summary>Accepts wrong steps by their names, with what follows on the keys that they damaged.</summary>
+    /// <summary>
+    /// Attributes incorrect command executions with accepted names to the issue, along with later errors on the keys
+    /// they damaged.
+    /// </summary>
     internal static void AcceptSteps(ExplanationContext context, Predicate<string> accepts)
     {
         var (steps, keys) = (StepAnalysis.Of(context.Evidence), DamagedKeys.Of(context.Evidence));
@@ -82,7 +87,9 @@ public abstract record IssueExplanation
     {
     }
 
-    /// <summary>Whether it may excuse a violation that no correction of the history would remove.</summary>
+    /// <summary>
+    /// Checks whether the rule might match a violation directly, rather than by correcting the history.
+    /// </summary>
     internal virtual bool MayExcuse(Finding finding) => Stage == ExplanationStage.Excuse;
 
     internal abstract void Apply(ExplanationContext context);

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Finds signs that a known bug is still there, even if they amount to no violation.</summary>
 internal static class IssueSigns
 {
-    /// <summary>The first sign, as a clause; null if there is none.</summary>
+    /// <summary>Describes the first evidence that the known bug is still present, or returns null.</summary>
     public static string? Find(ExplanationContext context) => context.HasSign
         ? string.Join(" in ", context.Outcome.Excused.Take(1).Select(part => $"{part}").Prepend("the disks show it"))
         : context.Issue.Explains.Select(explanation => explanation switch
@@ -17,7 +17,10 @@ internal static class IssueSigns
             _ => null,
         }).FirstOrDefault(sign => sign is not null);
 
-    /// <summary>An error such as a timeout has other causes, so the trigger still bounds it.</summary>
+    /// <summary>
+    /// Checks whether the rule's error occurred within a trigger window. Outside one, errors such as timeouts may have
+    /// other causes.
+    /// </summary>
     private static bool HasFailure(FailuresExplanation failures, RunEvidence evidence)
     {
         var windows = failures.When?.FindWindows(evidence) ?? [TriggerWindow.Always];
@@ -29,7 +32,10 @@ internal static class IssueSigns
             .Any(time => windows.Exists(window => window.Covers(time)));
     }
 
-    /// <summary>A crash counts even where a fault allowed the node to stop. A refusal may have been its duty.</summary>
+    /// <summary>
+    /// Checks whether any node crashed with the rule's signature, even during a fault. Deliberate refusals do not
+    /// count.
+    /// </summary>
     private static bool HasStop(NodeDownExplanation down, RunEvidence evidence) =>
         evidence.Share(() => NodeStops.Of(evidence.Run).ToList()).Exists(stop =>
             stop.Error.IsCrash && down.Lists(Signatures.Join(Cause.NodeDown, stop.Error.Signature)));

@@ -4,8 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What must have happened for a known issue to show, and for how long and where it can then show.</summary>
-/// <param name="Event">The kind of event.</param>
+/// <summary>The event that triggers a known issue, with the duration and nodes of its effect.</summary>
 public sealed record IssueTrigger(TriggerEvent Event)
 {
     /// <summary>The names that the event may have, with <c>*</c> as a wildcard; empty for any.</summary>
@@ -20,10 +19,10 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>The role that the node had when the event began.</summary>
     public NodeRole Role { get; init; }
 
-    /// <summary>How long its effect outlasts the event; null for the rest of the run.</summary>
+    /// <summary>The number of seconds that the effect lasts after the event; null for the rest of the run.</summary>
     public double? Seconds { get; init; }
 
-    /// <summary>Whether its effect reaches every node, and not only those of the event.</summary>
+    /// <summary>Whether the trigger affects all nodes, not only those of the event.</summary>
     public bool AnyNode { get; init; }
 
     /// <summary>Another trigger, whose effect on the same node must overlap this event.</summary>
@@ -32,7 +31,7 @@ public sealed record IssueTrigger(TriggerEvent Event)
     /// <summary>Another trigger, which ends the effect on the same node.</summary>
     public IssueTrigger? Until { get; init; }
 
-    /// <summary>What the fault must do to its nodes, whatever its name.</summary>
+    /// <summary>The effect that a triggering fault must have, regardless of its name; null for any.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal FaultEffect? Does { get; init; }

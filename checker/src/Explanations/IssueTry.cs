@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// What gives a bug a real chance to show, where its explanations have no trigger or a wider one. It excuses nothing,
-/// and only counts towards saying that the bug may be fixed.
+/// Defines what counts as an attempt to reproduce a known bug, when its rules' triggers are missing or too broad. Used
+/// only to decide whether the bug may be fixed.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record IssueTry
@@ -15,16 +15,16 @@ public sealed record IssueTry
     /// <summary>A regular expression for a completed operation: its type, function, value and error.</summary>
     public string? Operation { get; init; }
 
-    /// <summary>The commands, of which that operation must send one; empty for any.</summary>
+    /// <summary>The commands of which a matching operation must send one; empty for any.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
-    /// <summary>The role of the node that must get that operation.</summary>
+    /// <summary>The required Raft role of the node that receives the operation.</summary>
     public NodeRole Through { get; init; }
 
-    /// <summary>The event that is a try.</summary>
+    /// <summary>The event that counts as a reproduction attempt.</summary>
     public IssueTrigger? When { get; init; }
 
-    /// <summary>An earlier event. A write that may have been committed between the two spoils the try.</summary>
+    /// <summary>An event that must precede the attempt, with no possibly committed write in between.</summary>
     public IssueTrigger? NoWriteSince { get; init; }
 
     /// <inheritdoc cref="IssueExplanation.Validate"/>

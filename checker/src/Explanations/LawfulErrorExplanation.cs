@@ -7,20 +7,23 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Adds a reworded error to the lawful ones. It is then allowed only where its meaning is.</summary>
+/// <summary>
+/// A known-issue rule that maps a reworded error to an expected error category, so that it is allowed in the same
+/// situations.
+/// </summary>
 /// <param name="Error">A regular expression for the node's error.</param>
 internal sealed record LawfulErrorExplanation(
     string Error, [property: JsonConverter(typeof(KebabCaseEnum<ErrorMeaning>))] ErrorMeaning Means) : IssueExplanation
 {
     internal override ExplanationStage Stage => ExplanationStage.Excuse;
 
-    /// <summary>Its row for <see cref="RunRecord.LawfulErrors"/>.</summary>
+    /// <summary>The category and pattern to add to <see cref="RunRecord.LawfulErrors"/>.</summary>
     internal (ErrorMeaning, Regex) Row =>
         (Means, UserPatterns.Get(Error));
 
     internal override void CheckParameters() => Parameters.CheckPattern(Error, "error");
 
-    /// <summary>The first check has used the entry already. This only says why it did not help.</summary>
+    /// <summary>Records why the rule left errors unexplained. The first check has already applied it.</summary>
     internal override void Apply(ExplanationContext context)
     {
         var account = RequestAccount.Of(context.Run, ClientRequest.Of);

@@ -4,10 +4,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Points out a new error that may be a known one in other words. It excuses nothing.</summary>
+/// <summary>
+/// Adds a hint when a new error looks like a rewording of a known issue's error. The verdict is unchanged.
+/// </summary>
 internal static partial class NearMatches
 {
-    /// <summary>An error resembles a known one if it has so many of its words, and at least half of them.</summary>
+    /// <summary>The minimum number of words that a similar error must share with a known one.</summary>
     private const int MinWords = 2;
 
     public static void ReportFinding(ExplanationContext context, IEnumerable<string> signatures, Finding finding)
@@ -19,7 +21,7 @@ internal static partial class NearMatches
             context.Decline($"\"{own}\" resembles its \"{near}\": if the error was reworded, add it to \"signature\"");
     }
 
-    /// <summary>Considers only the failures that a violation cites.</summary>
+    /// <summary>Adds a hint if a failure cited by a violation resembles the known error pattern.</summary>
     public static void ReportFailures(ExplanationContext context, string pattern, List<Attempt> failures)
     {
         var cited = context.Evidence.Violations.SelectMany(finding => finding.Operations).ToHashSet();

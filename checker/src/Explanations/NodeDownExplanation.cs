@@ -5,23 +5,24 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Excuses that a node exits or refuses to start with a given error, and what follows from its absence.
+/// A known-issue rule that matches a node exiting or refusing to start with a given error, and the resulting
+/// unavailability.
 /// </summary>
 public sealed record NodeDownExplanation : IssueExplanation
 {
-    /// <summary>The signatures of the error.</summary>
+    /// <summary>The normalized error signatures that this rule matches.</summary>
     public ImmutableArray<string> Signature { get; init; } = [];
 
     /// <summary>A regular expression for the node's error, where its signatures are too many to list.</summary>
     public string? Error { get; init; }
 
-    /// <summary>What the node's captured files must show.</summary>
+    /// <summary>The condition that the node's captured files must meet for the rule to match.</summary>
     public StopProof Proof { get; init; }
 
     /// <summary>Limits the first stop to the nodes and the time of a trigger.</summary>
     public IssueTrigger? When { get; init; }
 
-    /// <summary>The Go functions in which it panics, with whatever message.</summary>
+    /// <summary>The Go functions in which any panic matches, regardless of its message.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImmutableArray<string>? PanicIn { get; init; }

@@ -5,12 +5,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// The stops that one explanation accounts for. A node that is down serves no client and its sidecar falls behind; with
-/// a majority down, no node serves. Nothing else follows: its disk is still checked.
+/// Tracks the node outages attributed to one known-issue rule, and matches their consequences: unavailability, a
+/// lagging sidecar and loss of quorum. The node's disk is still checked.
 /// </summary>
 internal sealed class NodeOutages
 {
-    /// <summary>A node that halts again within this many nanoseconds of a start has met the same entry again.</summary>
+    /// <summary>
+    /// The time after a start, in nanoseconds, within which another halt is attributed to replaying the same entry.
+    /// </summary>
     public const long ReplayTime = 10_000_000_000;
 
     private readonly RunEvidence _evidence;
@@ -44,8 +46,9 @@ internal sealed class NodeOutages
         _evidence.LostNodes.Add(node);
     }
 
-    /// <summary>Accounts for a further stop of a node that is down already.</summary>
-    /// <param name="stop">The stop.</param>
+    /// <summary>
+    /// Adds a stop to the node's existing outage if it continues that outage. Returns whether it did.
+    /// </summary>
     /// <param name="isExpected">Whether the explanation names its error.</param>
     public bool TryContinue(Finding stop, bool isExpected)
     {
@@ -55,8 +58,7 @@ internal sealed class NodeOutages
             Begin(stop);
         return continues;
 
-        // No plan can keep the restart after a crash away from other known bugs. Nor is the node to blame for refusing
-        // a sidecar that the suite made in trying to repair it.
+        // A restart after a crash may hit another known bug, or reject a sidecar that the suite rebuilt.
         bool IsKnownRefusal(TriggerWindow down) => _evidence.KnownStops.Any(known =>
                 known.Lists(_evidence.SignatureOf(stop))
                 && StopProofs.Check(known.Proof, new StoppedNode(_evidence, stop)) != false)
@@ -67,7 +69,10 @@ internal sealed class NodeOutages
     private IEnumerable<RunEvent> EventsOf(string? node) =>
         _evidence.Run.Timeline.Where(entry => entry.Nodes.FirstOrDefault() == node);
 
-    /// <summary>A node that the suite removed has no vote, and cannot return once the others lack a quorum.</summary>
+    /// <summary>
+    /// Checks whether at least half of the voters are permanently down. Removed members do not count, since they cannot
+    /// rejoin without a quorum.
+    /// </summary>
     private bool IsMajorityLost() => _evidence.LostNodes.Count * 2 >= _evidence.Run.Nodes.Count(node =>
         _evidence.LostNodes.Contains(node)
         || EventsOf(node).Select(entry => entry.Data).OfType<MembershipChanged>()

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Checks and applies the parameters that several kinds of explanation have.</summary>
+/// <summary>Validation and matching helpers for the parameters of known-issue rules.</summary>
 internal static class Parameters
 {
     private const double MaxSeconds = 86_400;
@@ -45,7 +45,10 @@ internal static class Parameters
         CheckTexts(signatures, "signature");
     }
 
-    /// <summary>A timeout of the client also matches by its released words, however a history words it.</summary>
+    /// <summary>
+    /// Matches a pattern against a failed operation's error. Client timeouts also match by the wording of earlier
+    /// releases.
+    /// </summary>
     public static bool MatchesFailure(string pattern, Operation failed) => Matches(pattern, failed.Error)
         || (failed.Failure == Failure.TimedOut && Matches(pattern, ReleasedFailures.Timeout));
 }

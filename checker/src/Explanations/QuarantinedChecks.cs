@@ -56,7 +56,7 @@ internal static class QuarantinedChecks
         };
     }
 
-    /// <summary>The checkers whose violations the quarantine of an issue took.</summary>
+    /// <summary>Returns the checkers whose violations were made inconclusive by an issue's quarantine.</summary>
     public static ImmutableArray<string> FindCheckers(IEnumerable<CheckResult> results, string issue) =>
     [
         .. from result in results

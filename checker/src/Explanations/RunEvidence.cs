@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>A run's evidence with the corrections so far, and what explanations derive from it.</summary>
+/// <summary>
+/// A run's history, logs and checker results, with the corrections and cached data shared by all known-issue rules.
+/// </summary>
 internal sealed class RunEvidence(
     RunRecord run,
     ImmutableArray<CheckResult> results,
@@ -32,13 +34,13 @@ internal sealed class RunEvidence(
     /// <summary>The completed operations as they were recorded.</summary>
     public List<Attempt> Attempts => Requests.Attempts;
 
-    /// <summary>The violations of the first check.</summary>
+    /// <summary>The violations found before any known issue was applied.</summary>
     public List<Finding> Violations => field ??= [.. results.SelectMany(result => result.Violations)];
 
     /// <summary>The results of the checkers with the corrections so far.</summary>
     public CheckResult[] Current { get; } = [.. results];
 
-    /// <summary>The exits, refusals and halts that no fault allows, in order of time.</summary>
+    /// <summary>The unexpected node exits, refusals to start and halts, in time order.</summary>
     public List<Finding> Stops => field ??=
     [
         .. Violations.Where(finding => MechanismOf(finding).Scope == MechanismScope.Node)
@@ -46,19 +48,21 @@ internal sealed class RunEvidence(
             .OrderBy(finding => finding.Time),
     ];
 
-    /// <summary>The stops that any known issue names.</summary>
+    /// <summary>The node-down rules of all known issues.</summary>
     public ImmutableArray<NodeDownExplanation> KnownStops { get; init; } = [];
 
-    /// <summary>The snapshots that nodes installed.</summary>
+    /// <summary>The node and time window of each snapshot install.</summary>
     public List<TriggerWindow> Snapshots => field ??= [.. TriggerEvents.FindSnapshots(this)];
 
     /// <summary>The nodes that a known issue has left unable to serve at the end of the run.</summary>
     public HashSet<string> LostNodes { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The completions of the requests that only had to show some mix of stored and sent values.</summary>
+    /// <summary>
+    /// The completion indexes of requests that were checked only for returning some mix of stored and sent values.
+    /// </summary>
     public HashSet<long> LooselyChecked { get; } = [];
 
-    /// <summary>What could not be checked because too much was excused.</summary>
+    /// <summary>The checks that known issues left without enough evidence.</summary>
     public List<Untested> NotTested { get; } = [];
 
     /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
@@ -73,14 +77,14 @@ internal sealed class RunEvidence(
     /// <summary>The signature of the finding alone, which no grouping has changed.</summary>
     public string SignatureOf(Finding finding) => Signatures.Of(MechanismOf(finding), finding);
 
-    /// <summary>When a finding could be seen. For one on a disk, that is the time of the capture.</summary>
+    /// <summary>Returns when a finding became observable. For a disk finding, that is the capture time.</summary>
     public long TimeOf(Finding finding) =>
         finding.Time
         ?? (finding.Capture is { } label
             ? TimeOfCapture(label)
             : OperationsOf(finding).Max(operation => (long?)operation.Time) ?? long.MaxValue);
 
-    /// <summary>The time of an event of the history, or of its last.</summary>
+    /// <summary>Returns the time of the history event at an index, clamped to the last event.</summary>
     public long TimeOf(long index) =>
         run.History.Count == 0 ? 0 : run.History[(int)Math.Min(index, run.History.Count - 1)].Time;
 

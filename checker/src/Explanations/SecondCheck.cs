@@ -7,24 +7,29 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Applies the explanations of known issues to a run's evidence, one after the other, and checks it again. A violation
-/// that disappears belongs to that issue; whatever remains is new, unless it is quarantined. How findings are
-/// grouped plays no part.
+/// Separates known bugs from new ones by applying each known issue's rules to the evidence and rerunning the checkers.
+/// A violation that disappears belongs to that issue; the rest are new unless quarantined.
 /// </summary>
-/// <param name="run">The run.</param>
-/// <param name="check">Runs the checker whose result has this place in the verdict.</param>
+/// <remarks>
+/// Rules run in <see cref="ExplanationStage"/> order. They edit the history through <see cref="HistoryEditor"/> or
+/// match findings directly. Findings are grouped into causes only afterwards.
+/// </remarks>
+/// <param name="check">Reruns the checker at an index of the verdict's results.</param>
 public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
 {
     /// <summary>How many remaining findings of one kind are listed for a file.</summary>
     private const int ListedOfAFile = 20;
 
-    /// <summary>Tells what an invocation sends.</summary>
+    /// <summary>Maps an invocation to the client request that it sends.</summary>
     public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
 
     /// <summary>The history of each workload, by its name.</summary>
     public ImmutableArray<KeyValuePair<string, History>> Workloads { get; init; } = [];
 
-    /// <summary>Returns the verdict with its causes, with what each issue excused, and with what remains.</summary>
+    /// <summary>
+    /// Applies the known issues and returns the verdict with its causes, each issue's outcome and the remaining
+    /// findings.
+    /// </summary>
     public RunVerdict Apply(
         RunVerdict verdict, ImmutableArray<ExplainedIssue> issues, CancellationToken cancellationToken)
     {
@@ -96,7 +101,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
         ];
     }
 
-    /// <summary>Whether a correction of the history could remove one of its violations.</summary>
+    /// <summary>Checks whether correcting the history could remove any of a result's violations.</summary>
     private static bool DependsOnHistory(CheckResult result) => !result.Unexplained.IsEmpty
         || result.Violations.Any(finding => !finding.Operations.IsEmpty && (finding.Capture is null
             || MechanismCatalogue.Of(finding.Kind).Scope == MechanismScope.Key));
@@ -110,7 +115,10 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     private static (string, string?, string?, string?) Identify(Finding finding) =>
         (finding.Kind, finding.Key, finding.Variant, finding.Capture is null ? null : finding.Node);
 
-    /// <summary>A correction may remove the only operation that showed a workload to be tested.</summary>
+    /// <summary>
+    /// Attributes a coverage gap to the known issue whose correction removed the only operations that provided the
+    /// coverage.
+    /// </summary>
     private static CheckResult AttributeLostWitnesses(CheckResult before, CheckResult after, string issue)
     {
         var id = before.Findings.FirstOrDefault(IsGap) is { } earlier ? earlier.Issue : issue;
@@ -178,8 +186,8 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     }
 
     /// <summary>
-    /// Where keys are independent, it checks only those that were corrected or have a finding. A difference or a doubt
-    /// is listed for one key and may stand for others, so all are checked if that list changes.
+    /// Reruns a checker on the corrected history. With independent keys, only edited or reported keys are rechecked,
+    /// unless that changes a sampled finding, which may represent other keys.
     /// </summary>
     private CheckResult CheckAgain(RunEvidence evidence, int place, RunRecord corrected)
     {

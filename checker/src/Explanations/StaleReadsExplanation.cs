@@ -9,19 +9,22 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 public sealed record StaleReadsExplanation : IssueExplanation
 {
-    /// <summary>The end of a fault is recorded this many nanoseconds after the node has noticed it, at most.</summary>
+    /// <summary>The maximum delay, in nanoseconds, between the end of a fault and its timeline event.</summary>
     private const long EventDelay = 100_000_000;
 
-    /// <summary>The commands; empty for every read.</summary>
+    /// <summary>The commands that may return stale values; empty for every read.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
-    /// <summary>The role of the node that is read through.</summary>
+    /// <summary>The required Raft role of the node that serves the read.</summary>
     public NodeRole Through { get; init; }
 
-    /// <summary>Reads that end after this event, and begin within its effect, may be as old as its beginning.</summary>
+    /// <summary>
+    /// The trigger of stale reads. A read that starts during its effect and ends after the event may see the state from
+    /// the event's start.
+    /// </summary>
     public IssueTrigger? When { get; init; }
 
-    /// <summary>Whether reads that end before the event does may be as old, too.</summary>
+    /// <summary>Whether reads that complete during the trigger event may also be stale.</summary>
     public bool Throughout { get; init; }
 
     /// <summary>
@@ -31,7 +34,7 @@ public sealed record StaleReadsExplanation : IssueExplanation
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ResumesWithin { get; init; }
 
-    /// <summary>Without a trigger: how many seconds old a read may be.</summary>
+    /// <summary>The maximum staleness of a read in seconds, used instead of a trigger.</summary>
     public double? Age { get; init; }
 
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);

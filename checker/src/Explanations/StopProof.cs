@@ -3,38 +3,40 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What a node's captured files must show for its stop to be a known one.</summary>
+/// <summary>
+/// The condition that a node's captured files must meet for its crash or refusal to count as a known issue.
+/// </summary>
 [JsonConverter(typeof(KebabCaseEnum<StopProof>))]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum StopProof
 {
-    /// <summary>Nothing: the stop leaves no trace on the disk.</summary>
+    /// <summary>No disk evidence is required.</summary>
     None,
 
-    /// <summary>Its sidecar's index is below that of its newest snapshot.</summary>
+    /// <summary>The sidecar's applied index is below that of the node's newest snapshot.</summary>
     SidecarBehindSnapshot,
 
-    /// <summary>Its log has a key change or registration after the last write that it applied.</summary>
+    /// <summary>The node's log has a key change or registration after the last applied write.</summary>
     KeyEntryReplayed,
 
-    /// <summary>Its store has no registry row for it under its active storage key.</summary>
+    /// <summary>The node's store has no writer registration for it under its active storage key.</summary>
     NoRegistryRow,
 
-    /// <summary>Its log has no entry, as after a restore from a snapshot.</summary>
+    /// <summary>The node's log has no entries, as after a restore from a snapshot.</summary>
     EmptyLog,
 
     /// <summary>The log has two different keys with one id.</summary>
     ConflictingKeys,
 
-    /// <summary>It has acknowledged no entry after the snapshot that it installed last.</summary>
+    /// <summary>The node acknowledged no entry after its last installed snapshot.</summary>
     NoEntryAfterSnapshot,
 
-    /// <summary>It took a snapshot above the commit index that its log records.</summary>
+    /// <summary>The node took a snapshot above the commit index in its WAL.</summary>
     SnapshotAboveCommit,
 
-    /// <summary>It logged the error while a fault made writes fail, and names a file that the fault affected.</summary>
+    /// <summary>The node logged the error during a write fault, naming an affected file.</summary>
     FailedWrite,
 
-    /// <summary>It has no store, only the one that a snapshot install has moved aside.</summary>
+    /// <summary>The node's store exists only as the backup that a snapshot install moved aside.</summary>
     StoreMovedAside = 20,
 }

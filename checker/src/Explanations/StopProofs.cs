@@ -17,10 +17,12 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Checks a <see cref="StopProof"/>. What cannot be read here is reported by the disk checkers.</summary>
+/// <summary>Evaluates <see cref="StopProof"/> conditions against a stopped node's captured files.</summary>
 internal static partial class StopProofs
 {
-    /// <summary>Returns null if the files that would tell were not captured, or cannot be read.</summary>
+    /// <summary>
+    /// Checks whether a stopped node meets a condition. Returns null if the necessary files are missing or unreadable.
+    /// </summary>
     public static bool? Check(StopProof proof, StoppedNode node) => proof switch
     {
         StopProof.SidecarBehindSnapshot => IsSidecarBehind(node),
@@ -37,7 +39,7 @@ internal static partial class StopProofs
         _ => true,
     };
 
-    /// <summary>The condition, as a clause about the node.</summary>
+    /// <summary>Describes the condition as a clause for use in a message.</summary>
     public static string Describe(StopProof proof) => proof switch
     {
         StopProof.SidecarBehindSnapshot => "its sidecar was behind its snapshot",
@@ -112,7 +114,10 @@ internal static partial class StopProofs
         return isEmpty;
     }
 
-    /// <summary>Every node has the entries, so any disk can show them.</summary>
+    /// <summary>
+    /// Checks whether the Raft logs contain two different keys with one id. Returns null if none is found and no log is
+    /// complete.
+    /// </summary>
     private static bool? HasConflictingKeys(StoppedNode node)
     {
         using var keys = new DiskKeys(node.Groups.DefaultRun);
@@ -131,7 +136,10 @@ internal static partial class StopProofs
         return material.CountBy(key => key.Id).Any(id => id.Value > 1) ? true : isWhole ? false : null;
     }
 
-    /// <summary>A leader tells a follower to commit at most what that follower has acknowledged.</summary>
+    /// <summary>
+    /// Checks whether the index in a <c>tocommit</c> panic, which the follower must have acknowledged, is exactly that
+    /// of a snapshot it installed. Returns null if unknown.
+    /// </summary>
     private static bool? HasLostOnlySnapshot(StoppedNode node)
     {
         if (Commit().Match(node.Error) is not { Success: true } match)

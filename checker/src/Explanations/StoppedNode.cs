@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What a run has recorded about a node around one of its stops.</summary>
+/// <summary>The events, errors and disk captures related to one crash or refusal of a node.</summary>
 internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
 {
     public RunEvidence Evidence => evidence;
@@ -18,15 +18,15 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
 
     public List<RunEvent> Events => field ??= [.. evidence.Run.Timeline.Where(entry => entry.Nodes.Contains(Node))];
 
-    /// <summary>The node's own words.</summary>
+    /// <summary>The error text that the node printed, or else the finding's message.</summary>
     public string Error => evidence.Share(() => NodeStops.Of(evidence.Run).ToList())
         .Find(other => other.Node == Node && other.Event.Time == stop.Time)?.Error.Text ?? stop.Message;
 
-    /// <summary>When the process first logged the error. It may exit much later.</summary>
+    /// <summary>The first log report of the error, which may be long before the process exited.</summary>
     public Finding FirstReport => evidence.Logs.FindHalts(Node).FirstOrDefault(
         halt => halt.Variant == stop.Variant && halt.Time >= LastStart && halt.Time <= Time, stop);
 
-    /// <summary>Its events from the stop until the suite changed or replaced its files.</summary>
+    /// <summary>The node's events from the stop until the suite changed or replaced its files.</summary>
     public List<RunEvent> UntilRepair => field ??=
     [
         .. Events.Where(entry => entry.Time > Time).TakeWhile(entry => entry.Kind != RunEventKind.Tampered
@@ -34,7 +34,7 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
             && entry is not { Name: StartReason.Newcomer, Data: NodeStarted { Result: StartResult.Ready } }),
     ];
 
-    /// <summary>The start after which it ran on the same files and did not stop again; null if none did.</summary>
+    /// <summary>The first restart on unchanged files after which the failure did not recur, or null.</summary>
     public RunEvent? Recovery => UntilRepair.Find(entry => entry.Data is NodeStarted { Result: StartResult.Ready }
         && !evidence.Stops.Exists(other => other.Node == Node && other.Time > entry.Time
             && (other.Variant == stop.Variant || other.Time < entry.Time + NodeOutages.ReplayTime)));
@@ -45,7 +45,9 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
         Events.FindLast(entry => entry.Time < Time && entry.Data is NodeStarted { Result: StartResult.Ready })?.Time
             ?? 0;
 
-    /// <summary>Its first capture after the stop and before a repair, among the disks of one Raft group.</summary>
+    /// <summary>
+    /// Returns the node's first disk capture for a Raft group between the stop and any repair, or null.
+    /// </summary>
     public DiskImage? FindDisk(RunRecord group) => UntilRepair
         .Where(entry => entry.Kind == RunEventKind.Capture)
         .SelectMany(capture => group.Disks.Where(image => image.Node == Node && image.Label == capture.Name))

@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>A proven bug leaves a key in a state for which the node has errors that no list foresees.</summary>
+/// <summary>Handles unexpected errors on keys that a known bug has provably damaged.</summary>
 internal static class StruckKeys
 {
-    /// <summary>Excuses the unlisted errors of the requests that met the bug. Wrong replies stay violations.</summary>
+    /// <summary>
+    /// Attributes the unrecognized errors of affected requests to the known issue. Wrong replies remain violations.
+    /// </summary>
     public static void ExcuseErrors(ExplanationContext context, Func<Attempt, bool> isStruck)
     {
         var struck = context.Evidence.Requests.Entries

@@ -8,7 +8,10 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Drafts a trigger that covers some findings in every run that showed them.</summary>
 internal static class TriggerDraft
 {
-    /// <summary>An effect may last this many times as long as was seen, plus <see cref="Slack"/> seconds.</summary>
+    /// <summary>
+    /// The factor by which a drafted trigger's duration exceeds the observed one, before adding <see cref="Slack"/>
+    /// seconds.
+    /// </summary>
     private const int Margin = 2;
 
     private const int Slack = 3;
@@ -17,8 +20,8 @@ internal static class TriggerDraft
     private const long Reach = 15_000_000_000;
 
     /// <summary>
-    /// Names every event of the kind that came shortly before or among the findings, since a run does not tell which of
-    /// them is needed. Returns null if findings began without one.
+    /// Drafts a trigger from all events of a kind that occurred shortly before or among the findings. Returns null if
+    /// no such event precedes them.
     /// </summary>
     public static IssueTrigger? Create(
         IEnumerable<(CausePart Part, ImmutableArray<RunEvent> Timeline)> seen, TriggerEvent kind, bool anyNode)

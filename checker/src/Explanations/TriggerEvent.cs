@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What can trigger a known issue.</summary>
+/// <summary>The kinds of event that can trigger a known issue.</summary>
 [JsonConverter(typeof(KebabCaseEnum<TriggerEvent>))]
 public enum TriggerEvent
 {
@@ -32,12 +32,12 @@ public enum TriggerEvent
     /// </summary>
     Elected,
 
-    /// <summary>An instrumented node killed itself at a point. Its name is <c>FILE:FUNCTION:LABEL</c>.</summary>
+    /// <summary>An instrumented node killed itself at a crash point, named <c>FILE:FUNCTION:LABEL</c>.</summary>
     Point = 20,
 
     /// <summary>Different nodes led the Raft groups, whether by a fault or by elections.</summary>
     LeadersApart,
 
-    /// <summary>The route catalog changed, whoever split the range.</summary>
+    /// <summary>The route catalog changed, for example by a range split.</summary>
     NewRoutes,
 }

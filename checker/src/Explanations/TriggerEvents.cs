@@ -88,7 +88,9 @@ internal static class TriggerEvents
             yield return new TriggerWindow([], last, timeline[^1].Time);
     }
 
-    /// <summary>A line was written at some time within the second of its timestamp.</summary>
+    /// <summary>
+    /// Returns a window for each matching node log line, one second wide because of the timestamps' precision.
+    /// </summary>
     private static IEnumerable<TriggerWindow> FindLines(string pattern, RunEvidence evidence)
     {
         var regex = UserPatterns.Get(pattern);
@@ -105,7 +107,8 @@ internal static class TriggerEvents
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 
     /// <summary>
-    /// Polling misses a snapshot after which the node halts at once, so the nodes' logs are read too.
+    /// Finds snapshot installs in the timeline and in node logs, since polling misses those followed by an immediate
+    /// halt.
     /// </summary>
     public static IEnumerable<TriggerWindow> FindSnapshots(RunEvidence evidence) => evidence.Run.Timeline
         .Where(entry => entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled })

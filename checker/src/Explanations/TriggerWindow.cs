@@ -4,13 +4,11 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>One occurrence of a trigger. Times are nanoseconds since the start of the run.</summary>
 /// <param name="Nodes">The nodes that it concerns; empty for all.</param>
-/// <param name="Begin">When the event began.</param>
-/// <param name="End">When the event ended.</param>
 internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, long End)
 {
     public static TriggerWindow Always { get; } = new([], long.MinValue, long.MinValue);
 
-    /// <summary>When its effect ends.</summary>
+    /// <summary>The time at which the trigger's effect ends, in nanoseconds since the run began.</summary>
     public long Until { get; init; } = long.MaxValue;
 
     /// <summary>The key that the event names; null if it concerns all.</summary>

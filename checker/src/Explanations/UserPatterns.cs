@@ -4,8 +4,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// The regular expressions of known issues and settings. They match in linear time, whatever a user writes. Building
-/// one takes milliseconds, so each is kept.
+/// Builds and caches user-supplied regular expressions, using the non-backtracking engine so that matching takes linear
+/// time.
 /// </summary>
 internal static class UserPatterns
 {
@@ -15,7 +15,7 @@ internal static class UserPatterns
         (pattern, options | RegexOptions.NonBacktracking),
         key => new Regex(GoPattern.Translate(key.Pattern), key.Options, Regex.InfiniteMatchTimeout));
 
-    /// <summary>Whether it matches two texts without a word in common, and so tells no messages apart.</summary>
+    /// <summary>Checks whether a pattern is too broad, by testing it against two unrelated nonsense strings.</summary>
     public static bool MatchesAnything(string pattern) =>
         Get(pattern).IsMatch("qz 0: xj.") && Get(pattern).IsMatch("Vw 9, Kq");
 }

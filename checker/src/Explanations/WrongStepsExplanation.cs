@@ -5,28 +5,30 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Accepts wrong steps by their triggers or their names. Checking goes on from the rows that such a step stored, so it
-/// hides no other.
+/// A known-issue rule that matches incorrectly executed commands (wrong steps) by name or by triggering request.
+/// Checking resumes from the rows that they stored, so other errors stay visible.
 /// </summary>
 internal sealed record WrongStepsExplanation : IssueExplanation
 {
-    /// <summary>The effect that no name accepts.</summary>
+    /// <summary>The description of a value that appears from nowhere, which <c>Steps</c> can never match.</summary>
     internal const string Invented = "a value appears that no row held";
 
     private const string AnyRequest = "many kinds of request", TriggerMark = "triggered by ";
 
-    /// <summary>The names, as the causes have them. They may contain <c>*</c>.</summary>
+    /// <summary>
+    /// The names of the incorrect command executions to match, as printed in the report. May contain <c>*</c>.
+    /// </summary>
     public ImmutableArray<string> Steps { get; init; } = [];
 
     /// <summary>
-    /// The triggers: commands with their context and the state of their key. They may contain <c>*</c>.
+    /// The triggering requests to match: commands with their context and key state. May contain <c>*</c>.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<string>? Requests { get; init; }
 
     internal override ExplanationStage Stage => ExplanationStage.Search;
 
-    /// <summary>The name that stands for all steps with the effect of this one.</summary>
+    /// <summary>Converts a <c>request: effect</c> name to one that matches any request with that effect.</summary>
     internal static string Generalize(string step) =>
         step.Split(": ", 2) is [_, var effect] ? $"{AnyRequest}: {effect}" : step;
 

@@ -18,7 +18,10 @@ namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 internal sealed class NonceCollector(
     RunRecord run, DiskKeys keys, KnownWriters writers, Origins origins, NonceLedger ledger, AuditNotes notes)
 {
-    /// <summary>Tracing a reuse to its operations reads two files again, so only this many of a file are traced.</summary>
+    /// <summary>
+    /// The maximum number of nonce reuses per file that are traced to client operations, since each trace rereads two
+    /// files.
+    /// </summary>
     private const int MaxTraced = 20;
 
     private readonly Dictionary<(string Node, string Capture, string File), int> _reuses = [];
@@ -27,10 +30,12 @@ internal sealed class NonceCollector(
 
     public NonceLedger Ledger { get; } = ledger;
 
-    /// <summary>Every node and epoch that any nonce names, with the first place where it does.</summary>
+    /// <summary>The first nonce seen for each key, node and epoch.</summary>
     public IReadOnlyDictionary<(uint KeyId, ushort Node, ushort Epoch), NonceUse> Writers => _writers;
 
-    /// <summary>The nonce of a row, if it is sealed and opens: bytes that do not are no proof that anybody sealed them.</summary>
+    /// <summary>
+    /// Records and returns a row's nonce. Returns null unless the row is encrypted and authenticates.
+    /// </summary>
     public Nonce? Row(RowSource source, StoredRow row)
     {
         if (row.Kind != RowKind.Version || !row.Header.IsSealed || !Envelope.Fits(row.Body))
@@ -43,7 +48,9 @@ internal sealed class NonceCollector(
         return Add(source.Image, source.File.Path, row.Offset, envelope, key, row);
     }
 
-    /// <summary>Takes the nonce of an entry above the cutover, if it opens.</summary>
+    /// <summary>
+    /// Records the nonce of an encrypted Raft entry that authenticates, and checks its registration, epoch and counter.
+    /// </summary>
     public void Entry(DiskImage image, WalEntry entry)
     {
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover || entry.Type != 0)
@@ -101,7 +108,9 @@ internal sealed class NonceCollector(
         }
     }
 
-    /// <summary>Takes the nonces in a file that is not part of the node's state: a backup, or what a kill left.</summary>
+    /// <summary>
+    /// Records the nonces in a file outside the node's live state, such as a backup or a leftover from a kill.
+    /// </summary>
     public void Copy(DiskImage image, DiskFile file, CancellationToken cancellationToken)
     {
         foreach (var source in RowSources.OfCopy(image, file))
@@ -141,15 +150,15 @@ internal sealed class NonceCollector(
         return nonce;
     }
 
-    /// <summary>Adds the key and the operations of a use of a nonce. What stands there is read once more.</summary>
+    /// <summary>Adds the row key and client operations behind a nonce to a finding, by rereading its file.</summary>
     public Finding WithOrigin(Finding finding, NonceUse use) =>
         use.Row() is { } row
             ? finding with { Key = PrintableKey.Of(row.UserKey.Span), Operations = [.. origins.Of(row).Order()] }
             : use.Entry() is { } entry ? origins.WithOrigin(finding, entry) : finding;
 
     /// <summary>
-    /// The first use is legal, so operations date a reuse only if those of both uses are known. Nor do they if the node
-    /// was captured after them without the reuse: it applied them later, as after a restart. Then the capture dates it.
+    /// Adds the client operations of both uses to a nonce reuse finding. The finding gets the capture's time, unless
+    /// both are known and the later ran since the node's previous capture.
     /// </summary>
     private Finding TraceReuse(Finding finding, NonceUse before, NonceUse use)
     {

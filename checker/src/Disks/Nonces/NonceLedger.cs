@@ -6,9 +6,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// Every nonce under every key on every disk at every capture. Keys are told apart by their bytes, so that one key
-/// under two ids, or for two purposes, cannot hide a repetition. Counters are dense, so uses are stored in pages of
-/// consecutive counters, which move to a temporary file when they are many.
+/// Records every nonce on all disks to detect reuse. Keys are compared by their material, so different ids cannot hide
+/// a reuse. Uses are stored in pages of consecutive counters, which spill to a temporary file.
 /// </summary>
 /// <param name="most">How many nonces are kept.</param>
 /// <param name="memoryBytes">The size of the pages that are kept in memory.</param>
@@ -27,10 +26,10 @@ internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memo
 
     public int Count { get; private set; }
 
-    /// <summary>How many nonces came too late to be kept.</summary>
+    /// <summary>The number of nonces not recorded because the limit was reached.</summary>
     public long Dropped { get; private set; }
 
-    /// <summary>Enters a use.</summary>
+    /// <summary>Records the use of a nonce under a key.</summary>
     /// <returns>An earlier use of the same nonce under the same key for other content, or null.</returns>
     /// <exception cref="IOException">The temporary file cannot be written.</exception>
     public NonceUse? Add(UInt128 key, Nonce nonce, NonceUse use)
@@ -54,7 +53,6 @@ internal sealed class NonceLedger(int most = NonceLedger.MaximumNonces, int memo
         return null;
     }
 
-    /// <summary>The tag of an envelope as a number.</summary>
     public static UInt128 Tag(Envelope envelope) => BinaryPrimitives.ReadUInt128LittleEndian(envelope.Tag);
 
     public void Dispose() => _slots.Dispose();

@@ -6,14 +6,11 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
-/// <summary>Where a nonce was used and for what.</summary>
+/// <summary>The location and authentication tag of an envelope that uses a nonce.</summary>
 /// <param name="Tag">The tag of the envelope: another tag means other content.</param>
-/// <param name="Image">The node and capture.</param>
-/// <param name="File">The file.</param>
-/// <param name="Offset">Where in the file.</param>
 internal readonly record struct NonceUse(UInt128 Tag, DiskImage Image, string File, long Offset)
 {
-    /// <summary>The row that stands there, if one does. Reads the file again.</summary>
+    /// <summary>Rereads the file and returns the row at this location, or null.</summary>
     public StoredRow? Row()
     {
         var (file, offset, tag) = (File, Offset, Tag);
@@ -21,7 +18,7 @@ internal readonly record struct NonceUse(UInt128 Tag, DiskImage Image, string Fi
             .FirstOrDefault(row => row.Offset == offset && row.Kind == RowKind.Version && Envelope.Fits(row.Body) && NonceLedger.Tag(new Envelope(row.Body)) == tag);
     }
 
-    /// <summary>The log entry that stands there, if one does. Reads the log again.</summary>
+    /// <summary>Rereads the Raft log and returns the entry at this location, or null.</summary>
     public WalEntry? Entry()
     {
         var (file, offset) = (File, Offset);

@@ -9,21 +9,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
 /// <summary>
-/// The nonces of one node's Pebble store in the order in which it wrote them: all are its own, and one after the other they rise, for a store is written by one thread. What came with a
-/// snapshot of another node is left out.
+/// Checks that the nonces in a node's Pebble store are its own and increase in write order, since one thread writes the
+/// store. Rows from installed snapshots are skipped.
 /// </summary>
 internal sealed class StoreNonces(DiskImage image, ushort? own, AuditNotes notes)
 {
     private readonly List<(ulong Sequence, uint KeyId, Nonce Nonce, string File, long Offset, string Key)> _uses = [];
 
-    /// <summary>Takes a row that opened.</summary>
+    /// <summary>Records the nonce of a row that was decrypted successfully.</summary>
     public void Take(RowSource source, StoredRow row, Nonce nonce)
     {
         if (row.Sequence != 0)
             _uses.Add((row.Sequence, new Envelope(row.Body).KeyId, nonce, source.File.Path, row.Offset, PrintableKey.Of(row.UserKey.Span)));
     }
 
-    /// <summary>To be called once all rows were taken.</summary>
+    /// <summary>Reports foreign or decreasing nonces. Call after all rows are recorded.</summary>
     public void Judge()
     {
         if (_uses.Count == 0)

@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Nonces;
 
-/// <summary>Compares the nonces with which data keys were wrapped under a KEK file, in logs and sidecars.</summary>
+/// <summary>Detects reuse of the nonces that wrap data keys under a file KEK, in logs and sidecars.</summary>
 internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
 {
     private readonly HashSet<UInt128> _seen = [];
@@ -26,7 +26,7 @@ internal sealed class WrapNonces(RunRecord run, AuditNotes notes)
             Add(wrapped, $"a key of entry {entry.Index}", image, entry.File);
     });
 
-    /// <summary>Takes the sidecar, and its temporary files and copies.</summary>
+    /// <summary>Checks the key-wrapping nonces in a node's sidecar and in its temporary files and copies.</summary>
     public void AddSidecars(DiskImage image)
     {
         var own = SidecarFile.Of(image);

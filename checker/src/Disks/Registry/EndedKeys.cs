@@ -4,15 +4,16 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
-/// <summary>The keys that a run had ended (<see cref="KeyRetirement"/>). A node's snapshots from before it may still hold their rows; what is newer must hold none of them.</summary>
+/// <summary>
+/// The keys retired during a run (see <see cref="KeyRetirement"/>). Their writer registry rows may remain only in
+/// earlier snapshots.
+/// </summary>
 internal sealed class EndedKeys
 {
     private readonly HashSet<(string Node, uint KeyId)> _ended = [];
     private readonly Func<string, uint, bool> _isDropped = (_, _) => false;
     private readonly Dictionary<uint, ulong> _retiredAt = [];
 
-    /// <param name="run">Tells whether any key was to be ended.</param>
-    /// <param name="keys">Tell which keys a node still has.</param>
     /// <param name="states">The registries of all nodes.</param>
     public EndedKeys(RunRecord run, DiskKeys keys, IEnumerable<RegistryState> states)
     {
@@ -28,13 +29,15 @@ internal sealed class EndedKeys
         }
     }
 
-    /// <summary>Whether a node's registry may show rows of a key that is there no more.</summary>
+    /// <summary>
+    /// Checks whether a node has retired a key, so that its older snapshots may still list writers under it.
+    /// </summary>
     public bool Contains(string node, uint keyId) => _ended.Contains((node, keyId));
 
     /// <summary>The index of a key's retirement, if a state includes that entry; otherwise null.</summary>
     public ulong? FindRetirement(RegistryState state, uint keyId) =>
         _retiredAt.TryGetValue(keyId, out var index) && index <= state.Index ? index : null;
 
-    /// <summary>Whether a state lacks the rows of a key because it was ended. No state from before that need be left.</summary>
+    /// <summary>Checks whether a registry has no rows for a key because the node retired that key.</summary>
     public bool AreGone(RegistryState state, uint keyId) => _isDropped(state.Image.Node, keyId) && !state.Has(keyId);
 }

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// A sidecar is never behind the epoch that its node has used: the node would reuse nonces, or refuse to start. A
-/// repair raises the epochs, so only the timeline shows this of a sidecar that the suite has changed.
+/// Checks that a sidecar's nonce epochs were not below those already used, before the suite replaced or repaired it. A
+/// lower epoch causes nonce reuse or a failed start, and the repair hides it from later captures.
 /// </summary>
 internal static class KeptEpochs
 {
@@ -36,8 +36,8 @@ internal static class KeptEpochs
     }
 
     /// <summary>
-    /// A new storage key gets the node's current epoch (spec §4.5). The registry cannot show that it did not, if the
-    /// node stopped before it registered under that key.
+    /// Finds a new storage key that got epoch 0 instead of the node's current epoch (spec §4.5). The registry misses
+    /// this if the node stopped before registering.
     /// </summary>
     private static IEnumerable<(uint Key, string What)> FindResetByRotation(
         RunEvent recorded, IReadOnlyList<RunEvent> timeline)

@@ -20,7 +20,7 @@ internal sealed class KnownWriters
 
     public static KnownWriters Of(RunRecord run, DiskKeys keys)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var writers = new KnownWriters();
         var committed = CommittedLog.Of(run);
@@ -36,7 +36,7 @@ internal sealed class KnownWriters
             });
             foreach (var entry in KeyEntries.Of(image, keys).All)
             {
-                // What a leader left in its log that was cut off has registered nobody.
+                // Lost entries register no writer.
                 if (OpenedEntries.EncryptionOf(entry, keys) is { } found && !committed.IsLost(entry))
                     writers.Add(entry.Index, found);
             }
@@ -53,16 +53,22 @@ internal sealed class KnownWriters
     /// <summary>The first epoch that a writer registered under a key, or null when it never did.</summary>
     public ushort? FirstSeen(uint keyId, ushort node) => _firstSeen.TryGetValue((keyId, node), out var epoch) ? epoch : null;
 
-    /// <summary>Whether the very entry that brought a key registered its writer in this epoch: whoever registered later may have been started again meanwhile.</summary>
+    /// <summary>
+    /// Checks whether a nonce's writer and epoch were registered by the entry that introduced the key, rather than
+    /// later.
+    /// </summary>
     public bool CameWith(uint keyId, Nonce nonce) => _came.Contains((keyId, nonce.Node, nonce.Epoch));
 
-    /// <summary>The entry that brought a key; null if no log holds it.</summary>
+    /// <summary>Returns the index of the entry that introduced a key, or null if no log holds it.</summary>
     public ulong? BroughtAt(uint keyId) => _begun.TryGetValue(keyId, out var index) ? index : null;
 
     /// <summary>Whether any entry registers a writer in an epoch.</summary>
     public bool IsLogged(uint keyId, ushort node, ushort epoch) => _entries.ContainsKey((keyId, node, epoch));
 
-    /// <summary>The entry that registered a writer in an epoch; null unless the logs reach back to the entry that brought the key, so that no earlier one can have done so.</summary>
+    /// <summary>
+    /// Returns the index of the first entry that registered a nonce's writer and epoch. Null if there is none, or if
+    /// the logs do not reach back to the key's introduction.
+    /// </summary>
     public ulong? RegisteredAt(uint keyId, Nonce nonce) =>
         _begun.ContainsKey(keyId) && _entries.TryGetValue((keyId, nonce.Node, nonce.Epoch), out var index) ? index : null;
 

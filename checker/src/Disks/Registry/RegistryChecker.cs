@@ -14,8 +14,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
 /// <summary>
-/// K11 (spec §14.0): the writer registry over time. Rows are well formed, name one node each and known keys only; epochs never fall, rows
-/// never vanish; every node is registered for the active keys, with no later epoch than its own sidecar has (spec §5).
+/// Checks the writer registry (K11, spec §14.0, §5): rows are well formed and name one node and a known key, epochs
+/// never decrease, rows never vanish, and every node is registered under the active keys with at most its sidecar's
+/// epoch.
 /// </summary>
 public sealed class RegistryChecker : IChecker
 {
@@ -26,7 +27,7 @@ public sealed class RegistryChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
         CheckDefaultGroup(new RaftGroups(run).DefaultRun, cancellationToken);
 
-    /// <summary>Only the default group holds the registry.</summary>
+    /// <summary>Checks the writer registry in the default Raft group, the only group that has one.</summary>
     private CheckResult CheckDefaultGroup(RunRecord run, CancellationToken cancellationToken)
     {
         var notes = new AuditNotes(Name, run.ListsAllFindings);
@@ -73,8 +74,8 @@ public sealed class RegistryChecker : IChecker
     }
 
     /// <summary>
-    /// The writers that committed entries register, each with its first index. A node may refuse a writer under a key
-    /// that does not exist yet, and an entry that brings a key again.
+    /// Lists committed writer registrations with their first index. Skips those that nodes may reject: before the key
+    /// exists, or in an entry that introduces it again.
     /// </summary>
     private static List<(ulong Index, Registration Writer)> Registered(
         RunRecord run, DiskKeys keys, KnownWriters writers)
@@ -136,7 +137,10 @@ public sealed class RegistryChecker : IChecker
                 { Node = late.Nodes[0], Time = late.Time });
     }
 
-    /// <summary>The registry in a Pebble store, whose files were each read before.</summary>
+    /// <summary>
+    /// Reads the writer registry from a Pebble store's live rows. Returns null if the store is unreadable or has no
+    /// applied index.
+    /// </summary>
     private static RegistryState? PebbleRegistry(DiskImage image)
     {
         if (PebbleState.Of(image, new AuditNotes()) is not { } rows)

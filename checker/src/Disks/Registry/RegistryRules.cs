@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
-/// <summary>The single demands on the writer registry (spec §5.1, §5.5, §5.6).</summary>
+/// <summary>The individual invariant checks of the writer registry (spec §5.1, §5.5, §5.6).</summary>
 internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes notes)
 {
     /// <summary>The keys under which the suite registered writers in epoch 0 before those keys existed.</summary>
@@ -20,7 +20,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     /// <summary>Whether the suite may itself have put an epoch 0 into the log, which the nodes then refused.</summary>
     public bool HasRefusedStaleCall { get; init; }
 
-    /// <summary>Each row for itself: ids fit together, epochs are in order, the key exists.</summary>
+    /// <summary>Checks that each registry row has consistent node ids, ordered epochs and an existing key.</summary>
     public void JudgeRows(RegistryState state)
     {
         foreach (var row in state.Rows.Values)
@@ -43,7 +43,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         }
     }
 
-    /// <summary>All rows together: one full id for each key and short id, whichever disk says it.</summary>
+    /// <summary>Checks that no two nodes share a short node id under one key, across all disks.</summary>
     public void JudgeIdentities(IEnumerable<RegistryState> states)
     {
         var owners = new Dictionary<(uint KeyId, ushort Node), (ulong FullNode, RegistryState State)>();
@@ -62,8 +62,8 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     }
 
     /// <summary>
-    /// One node's states in the order of captures and indexes: epochs never fall, rows never vanish unless their key does. A store may have rows of an entry that it does not note as
-    /// applied yet, so at the same index it stands behind snapshots.
+    /// Checks that in one node's registry epochs never decrease and rows vanish only with their key. At equal indexes
+    /// the store counts as later than a snapshot, since its applied index may lag.
     /// </summary>
     public void JudgeOverTime(IEnumerable<RegistryState> states)
     {
@@ -91,7 +91,10 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             Found(after, row with { Offset = 0 }, KeyStateKinds.RegistryLost, $"has lost the row of {Describe(row)}, which {before.File} still has");
     }
 
-    /// <summary>What a log registers stands in every state of the store from there on: rows may be gone from all nodes alike.</summary>
+    /// <summary>
+    /// Checks that each committed registration appears in every later registry state, which catches rows lost on all
+    /// nodes.
+    /// </summary>
     public void JudgeAgainstLog(IReadOnlyList<RegistryState> states, IEnumerable<(ulong Index, Registration Writer)> registered)
     {
         foreach (var (index, writer) in registered)
@@ -104,7 +107,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         }
     }
 
-    /// <summary>Where the disks hold the whole log from the entry on that brought a key, each writer under it was registered there: a row may have come to all nodes another way.</summary>
+    /// <summary>
+    /// Reports registry rows that no log entry registers, if the log is complete since their key was introduced.
+    /// </summary>
     public void JudgeUnlogged(IEnumerable<RegistryState> states, KnownWriters writers, LoggedVersions log)
     {
         foreach (var state in states)
@@ -127,7 +132,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
                 && state.Rows.Keys.Any(old => old.Node == row.Node && !(writers.BroughtAt(old.KeyId) >= brought)));
     }
 
-    /// <summary>Registrations in the order of the log: no lower epoch after a higher one, unless that was what a leader left there which was cut off.</summary>
+    /// <summary>
+    /// Checks that each writer's registered epochs never decrease in log order, ignoring overwritten entries.
+    /// </summary>
     public void JudgeLog(DiskImage image)
     {
         var before = new Dictionary<(uint KeyId, ulong FullNode), Stack<(WalEntry Entry, ushort Epoch)>>();
@@ -163,12 +170,13 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             Key = $"node {registration.FullNode:x16} under key {registration.KeyId}",
         });
 
-    /// <summary>A node at rest is registered for every active key, and its sidecar is not behind the registry.</summary>
-    /// <param name="image">The node's disk.</param>
-    /// <param name="writers">All that registered.</param>
+    /// <summary>
+    /// Checks that a node is finally registered under every key in use, and that its sidecar's epochs are not below the
+    /// registry's.
+    /// </summary>
     /// <param name="hadTime">Whether the node had the time to register under its newest key.</param>
-    /// <param name="hadTimeAgain">The same for a node that an earlier epoch has registered; by default the same answer.</param>
-    /// <param name="isSettled">If not, it owes no registration, but its epochs still must not have fallen.</param>
+    /// <param name="hadTimeAgain">Whether it had time to register a new epoch. Defaults to <c>hadTime</c>.</param>
+    /// <param name="isSettled">False to check only that epochs did not decrease.</param>
     public void JudgeRest(
         DiskImage image, KnownWriters writers, bool hadTime, bool? hadTimeAgain = null, bool isSettled = true)
     {
@@ -212,7 +220,9 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         && sidecar.Keys.All(
             key => !IsInUse(sidecar, key.Key) || writers.LastSeen(key.Key, identity.Short) >= key.Value.LocalEpoch);
 
-    /// <summary>Registration under an active key is due once its envelope is on.</summary>
+    /// <summary>
+    /// Checks whether a key is active and its envelope enabled, so that writers must register under it.
+    /// </summary>
     private static bool IsInUse(Sidecar sidecar, uint id) =>
         (sidecar.StorageEnvelopeActive && id == sidecar.ActiveStorage)
         || (sidecar.RaftCutover != 0 && id == sidecar.ActiveRaft);

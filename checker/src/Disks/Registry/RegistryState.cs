@@ -3,10 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Registry;
 
-/// <summary>The registry as one snapshot or store shows it.</summary>
-/// <param name="Image">The node and capture.</param>
-/// <param name="File">The file.</param>
-/// <param name="Index">The Raft index that it is the state of: a snapshot's name, or what a store notes about itself.</param>
+/// <summary>The contents of the writer registry in one snapshot or store.</summary>
+/// <param name="Index">The snapshot's index, or the store's applied index.</param>
 /// <param name="Rows">The rows by key and node.</param>
 internal sealed record RegistryState(
     DiskImage Image,
@@ -22,7 +20,7 @@ internal sealed record RegistryState(
     /// </summary>
     public bool MayBeAhead { get; init; }
 
-    /// <summary>Whether not all of it could be read, so that rows may seem to be missing.</summary>
+    /// <summary>Whether the file was only partly readable, so that rows may be missing.</summary>
     public bool IsPart { get; init; }
 
     /// <summary>Whether any writer is registered under a key.</summary>

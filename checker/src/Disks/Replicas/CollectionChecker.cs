@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Asks whether a collector of old versions has run, and has kept every live value and deletion. Each node
-/// collects on its own, so replicas may differ in all other versions below their retention marks.
+/// Checks that MVCC garbage collection ran, and neither dropped a live value nor resurrected a deleted one. Nodes
+/// collect independently, so other versions below their retention watermarks may differ.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CollectionChecker : IChecker
@@ -38,7 +38,9 @@ public sealed class CollectionChecker : IChecker
         return notes.Result() with { NotTested = [new Untested(UntestedReason.NotReached, Title, Why)] };
     }
 
-    /// <summary>A store must hold the newest version of each key that any state up to its index holds.</summary>
+    /// <summary>
+    /// Checks each garbage-collected store against the newest version of every key in any state up to its index.
+    /// </summary>
     private static void Compare(IEnumerable<ReplicaState> states, AuditNotes notes, CancellationToken cancellationToken)
     {
         var newest = new Dictionary<string, Newest>(StringComparer.Ordinal);
@@ -79,7 +81,9 @@ public sealed class CollectionChecker : IChecker
         }
     }
 
-    /// <summary>A deletion or an expiring value may go only together with the value beneath it.</summary>
+    /// <summary>
+    /// Reports a tombstone or expiring value that was collected while the older value that it hid remains.
+    /// </summary>
     private static void RequireHidden(ReplicaState store, Dictionary<string, Newest> newest, AuditNotes notes)
     {
         var visible = ReadVersions(store)

@@ -8,12 +8,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Two rules of Raft whose breach loses data only after crashes that are timed to the message, but stands in the logs at once: votes are stored (Ongaro 2014, §3.8), and a leader
-/// commits no entry of an older term by counting (§3.6.2). Neither is judged unless the disks list the members, and enough of them are there.
+/// Checks two Raft rules in the WALs, since violating them rarely causes visible data loss: votes are persisted (Ongaro
+/// 2014, §3.8), and a leader never commits an older term's entry by counting replicas (§3.6.2). Requires the member
+/// list and enough logs.
 /// </summary>
 internal static class Elections
 {
-    /// <summary>The entries that found a group have no leader.</summary>
+    /// <summary>The term of a group's bootstrap entries, which have no leader.</summary>
     private const ulong FoundingTerm = 1;
 
     public static void Judge(RunRecord run, DiskKeys keys, AuditNotes notes)

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>Raft's state machine safety, read off the logs: up to where two nodes know them to be committed, they hold the same entries, of the same terms (Ongaro 2014, §3.6.3).</summary>
+/// <summary>
+/// Checks Raft's state machine safety: committed entries have the same term and content in every log (Ongaro 2014,
+/// §3.6.3).
+/// </summary>
 internal sealed class LogComparison(AuditNotes notes)
 {
     private readonly Dictionary<ulong, (ulong Term, int Type, UInt128 Content, DiskImage Image)> _entries = [];
@@ -21,7 +24,7 @@ internal sealed class LogComparison(AuditNotes notes)
 
     private void Add(DiskImage image)
     {
-        // A later entry at the same index replaces an earlier one. What cannot be read is told by the checker of envelopes.
+        // A later entry at the same index replaces an earlier one. The envelope checker reports unreadable data.
         var own = new Dictionary<ulong, WalEntry>();
         var log = DiskWalk.Entries(image, new AuditNotes(), entry => own[entry.Index] = entry);
         foreach (var (index, entry) in own.Where(held => held.Key <= log.Committed && log.Terms.At(held.Key) == held.Value.Term))

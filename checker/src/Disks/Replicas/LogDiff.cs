@@ -8,20 +8,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>Compares a state of the store with the log: nodes that all lack a row, or all hold another value, agree with each other and not with what was committed.</summary>
-/// <param name="writes">What the log writes.</param>
-/// <param name="ring">Opens rows.</param>
-/// <param name="told">Rows of which it was told already that the nodes differ, by the digest of their key.</param>
-/// <param name="notes">Takes what is found.</param>
+/// <summary>
+/// Compares a store or snapshot with the committed log, to catch missing or wrong rows on which all replicas agree.
+/// </summary>
+/// <param name="told">Key digests of the rows that <see cref="ReplicaDiff"/> already reported.</param>
 internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> told, AuditNotes notes)
 {
-    /// <summary>Rows without a value are fences between transactions: nothing is lost with them.</summary>
+    /// <summary>The digest of an empty value. Such rows are transaction fences, whose absence loses no data.</summary>
     private static readonly UInt128 Nothing = RowDigest.Of([]);
 
-    /// <summary>Knows what other replicas wrote. Without it, an entry that left no row is only inconclusive.</summary>
+    /// <summary>
+    /// Looks for an entry's rows on other replicas. If null, an entry that left no row is only inconclusive.
+    /// </summary>
     public SkippedEntries? Skipped { get; init; }
 
-    /// <summary>Knows the entries that are not decoded.</summary>
+    /// <summary>Decides whether undecoded log entries can explain a missing row.</summary>
     public EntryClaims? Claims { get; init; }
 
     public void Judge(ReplicaState state)
@@ -75,7 +76,10 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         row.Kind == RowKind.Version && row.CommitTimestamp > logged.Commit && RowDigest.Of(row.UserKey.Span) == logged.UserKey
         && RowMeaning.Of(row, ring) is { } meaning && Matches(meaning, logged));
 
-    /// <summary>Entries that left nothing, though nothing in the log was in their way: a part of the store may have been lost, of all nodes alike.</summary>
+    /// <summary>
+    /// Reports entries that left no rows although the log shows no conflict. Inconclusive if part of the store may just
+    /// be missing from the capture.
+    /// </summary>
     private void JudgeAbsent(ReplicaState state, IEnumerable<LoggedRow> unseen)
     {
         var absent = unseen.Where(row => row.IsCertain && row.Plaintext is { } text && text != Nothing).ToList();
@@ -96,7 +100,9 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
         });
     }
 
-    /// <summary>The oldest value of each key. A deletion that hides none may be dropped.</summary>
+    /// <summary>
+    /// Returns each key's oldest non-tombstone timestamp. A tombstone with no older value may be dropped.
+    /// </summary>
     private static Dictionary<UInt128, ulong> OldestVersions(ReplicaState state)
     {
         var oldest = new Dictionary<UInt128, ulong>();
@@ -111,7 +117,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
 
     private void Found(ReplicaState state, LoggedRow logged, long? offset, string what)
     {
-        // No entry may change a version that is there.
+        // An undecoded entry can explain a missing version, but not a changed one.
         if (offset is null && Claims?.Explain(state, logged.Name) == true)
             return;
         notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(

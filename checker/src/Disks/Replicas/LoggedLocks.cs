@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// The only versions that may change. A PREPARE writes its lock and intent rows at its start timestamp, which can be
-/// the timestamp at which the previous transaction deleted them.
+/// Finds the lock and intent rows written by PREPARE entries, the only versions that may be overwritten: their start
+/// timestamp can equal the timestamp at which the previous transaction deleted them.
 /// </summary>
 internal sealed class LoggedLocks(RunRecord run, DiskKeys keys, CommittedLog committed)
 {

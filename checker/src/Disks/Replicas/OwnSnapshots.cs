@@ -8,18 +8,16 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Compares a node's snapshots with its own store: versions never change, so the store still holds what an earlier snapshot of it has, with the same content. What the store has more may
-/// have come later. Rows of which it holds nothing that was written with them are a doubt: a part of the store may be missing from the disk.
+/// Checks that a node's store still holds the versions in its earlier snapshots, unchanged. If all rows of a timestamp
+/// are missing, the result is inconclusive, since the capture may be incomplete.
 /// </summary>
-/// <param name="ring">Opens rows.</param>
 /// <param name="whole">The nodes and captures of which the whole data folder was copied.</param>
-/// <param name="notes">Takes what is found.</param>
 internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string Label)> whole, AuditNotes notes)
 {
-    /// <summary>Knows the versions that the log writes again. Without it, none may change.</summary>
+    /// <summary>The lock versions that the log may overwrite. If null, no version may change.</summary>
     public LoggedLocks? Locks { get; init; }
 
-    /// <summary>Knows the entries that are not decoded.</summary>
+    /// <summary>Decides whether undecoded log entries can explain a missing row.</summary>
     public EntryClaims? Claims { get; init; }
 
     public void Judge(IEnumerable<ReplicaState> states)
@@ -33,7 +31,9 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
         }
     }
 
-    /// <summary>A rewrite touches every version, so the store after it is compared with the one before.</summary>
+    /// <summary>
+    /// Compares each node's store after a rewrite with its previous capture, since a rewrite touches every version.
+    /// </summary>
     /// <param name="states">In the order of their captures.</param>
     /// <param name="rewritten">The captures that follow a rewrite.</param>
     public void JudgeRewrites(IEnumerable<ReplicaState> states, HashSet<string> rewritten)

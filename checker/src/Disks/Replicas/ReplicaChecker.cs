@@ -12,10 +12,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>
-/// K5 (spec §14.0): nodes that have applied the same entries hold the same rows, once opened. Compared are all snapshots at the same index,
-/// the stores of the last capture, the logs, and each state with what the logs say must be in it.
-/// </summary>
+/// <summary>Checks that replicas at the same applied index hold the same decrypted rows (K5, spec §14.0).</summary>
+/// <remarks>
+/// <see cref="ReplicaDiff"/> compares snapshots at equal indexes and the final stores. <see cref="LogDiff"/> and
+/// <see cref="UnloggedRows"/> compare each state with the log, and <see cref="OwnSnapshots"/> with the node's earlier
+/// states. <see cref="LogComparison"/> and <see cref="Elections"/> check the logs themselves.
+/// </remarks>
 public sealed class ReplicaChecker : IChecker
 {
     public string Name => "replicas";
@@ -28,7 +30,9 @@ public sealed class ReplicaChecker : IChecker
         return notes.Result();
     }
 
-    /// <summary>The snapshots of each index, and the stores of the last capture.</summary>
+    /// <summary>
+    /// Groups the states to compare: snapshots by index, and the stores of the last capture together.
+    /// </summary>
     private static IEnumerable<IGrouping<string,
     ReplicaState>> GroupComparable(List<ReplicaState> states, string last) =>
         states.Where(state => state.IsSnapshot || state.Label == last).OrderBy(state => !state.IsSnapshot)

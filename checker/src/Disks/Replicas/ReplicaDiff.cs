@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Compares two states of the store row by row, in one pass over both. Rows older than what either node retains may be gone on one side,
-/// and when the two are not at the same index, rows newer than what the one behind has applied.
+/// Compares two replica states in one merge pass. A row may be absent if it is below that side's retention watermark,
+/// or newer than the lagging side's last commit.
 /// </summary>
 internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing ring, Origins origins, AuditNotes notes)
 {
@@ -44,7 +44,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
 
     private static StoredRow? Next(IEnumerator<StoredRow> rows) => rows.MoveNext() ? rows.Current : null;
 
-    /// <summary>What a store notes about itself is its own affair.</summary>
+    /// <summary>Checks whether replicas must agree on a row. Store metadata is local to each node.</summary>
     private static bool IsReplicated(StoredRow row) => row.Kind != RowKind.Meta;
 
     private void Compare(StoredRow mine, StoredRow theirs)

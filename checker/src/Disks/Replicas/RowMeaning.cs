@@ -6,10 +6,14 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>What a row says, without how it is sealed: replicas seal the same value differently (spec §2.1).</summary>
+/// <summary>
+/// A row's logical content, for comparing replicas, which encrypt the same value differently (spec §2.1).
+/// </summary>
 internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt128 Plaintext)
 {
-    /// <summary>Null when the row cannot be opened; the envelope checker says why.</summary>
+    /// <summary>
+    /// Decrypts a row to its logical content. Returns null on failure, which the envelope checker reports.
+    /// </summary>
     public static RowMeaning? Of(StoredRow row, KeyRing ring)
     {
         if (row.Kind != RowKind.Version)
@@ -30,7 +34,8 @@ internal readonly record struct RowMeaning(bool Tombstone, ulong ExpireAt, UInt1
     }
 
     /// <summary>
-    /// A transaction's lock is version ‖ BE8 start ‖ BE8 expiry ‖ …, and each node takes the expiry from its own clock.
+    /// Hashes a plaintext value, omitting the expiry of a lock (version ‖ BE8 start ‖ BE8 expiry ‖ …), which comes from
+    /// each node's own clock.
     /// </summary>
     private static UInt128 Digest(StoredRow row, ReadOnlySpan<byte> plain)
     {

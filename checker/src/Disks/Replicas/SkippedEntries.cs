@@ -22,14 +22,14 @@ internal sealed class SkippedEntries(
     private HashSet<int> Applied => field ??= [.. states.SelectMany(LoggedRows).Select(row => row.Request)];
 
     /// <summary>
-    /// A node may refuse any request, if all replicas do. Whether a client was told otherwise is checked against the
-    /// history, so without one a refusal cannot be told from a loss.
+    /// Checks whether all replicas rejected a row's request. Always false without a history, which is needed to
+    /// distinguish rejection from loss.
     /// </summary>
     public bool WasRefused(LoggedRow row) => run.History.Count > 0 && !Applied.Contains(row.Request);
 
     /// <summary>
-    /// Reports a row that a snapshot lacks, if another replica wrote it. A snapshot is one file with a checksum, so no
-    /// part of it was lost in the capture, and it keeps the evidence after the store was replaced.
+    /// Reports a row that a snapshot lacks although another replica wrote it. Snapshots are checksummed, so the capture
+    /// cannot have lost it.
     /// </summary>
     public bool TryReport(ReplicaState state, LoggedRow absent)
     {
@@ -107,7 +107,10 @@ internal sealed class SkippedEntries(
         return logs.Exists(log => log.Operations().Any()) && !logs.Exists(log => log.Applied().Any());
     }
 
-    /// <summary>A node applies entries between two hard states, so only the last commit index may be pending.</summary>
+    /// <summary>
+    /// Returns the WAL's second-highest commit index. The node must have applied it, since it applies entries between
+    /// hard state writes.
+    /// </summary>
     private static ulong PreviousCommit(DiskImage image)
     {
         ulong previous = 0, last = 0;

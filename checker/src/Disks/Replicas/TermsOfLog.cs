@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
-/// <summary>What one log tells of the terms that its node went through.</summary>
+/// <summary>The terms, votes and commits of older-term entries in one node's WAL.</summary>
 internal sealed class TermsOfLog
 {
     private readonly WalLog _log;
@@ -20,7 +20,7 @@ internal sealed class TermsOfLog
         Image = image;
         _log = new WalLog(image) { OnState = Take };
 
-        // What cannot be read is told by the checker of envelopes.
+        // The envelope checker reports unreadable data.
         var isRead = DiskWalk.Guard(image, new AuditNotes(), "wal", () =>
         {
             foreach (var entry in _log.Entries())
@@ -31,16 +31,21 @@ internal sealed class TermsOfLog
 
     public DiskImage Image { get; }
 
-    /// <summary>By term, whom the node voted for.</summary>
+    /// <summary>The candidate that the node voted for in each term.</summary>
     public Dictionary<ulong, ulong> Votes { get; } = [];
 
-    /// <summary>By term, the first entry of it.</summary>
+    /// <summary>The first log entry of each term.</summary>
     public Dictionary<ulong, WalEntry> FirstEntries { get; } = [];
 
-    /// <summary>States that commit up to an entry of an older term, and stand between entries of their own: a node that wrote those as leader led all the while.</summary>
+    /// <summary>
+    /// The hard states that advance the commit index to an older term's entry, written between two entries of their own
+    /// term. A leader must not write these.
+    /// </summary>
     public List<WalState> OlderCommits { get; } = [];
 
-    /// <summary>Whether it can be read from before a term to that term or later, so that a vote in it would be seen.</summary>
+    /// <summary>
+    /// Checks whether the WAL is intact and covers the start of a term, so that it would contain any vote in it.
+    /// </summary>
     public bool Spans(ulong term) => _isWhole && _firstTerm < term && term <= _state.Term;
 
     private void Take(WalEntry entry)
@@ -51,7 +56,10 @@ internal sealed class TermsOfLog
         _termOfEntries = entry.Term;
     }
 
-    /// <summary>The first state behind a term's first entry proves nothing: it may tell what the node had learnt as a candidate.</summary>
+    /// <summary>
+    /// Records a hard state's vote and any commit of an older term. Skips the first commit after a term's first entry,
+    /// which may date from the candidacy.
+    /// </summary>
     private void Take(WalState state)
     {
         if (state.Vote != 0)

@@ -8,15 +8,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
-/// Finds rows that no entry of the log writes, though all nodes have them. Where the disks hold the log from its beginning, every version must come from an entry;
-/// where they hold it from a snapshot on, every version that this snapshot lacks.
+/// Finds rows that no Raft entry wrote, even if all replicas have them. Requires a complete log from its beginning or
+/// from an earlier snapshot.
 /// </summary>
-/// <param name="log">What the log may have written.</param>
-/// <param name="told">Rows of which it was told already that the nodes differ, by the digest of their key.</param>
-/// <param name="notes">Takes what is found.</param>
+/// <param name="told">Key digests of the rows that <see cref="ReplicaDiff"/> already reported.</param>
 internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, AuditNotes notes)
 {
-    /// <summary>Knows the entries that are not decoded.</summary>
+    /// <summary>Decides whether undecoded log entries can explain an extra row.</summary>
     public EntryClaims? Claims { get; init; }
 
     public void Judge(IReadOnlyList<ReplicaState> states, CancellationToken cancellationToken)

@@ -10,7 +10,8 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
 /// <summary>
-/// What the committed entries of the logs make of a sidecar (spec §4.5). Fields that no entry tells of are not judged, nor such as an entry may have changed that no log holds any more.
+/// The sidecar state derived by replaying committed encryption entries (spec §4.5). Fields that no entry sets, or that
+/// a compacted entry may have changed, are not checked.
 /// </summary>
 internal sealed class ExpectedSidecar
 {
@@ -18,7 +19,7 @@ internal sealed class ExpectedSidecar
     private readonly List<ulong> _storageCutovers = [];
     private readonly List<ulong> _raftCutovers = [];
 
-    /// <summary>The first entry that brings each key.</summary>
+    /// <summary>The index and purpose with which each key was first introduced.</summary>
     private readonly Dictionary<uint, (ulong Index, KeyPurpose Purpose)> _keys = [];
 
     private readonly HashSet<(EncryptionEntryKind, uint)> _seen = [];
@@ -28,7 +29,7 @@ internal sealed class ExpectedSidecar
 
     public static ExpectedSidecar Of(RunRecord run, DiskKeys keys)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var committed = CommittedLog.Of(run);
         var lastCommitted = committed.Last;
@@ -67,7 +68,7 @@ internal sealed class ExpectedSidecar
             && run.Disks.Any(image => keys.SidecarOf(image)?.RaftAppliedIndex >= entry.Index);
     }
 
-    /// <summary>What a sidecar says otherwise, each with the path of the field.</summary>
+    /// <summary>Lists the differences between a final sidecar and the log, each with the field's JSON path.</summary>
     public IEnumerable<(string What, string[] Path)> Differences(Sidecar sidecar)
     {
         var last = Math.Max(_held.Last, sidecar.RaftAppliedIndex);
@@ -84,7 +85,7 @@ internal sealed class ExpectedSidecar
     }
 
     /// <summary>
-    /// The same for the sidecar of a node that had applied the log up to an index, and maybe further.
+    /// Lists the differences between the log and the sidecar of a node that applied at least up to <c>applied</c>.
     /// </summary>
     public IEnumerable<(string What, string Field)> DifferencesAt(ulong applied, Sidecar sidecar, bool mayRetire)
     {
@@ -118,7 +119,10 @@ internal sealed class ExpectedSidecar
     /// <summary>Whether an index lies above the last change of keys and within the logs.</summary>
     public bool IsAfterLastChange(ulong index) => _applied != 0 && index > _applied && index <= _held.Last;
 
-    /// <summary>Whether a cutover is none of those that the log may show, and stands where the log would show it.</summary>
+    /// <summary>
+    /// Checks whether a sidecar's cutover index contradicts the logged cutovers. An index in a compacted range is
+    /// accepted.
+    /// </summary>
     private bool IsWrong(List<ulong> cutovers, ulong cutover) =>
         cutovers.Count > 0 && !cutovers.Contains(cutover) && (cutover == 0 || cutover > _held.Last || _held.Hold(cutover, cutover));
 
@@ -128,7 +132,7 @@ internal sealed class ExpectedSidecar
         if (entry.Kind == EncryptionEntryKind.Bootstrap && _applied != 0)
             return;
 
-        // A rotation may stand where no log reaches.
+        // A gap in the logs may hide a rotation.
         _storage = _storage is { } storage && _held.Hold(storage.Index, index) ? storage : null;
         _raft = _raft is { } raft && _held.Hold(raft.Index, index) ? raft : null;
         // A node may refuse an entry that repeats an earlier one, and need not note its index then.
@@ -148,7 +152,7 @@ internal sealed class ExpectedSidecar
             Enable(_raftCutovers, index, entry.KeyId, _raft?.Key);
     }
 
-    /// <summary>An entry that names a key which is not active any more does nothing.</summary>
+    /// <summary>Records a cutover, unless its entry names a key that is no longer active.</summary>
     private static void Enable(List<ulong> cutovers, ulong index, uint key, uint? active)
     {
         if (active is null || active == key)

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
 /// <summary>
-/// A sidecar that a node makes anew from its leader lists every key that the lost one had, the old ones too: whatever is sealed under a key that it lacks is lost to that node (spec §5.5). It is
-/// judged when it is made, for a node without a key may never come to rest.
+/// Checks that a sidecar rebuilt from the leader lists every key of the lost one, including old keys (spec §5.5). It
+/// uses the timeline, because a node that lacks a key may never recover for the final capture.
 /// </summary>
 internal static class RebuiltSidecars
 {

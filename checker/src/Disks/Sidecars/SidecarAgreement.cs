@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
-/// <summary>What sidecars at rest owe to the phases reached and to each other. <c>created</c> and <c>local_epoch</c> may differ (spec §4.2).</summary>
+/// <summary>
+/// Checks that final sidecars match the rollout phases reached and each other. <c>created</c> and <c>local_epoch</c>
+/// may differ (spec §4.2).
+/// </summary>
 internal static class SidecarAgreement
 {
     private const string AppliedIndex = "raft_applied_index";
@@ -23,7 +26,7 @@ internal static class SidecarAgreement
         ("keys", sidecar => string.Join(' ', sidecar.Keys.Keys)),
     ];
 
-    /// <summary>A phase that was reached must show in every sidecar.</summary>
+    /// <summary>Checks that a sidecar reflects every phase reached, and has a key for each enabled envelope.</summary>
     public static IEnumerable<Finding> WithPhases(FoundSidecar found, ImmutableArray<string> phases)
     {
         var sidecar = found.Sidecar;
@@ -39,12 +42,10 @@ internal static class SidecarAgreement
             yield return About(found, KeyStateKinds.SidecarIllegal, "has a raft cutover without a raft key", "active");
     }
 
-    /// <summary>Every difference of the others to the first.</summary>
-    /// <param name="sidecars">Those of the nodes at rest.</param>
-    /// <param name="kek">Tells whether two wrapped keys are the same key.</param>
-    /// <param name="isRebuilt">
-    /// Whether a sidecar has the applied index of the leader that it was rebuilt from, which is its own affair.
-    /// </param>
+    /// <summary>Reports every field and key in which a sidecar differs from the first one.</summary>
+    /// <param name="sidecars">The sidecars of the quiescent nodes.</param>
+    /// <param name="kek">Used to compare differently wrapped keys.</param>
+    /// <param name="isRebuilt">Whether a sidecar's applied index came from a rebuild, and so is not compared.</param>
     public static IEnumerable<Finding> Between(
         IReadOnlyList<FoundSidecar> sidecars,
         ReadOnlyMemory<byte> kek,
@@ -71,7 +72,7 @@ internal static class SidecarAgreement
     private static bool Same(SidecarKey one, SidecarKey other) =>
         one.Purpose == other.Purpose && one.Wrapped.Span.SequenceEqual(other.Wrapped.Span);
 
-    /// <summary>The same key may have been wrapped once more.</summary>
+    /// <summary>Describes how two entries for a key id differ: in purpose, wrapping or key material.</summary>
     private static string Difference(uint id, SidecarKey first, SidecarKey other, ReadOnlySpan<byte> kek)
     {
         if (first.Purpose != other.Purpose)

@@ -15,8 +15,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
 /// <summary>
-/// The sidecars of all nodes are legal (spec §4.2), open under the KEK (§1.4), fit the phases that were reached, and agree with each
-/// other once the cluster has come to rest, which is the last capture of a run.
+/// Checks that all sidecars are valid (spec §4.2), unwrap with the KEK (§1.4), match the log and the phases reached,
+/// and agree with each other in the last capture.
 /// </summary>
 public sealed class SidecarChecker : IChecker
 {
@@ -27,7 +27,7 @@ public sealed class SidecarChecker : IChecker
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken) =>
         CheckDefaultGroup(new RaftGroups(run).DefaultRun);
 
-    /// <summary>Only the default group's log changes the sidecar.</summary>
+    /// <summary>Checks the sidecars against the default Raft group, whose log alone changes them.</summary>
     private CheckResult CheckDefaultGroup(RunRecord run)
     {
         var findings = new List<Finding>();
@@ -41,7 +41,7 @@ public sealed class SidecarChecker : IChecker
         if (bootstrapped && read.Count == 0 && findings.Count == 0)
             return new CheckResult(Name, Verdict.Unknown, [new Finding(EvidenceKinds.NoSidecar, "no disk has a sidecar, although keys were bootstrapped") { IsDoubt = true }], looked);
 
-        // A node that is down or behind may lawfully differ; only nodes that had come to rest must agree.
+        // Only nodes that are up and caught up must agree.
         var excuses = last.Select(image => (Image: image, Why: duties.WhyUnsettled(image) ?? WhyBehind(run, image))).ToList();
         findings.AddRange(Disagreements(run, read, [.. excuses.Where(node => node.Why is null).Select(node => node.Image)], bootstrapped));
         var doubts = findings.Where(finding => finding.IsDoubt).ToList();
@@ -58,7 +58,9 @@ public sealed class SidecarChecker : IChecker
         return new CheckResult(Name, verdict, [.. findings, .. doubts], looked);
     }
 
-    /// <summary>A node gets its sidecar with the bootstrap. One whose log and snapshots end before that owes none yet.</summary>
+    /// <summary>
+    /// Returns an explanation if a node has no sidecar because its log ends before the key bootstrap, otherwise null.
+    /// </summary>
     private static string? WhyBehind(RunRecord run, DiskImage image)
     {
         if (HasSidecar(image))
@@ -103,7 +105,7 @@ public sealed class SidecarChecker : IChecker
         }
     }
 
-    /// <summary>Nodes may agree with each other, and not with what was committed.</summary>
+    /// <summary>Converts differences between a sidecar and the committed log into findings.</summary>
     private static IEnumerable<Finding> AgainstLog(
         FoundSidecar found, IEnumerable<(string What, string[] Path)> differences) =>
         differences.Select(difference =>
@@ -115,9 +117,8 @@ public sealed class SidecarChecker : IChecker
                 difference.Path));
 
     /// <summary>
-    /// A sidecar that is rebuilt by hand gets its leader's applied index, which is above the last change of keys. When
-    /// its node leads, others take that index with its snapshots. The timeline tells of it; without one, every such
-    /// index is accepted.
+    /// Checks whether a sidecar's applied index may come from a rebuild, a workaround or a snapshot, rather than a key
+    /// change. Without a timeline, any logged index after the last key change is accepted.
     /// </summary>
     private static bool HasRebuiltIndex(RunRecord run, ExpectedSidecar expected, FoundSidecar found) => run.Timeline.IsEmpty
         ? expected.IsAfterLastChange(found.Sidecar.RaftAppliedIndex)
@@ -126,11 +127,16 @@ public sealed class SidecarChecker : IChecker
             || WasRaised(run, found)
             || found.Image.Files.Any(file => SnapshotFile.IndexOf(file) == found.Sidecar.RaftAppliedIndex);
 
-    /// <summary>Each node's index is raised to its own snapshot, so they differ.</summary>
+    /// <summary>
+    /// Checks whether a sidecar's applied index was set by a workaround, which raises it to each node's own snapshot
+    /// index.
+    /// </summary>
     private static bool WasRaised(RunRecord run, FoundSidecar found) =>
         WorkaroundUsed.In(run.Timeline).Any(used => used.SidecarIndex == found.Sidecar.RaftAppliedIndex);
 
-    /// <summary>A node that rebuilds its sidecar does not owe it an index that the suite had written.</summary>
+    /// <summary>
+    /// Resets the applied index to 0 if a workaround wrote it, since a rebuilt sidecar need not preserve that index.
+    /// </summary>
     private static FoundSidecar WithOwnIndex(RunRecord run, FoundSidecar found) =>
         WasRaised(run, found) ? found with { Sidecar = found.Sidecar with { RaftAppliedIndex = 0 } } : found;
 
@@ -138,8 +144,8 @@ public sealed class SidecarChecker : IChecker
         read.TakeWhile(found => found != last).Where(found => found.Image.Node == last.Image.Node);
 
     /// <summary>
-    /// Whether a node's sidecar was taken away after a capture. One that was then made anew knows of an epoch only what the node's store or the registry bears witness to: not of one in
-    /// which the node did nothing.
+    /// Checks whether a node's sidecar was removed or tampered with after a capture. A rebuilt sidecar may lack epochs
+    /// that were never used.
     /// </summary>
     private static bool WasRebuilt(RunRecord run, DiskImage since)
     {
@@ -147,7 +153,10 @@ public sealed class SidecarChecker : IChecker
         return run.Timeline.Any(happened => TakesSidecar(happened) && happened.Time > captured && happened.Nodes.Contains(since.Node));
     }
 
-    /// <summary>A node that is wiped to join anew loses its sidecar, too.</summary>
+    /// <summary>
+    /// Checks whether an event may have replaced a node's sidecar: tampering, deletion, or rejoining with an empty
+    /// disk.
+    /// </summary>
     private static bool TakesSidecar(RunEvent happened) => happened
         is { Kind: RunEventKind.Tampered }
         or { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer }
@@ -175,7 +184,9 @@ public sealed class SidecarChecker : IChecker
         return read;
     }
 
-    /// <summary>A sidecar of a later version than the specification knows is no fault of its node.</summary>
+    /// <summary>
+    /// Reports unreadable sidecars: as inconclusive if they have a newer format version, otherwise as violations.
+    /// </summary>
     private static IEnumerable<Finding> Unread(List<(DiskImage Image, DiskFile File, string Error)> unread)
     {
         return unread.Select(found => SidecarReader.FindLaterVersion(found.File) is { } version

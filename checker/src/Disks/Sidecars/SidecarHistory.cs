@@ -5,15 +5,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 
 /// <summary>
-/// What a node's last sidecar owes to its earlier ones (spec §4.4, §5.5): indexes and epochs never fall, keys stay, cutovers stand. An earlier
-/// capture may show a sidecar that was tampered with on purpose, so captures in between are not compared with each other.
+/// Compares a node's final sidecar with an earlier one: indexes and epochs never decrease, and keys and cutovers
+/// persist (spec §4.4, §5.5). Earlier sidecars may have been tampered with, so they are not compared with each other.
 /// </summary>
 internal static class SidecarHistory
 {
-    /// <param name="earlier">One of an earlier capture.</param>
-    /// <param name="last">That of the last.</param>
-    /// <param name="mayEnd">Whether the run ended keys (<see cref="KeyRetirement"/>), which are gone then.</param>
-    /// <param name="wasRebuilt">Whether the node's sidecar was taken away and made anew in the run: then epochs that were never used may be gone.</param>
+    /// <param name="mayEnd">Whether keys may be missing because of a <see cref="KeyRetirement"/>.</param>
+    /// <param name="wasRebuilt">Whether the sidecar was rebuilt, which may drop unused epochs.</param>
     /// <param name="wasRewrapped">Whether the run wrapped the keys with another KEK, which changes their stored form.</param>
     public static IEnumerable<Finding> Judge(FoundSidecar earlier, FoundSidecar last, bool mayEnd, bool wasRebuilt, bool wasRewrapped)
     {

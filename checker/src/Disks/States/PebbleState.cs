@@ -8,21 +8,23 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
 /// <summary>
-/// A Pebble store put together from the tables and logs that its manifest lists, or from all if it lacks some of them.
-/// The operation with the highest sequence number of a key wins.
+/// Reconstructs a Pebble store's live rows from the tables and logs in its manifest, or from all files if some are
+/// missing. Each key's highest sequence number wins.
 /// </summary>
 internal static class PebbleState
 {
-    /// <summary>Larger stores are not put together.</summary>
+    /// <summary>The maximum number of rows in a store that is reconstructed in memory.</summary>
     public const int MaximumRows = 2_000_000;
 
-    /// <summary>A store whose files are larger is put together for each checker, so that it does not stay in memory.</summary>
+    /// <summary>The maximum total file size of a store whose merged rows are cached between checkers.</summary>
     private const long MaximumSharedBytes = 16 << 20;
 
     private static readonly EqualityComparer<ReadOnlyMemory<byte>> ByBytes = EqualityComparer<ReadOnlyMemory<byte>>.Create(
         (one, other) => one.Span.SequenceEqual(other.Span), key => (int)XxHash3.HashToUInt64(key.Span));
 
-    /// <summary>The rows in the order of their keys; null when there is no Pebble store, it is too large, or a part of it is damaged: then what it lacks is not known.</summary>
+    /// <summary>
+    /// Returns the live rows in key order, or null if the Pebble store is absent, too large or damaged.
+    /// </summary>
     public static IReadOnlyList<StoredRow>? Of(DiskImage image, AuditNotes notes)
     {
         // A compaction may set the sequence numbers in a table to 0, so what a flushed log still holds would seem newer.

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
-/// <summary>Finds every whole state of the store that an image holds: its snapshots, and the store itself.</summary>
+/// <summary>Finds the complete store states in a disk image: its snapshots and its live store.</summary>
 internal static class ReplicaStates
 {
     public static IReadOnlyList<ReplicaState> Of(DiskImage image, AuditNotes notes)

@@ -7,15 +7,16 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
 /// <summary>
-/// Recognizes the store that the suite gave a joining node. It comes from another cluster, so neither its index nor
-/// its writer registry says anything about this one.
+/// Recognizes the seed store that the suite gives a joining node. It comes from another cluster, so its applied index
+/// and writer registry must be ignored.
 /// </summary>
 internal static class SeedStores
 {
     private const string Workaround = "seed-store";
 
     /// <summary>
-    /// Whether no snapshot had replaced the seed on this disk yet. By the end of a run, one must have.
+    /// Checks whether a disk still has its seed store. Always false for the final capture, by which a snapshot must
+    /// have replaced it.
     /// </summary>
     public static bool IsOn(DiskImage image, RunRecord run) =>
         image.Label != CaptureLabel.Final

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
-/// <summary>Pebble numbers the operations of a store one after the other: where its live logs skip numbers, something was lost.</summary>
+/// <summary>Detects lost Pebble writes from gaps in the sequence numbers of its unflushed WALs.</summary>
 internal static class StoreGaps
 {
-    /// <summary>The numbers that no log has between those that the logs have: the first, and the one behind the last.</summary>
+    /// <summary>Returns the half-open ranges of sequence numbers missing from Pebble's unflushed WALs.</summary>
     /// <exception cref="IOException">A log cannot be read.</exception>
     public static IEnumerable<(ulong First, ulong End)> Of(DiskImage image)
     {

@@ -5,17 +5,16 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
 /// <summary>
-/// Bounds the Raft index of whatever a Pebble store wrote: its operations are numbered, and between them stands what it had applied. So an operation needs no index of its own, nor a
-/// log or a list of values that knows it.
+/// Bounds the Raft index of a Pebble write by the applied-index records before and after its sequence number.
 /// </summary>
 internal sealed class StoreOrder
 {
     private readonly List<(ulong Sequence, ulong Index)> _applied = [];
 
-    /// <summary>Reads what all tables and logs of an image note.</summary>
+    /// <summary>Reads the applied-index records from all Pebble tables and logs of an image.</summary>
     public static StoreOrder Of(DiskImage image)
     {
-        // What cannot be read here is reported by the checkers that judge it.
+        // Other checkers report unreadable data.
         var ignored = new AuditNotes();
         var order = new StoreOrder();
         DiskWalk.Rows(image, ignored, source =>
@@ -27,7 +26,9 @@ internal sealed class StoreOrder
         return order;
     }
 
-    /// <summary>An index that the store had applied when it wrote something; 0 where none is certain.</summary>
+    /// <summary>
+    /// Returns the last applied index recorded up to a Pebble sequence number, or 0 if none is reliable.
+    /// </summary>
     public ulong AppliedBefore(ulong sequence)
     {
         // The first may come with a snapshot that was restored, whose other rows are older.
@@ -35,10 +36,10 @@ internal sealed class StoreOrder
         return next < 2 ? 0 : _applied[next - 1].Index;
     }
 
-    /// <summary>The next index that the store noted as applied; null where there is none.</summary>
+    /// <summary>Returns the first applied index recorded after a Pebble sequence number, or null.</summary>
     public ulong? AppliedBehind(ulong sequence) => Next(sequence) is var next && next < _applied.Count ? _applied[next].Index : null;
 
-    /// <summary>The first note that stands behind an operation.</summary>
+    /// <summary>Returns the position of the first applied-index record after a sequence number.</summary>
     private int Next(ulong sequence)
     {
         var found = _applied.BinarySearch((sequence, ulong.MaxValue));

@@ -9,16 +9,18 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// From which place in the history on operations came too late for a capture. A store that has applied every proposal that any log of the capture
-/// holds, has applied everything that was answered before, if there are enough logs: what was answered is in those of a majority. Captures of a cluster that
-/// was still at work are of no one moment.
+/// Finds the history prefix whose acknowledged writes a captured store must contain. If the store applied every
+/// proposal in a majority of logs, that is everything before the capture. Applies only after faults are healed.
 /// </summary>
 internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
 {
     private readonly NodeDuties _duties = NodeDuties.Of(run);
     private readonly Dictionary<string, ulong> _lastProposal = new(StringComparer.Ordinal);
 
-    /// <summary>The place, or null when nothing but the state itself tells.</summary>
+    /// <summary>
+    /// Returns the history index before which all acknowledged writes must be in the state, or null if the logs cannot
+    /// establish one.
+    /// </summary>
     public long? In(ReplicaState state)
     {
         if (state.IsSnapshot || !HasEnoughLogs(state.Label) || run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Capture && happened.Name == state.Label) is not { } capture)
@@ -34,11 +36,17 @@ internal sealed class AnsweredBefore(RunRecord run, DiskKeys? keys = null)
         return logs.Count >= run.Nodes.Length - (run.Nodes.Length / 2) && logs.TrueForAll(image => _duties.IsAfterHealing(image));
     }
 
-    /// <summary>Clock leases go on after the last write, and a store need not note them as applied.</summary>
+    /// <summary>
+    /// Checks whether an entry is a control entry, such as a clock lease, which need not advance the store's applied
+    /// index.
+    /// </summary>
     private bool IsControl(WalEntry entry) =>
         keys is not null && OpenedEntries.TryPlain(entry, keys, out var plain) && EntryFormat.IsControl(plain);
 
-    /// <summary>The highest index of a proposal in any log of a capture; out of reach when a log cannot be read.</summary>
+    /// <summary>
+    /// Returns the highest index of a data proposal in a capture's logs, or <c>ulong.MaxValue</c> if a log is
+    /// unreadable.
+    /// </summary>
     private ulong LastProposal(string label)
     {
         if (_lastProposal.TryGetValue(label, out var known))

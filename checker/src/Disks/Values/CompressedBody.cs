@@ -3,13 +3,16 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
-/// <summary>The body of a row that was compressed before it was sealed (spec §2.3).</summary>
+/// <summary>Decompresses row values that were Snappy-compressed before encryption (spec §2.3).</summary>
 internal static class CompressedBody
 {
-    /// <summary>Longer plain texts of compressed bodies are refused.</summary>
+    /// <summary>The maximum decompressed size of a value, in bytes.</summary>
     private const int MaximumPlain = 64 << 20;
 
-    /// <summary>Unpacks what an envelope held, if its flag says so; false when that cannot be done.</summary>
+    /// <summary>
+    /// Decompresses an envelope's plaintext if its compression flag is set. Returns false if the data is invalid or too
+    /// large.
+    /// </summary>
     public static bool TryUnpack(Envelope envelope, ref ReadOnlySpan<byte> plain)
     {
         if ((envelope.Flag & Envelope.Compressed) == 0)

@@ -3,10 +3,10 @@ namespace Elastickv.Jepsen.Checker.Disks.Values;
 /// <summary>Where a client's key lives, seen from one Raft group.</summary>
 internal enum KeyLocation
 {
-    /// <summary>In this group alone, so its stores must hold the key's writes.</summary>
+    /// <summary>The key belongs only to this Raft group, whose stores must hold its writes.</summary>
     ThisGroup,
 
-    /// <summary>At least partly in another group.</summary>
+    /// <summary>The key is stored at least partly in another Raft group.</summary>
     OtherGroup,
 
     /// <summary>No disk shows the key, so its group is not known.</summary>

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Compares the newest version of each key in a state of the store with what clients saw. A state is a beginning of the one order of all
-/// writes: if it holds a write, it holds everything that was answered before that write was invoked, and nothing may hide that but what came later.
+/// Detects stale and lost values by comparing a store state with the client history. A state is a prefix of the write
+/// order, so if it holds a write, it must reflect every write acknowledged before that one was invoked.
 /// </summary>
 internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNotes notes)
 {
@@ -18,8 +18,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     /// <summary>Whether a key may have moved to another group, so that this one's copy need not be current.</summary>
     public Func<string, bool> HasMoved { get; set; } = _ => false;
 
-    /// <param name="state">A whole state of a node's store.</param>
-    /// <param name="answeredBefore">What was answered before this place in the history is in the state; null if only its own values tell.</param>
+    /// <param name="answeredBefore">
+    /// The history index before which all acknowledged writes must be present, or null to infer it from the state.
+    /// </param>
     /// <param name="locate">Finds the Raft group of a key; null if the state's group has all keys.</param>
     public void Judge(ReplicaState state, long? answeredBefore, Func<string, KeyLocation>? locate = null)
     {
@@ -84,7 +85,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         bool IsOwn(string key) => MustHold(key, locate?.Invoke(key) ?? KeyLocation.ThisGroup);
     }
 
-    /// <summary>Says which values had no ledger; to be called after all states were judged.</summary>
+    /// <summary>Records which kinds of values could not be checked. Call after the last state.</summary>
     public void Close() => _parts.Report(notes);
 
     /// <summary>Whether a state must hold a key that it lacks. A key that no group shows is inconclusive.</summary>
@@ -120,7 +121,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         });
     }
 
-    /// <summary>A key that was written has a version, unless the node need not retain that write.</summary>
+    /// <summary>
+    /// Reports a key that clients wrote or read but the state lacks, unless it may have been garbage-collected.
+    /// </summary>
     private void JudgeMissing(
         ReplicaState state, string key, long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {
@@ -138,7 +141,9 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         });
     }
 
-    /// <summary>The proof that began last of those that ended before a place in the history.</summary>
+    /// <summary>
+    /// Returns the last-invoked read or write of a key among those that completed before history index <c>horizon</c>.
+    /// </summary>
     private Observation? Last(string key, long horizon)
     {
         Observation? last = null;

@@ -5,13 +5,16 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
-/// <summary>What a row says of a Redis string, once opened.</summary>
+/// <summary>The decrypted content of a row that stores a Redis string.</summary>
 /// <param name="Key">The user's key.</param>
-/// <param name="Value">The value that a client wrote and that it holds; null if it holds none that is known.</param>
-/// <param name="Length">How many bytes the string has: more than the value if that stands inside it.</param>
+/// <param name="Value">The matching client write, or null.</param>
+/// <param name="Length">The string's full length, which may exceed that of the matched value.</param>
 internal readonly record struct OpenedRow(string Key, WrittenValue? Value, int Length)
 {
-    /// <summary>Opens a row, whatever its state bits say; null when it is no version of a string that anybody kept account of.</summary>
+    /// <summary>
+    /// Decodes a row, attempting decryption regardless of its flags. Returns null unless it is a string key that
+    /// clients wrote.
+    /// </summary>
     public static OpenedRow? Of(StoredRow row, KeyRing ring, WrittenValues written)
     {
         if (row.Kind != RowKind.Version || !StringValue.TryKey(row.UserKey.Span, out var bytes))
@@ -23,7 +26,7 @@ internal readonly record struct OpenedRow(string Key, WrittenValue? Value, int L
         return StringValue.TryValue(plain, out var value) ? new OpenedRow(key, written.Find(key, value), value.Length) : new OpenedRow(key, Value: null, 0);
     }
 
-    /// <summary>The plaintext of a sealed row, valid until the next envelope is opened.</summary>
+    /// <summary>Decrypts and decompresses a row. The plaintext is valid until the next decryption.</summary>
     public static bool TryOpen(StoredRow row, KeyRing ring, out ReadOnlySpan<byte> plain)
     {
         plain = default;

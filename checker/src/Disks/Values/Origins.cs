@@ -8,12 +8,16 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
-/// <summary>Says which operations of clients rows and log entries come from: by the value that they hold, and if it cannot be read by the row's key.</summary>
+/// <summary>
+/// Traces rows and log entries to the client operations that wrote them, by value or, failing that, by key.
+/// </summary>
 internal sealed class Origins(DiskKeys keys, WrittenValues written)
 {
     private readonly Lazy<(NeedleIndex Index, ImmutableArray<WrittenValue> Values)> _search = new(() => SearchFor(written));
 
-    /// <summary>The operations that wrote what a row holds, or else its key.</summary>
+    /// <summary>
+    /// Returns the operation that wrote a row's value or, if that is unknown, the latest writes to its key.
+    /// </summary>
     public ImmutableArray<long> Of(StoredRow row)
     {
         if (OpenedRow.Of(row, keys.Ring, written) is not { } opened)
@@ -33,7 +37,7 @@ internal sealed class Origins(DiskKeys keys, WrittenValues written)
             : In(payload.Body.Span);
     }
 
-    /// <summary>The values that stand in some bytes.</summary>
+    /// <summary>Finds the client-written values that occur in the bytes.</summary>
     public IReadOnlyList<WrittenValue> In(ReadOnlySpan<byte> plain)
     {
         var (index, values) = _search.Value;
@@ -44,7 +48,7 @@ internal sealed class Origins(DiskKeys keys, WrittenValues written)
         return [.. matches.Where(match => !match.Reversed).Select(match => values[match.Needle]).Distinct()];
     }
 
-    /// <summary>A finding about an entry, with the key and the operations that it comes from.</summary>
+    /// <summary>Adds the key and client operations of a log entry to a finding.</summary>
     public Finding WithOrigin(Finding finding, WalEntry entry)
     {
         var carried = Of(entry);

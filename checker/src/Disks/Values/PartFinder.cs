@@ -9,14 +9,16 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Finds the values that clients wrote into lists, hashes, streams, items, objects and messages in opened rows. It
-/// searches for their bytes, so it needs no knowledge of how a node lays out what is inside a row.
+/// Finds client-written elements of lists, hashes, streams, items, objects and messages in decrypted rows. It searches
+/// for their bytes, so it is independent of the row layout.
 /// </summary>
 internal sealed class PartFinder
 {
     private const int ShortestBase64 = 16;
 
-    /// <summary>More than the longest needle: so much of a chunk is searched again with the next one.</summary>
+    /// <summary>
+    /// The number of bytes searched on each side of a chunk boundary. Exceeds the longest search pattern.
+    /// </summary>
     private const int Overlap = 128;
 
     private static readonly SearchValues<byte> Base64Letters =
@@ -47,7 +49,7 @@ internal sealed class PartFinder
     /// <summary>The values that are searched for.</summary>
     public IReadOnlyList<WrittenValue> Values => _values;
 
-    /// <summary>The values of one workload: its keys differ only in their numbers.</summary>
+    /// <summary>Returns the key's prefix before its first digit, which identifies the workload.</summary>
     public static string FamilyOf(WrittenValue value) => string.Concat(value.Key.TakeWhile(letter => !char.IsAsciiDigit(letter)));
 
     public static PartRows KindOf(ReadOnlySpan<byte> key) => Inventory.Current.FindLayout(key) switch
@@ -61,7 +63,9 @@ internal sealed class PartFinder
         _ => PartRows.None,
     };
 
-    /// <summary>Each occurrence of a value in a live version; null if the row cannot be opened. Rows come in key order.</summary>
+    /// <summary>
+    /// Returns each occurrence of a client value in a row, or null if it cannot be decrypted. Call in key order.
+    /// </summary>
     public List<WrittenValue>? In(StoredRow row, PartRows kind)
     {
         _kinds.Add(kind);
@@ -79,7 +83,7 @@ internal sealed class PartFinder
         return found;
     }
 
-    /// <summary>Says what has no ledger.</summary>
+    /// <summary>Records as not tested the kinds of values whose versions cannot be checked on disk.</summary>
     public void Report(AuditNotes notes)
     {
         var unseen = _all.Where(value => value.Acknowledged is not null && !_seen.Contains(FamilyOf(value))).DistinctBy(FamilyOf).ToList();
@@ -116,7 +120,7 @@ internal sealed class PartFinder
         _endOfChunk = plain[Math.Max(0, plain.Length - Overlap)..].ToArray();
     }
 
-    /// <summary>JSON holds bytes as strings of base64.</summary>
+    /// <summary>Searches for client values inside the base64 strings of a JSON document.</summary>
     private void SearchBase64(ReadOnlySpan<byte> plain, List<WrittenValue> found)
     {
         foreach (var range in plain.Split((byte)'"'))

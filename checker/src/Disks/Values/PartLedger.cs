@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Books the parts of collections in one state of a store against the writes of clients. An acknowledged part stands in
-/// some version, also after it was removed; one whose write failed stands in none; and none stands in two places at once.
+/// Reconciles the collection elements in a store state with client writes: an acknowledged element appears in some
+/// version, a failed one in none, and none in two rows at once.
 /// </summary>
 internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditNotes notes)
 {
@@ -14,7 +14,7 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
     private StoredRow? _before;
     private bool _isUnclear;
 
-    /// <summary>Enters the next version in key order, and gives the values that it holds.</summary>
+    /// <summary>Checks the next row in key order and returns the client values in it.</summary>
     public IReadOnlyList<WrittenValue> Add(StoredRow row)
     {
         // The newer versions of a key come first, so the row before says until when this one was current.
@@ -32,7 +32,10 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         return found ?? [];
     }
 
-    /// <summary>Demands every part that was acknowledged before a place in the history, of workloads whose values the rows show.</summary>
+    /// <summary>
+    /// Reports missing elements acknowledged before history index <c>horizon</c>. Skips workloads with no value in this
+    /// state.
+    /// </summary>
     public void Close(long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {
         // The envelope check reports a row that does not open. It may hold any value.

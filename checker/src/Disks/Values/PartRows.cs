@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
-/// <summary>What a row holds a part of, by the prefix of its key. The real node and the reference node share these.</summary>
+/// <summary>The kind of collection element that a row stores, determined by its key prefix.</summary>
 internal enum PartRows
 {
-    /// <summary>It holds no part of a value that clients keep account of.</summary>
+    /// <summary>The row stores no tracked collection element.</summary>
     None,
 
     /// <summary>An item of a list or an entry of a stream. A list that is rewritten moves its items to other rows.</summary>
@@ -12,7 +12,7 @@ internal enum PartRows
     /// <summary>A field of a hash: each write leaves one version.</summary>
     Field,
 
-    /// <summary>A DynamoDB item, which each update writes anew with all that it holds.</summary>
+    /// <summary>A DynamoDB item, which each update rewrites in full.</summary>
     Document,
 
     /// <summary>Bytes of an S3 object. They are stored before the object becomes visible, which it may never do.</summary>
@@ -21,6 +21,6 @@ internal enum PartRows
     /// <summary>An SQS message, which each receive may write anew.</summary>
     Message,
 
-    /// <summary>A member of a set or sorted set. It stands in the row's key and carries no unique value.</summary>
+    /// <summary>A set or sorted set member, which is stored in the row key and has no unique value.</summary>
     Member,
 }

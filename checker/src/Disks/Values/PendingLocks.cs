@@ -22,7 +22,7 @@ internal sealed class PendingLocks
 
     private IEnumerable<StoredRow> Held => _newest.Values.Where(row => !row.Header.IsTombstone);
 
-    /// <summary>Takes any version of the state.</summary>
+    /// <summary>Tracks the newest version of each lock row, ignoring other rows.</summary>
     public void Take(StoredRow row)
     {
         if (row.Layout?.Family != RowFamily.Lock)

@@ -4,18 +4,20 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Which writes one state of a store must still hold. A compaction drops only versions at or below its retention mark,
-/// and keeps the newest of them for each key.
+/// Determines which writes a store must still hold after garbage collection, which drops only superseded versions at or
+/// below its retention watermark.
 /// </summary>
 internal sealed class RetainedWrites(ReplicaState state)
 {
     private bool _holdsOld;
     private long _firstNew = long.MaxValue;
 
-    /// <summary>Whether the state reaches back to its retention mark, so that versions may be gone.</summary>
+    /// <summary>Whether garbage collection may have removed versions from this state.</summary>
     public bool MayHaveDropped => !state.Meta.RetainsAll && (_holdsOld || _firstNew == long.MaxValue);
 
-    /// <summary>Takes a version of the state, with the value that it holds if that is known.</summary>
+    /// <summary>
+    /// Records which side of the retention watermark a row is on, and when its write was acknowledged.
+    /// </summary>
     public void Take(StoredRow row, WrittenValue? value)
     {
         if (!state.Meta.Retains(row.CommitTimestamp))
@@ -24,6 +26,9 @@ internal sealed class RetainedWrites(ReplicaState state)
             _firstNew = Math.Min(_firstNew, settled);
     }
 
-    /// <summary>Whether a write must be there. One that began after a version above the mark was acknowledged is above it, too.</summary>
+    /// <summary>
+    /// Checks whether a write must still be stored: nothing was collected, or it began after a write above the
+    /// retention watermark was acknowledged.
+    /// </summary>
     public bool Includes(WrittenValue value) => !MayHaveDropped || value.Invoked > _firstNew;
 }

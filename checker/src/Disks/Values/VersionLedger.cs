@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Books every version that one state of a store holds against the writes of clients: values are unique and versions are kept, so an acknowledged write has left exactly
-/// one, one that certainly failed none, and one without an answer at most one. It sees what an order of operations may explain away: a write that took effect twice,
-/// or one that did though its client was told otherwise.
+/// Reconciles a store's MVCC versions with the unique values that clients wrote: exactly one version per acknowledged
+/// write, none per failed write, and at most one per indeterminate write. This catches anomalies that the history alone
+/// can hide.
 /// </summary>
 internal sealed class VersionLedger(ReplicaState state, WrittenValues written, AuditNotes notes)
 {
@@ -16,13 +16,13 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
 
     private readonly HashSet<string> _unclear = new(StringComparer.Ordinal);
 
-    /// <summary>Enters a version that holds no value that is known: it may have been any of its key, so none is demanded.</summary>
+    /// <summary>
+    /// Exempts a key from the lost-version check, because one of its versions has an unrecognized value.
+    /// </summary>
     public void AddUnclear(string key) => _unclear.Add(key);
 
-    /// <summary>Enters a version that holds a value.</summary>
-    /// <param name="row">The version.</param>
-    /// <param name="value">The value.</param>
-    /// <param name="length">How long the string is that holds it. One that was appended to holds the value again, but is longer.</param>
+    /// <summary>Records a version, and reports it if its write failed or was applied twice.</summary>
+    /// <param name="length">The string's full length, which distinguishes an append from a duplicate.</param>
     public void Add(StoredRow row, WrittenValue value, int length)
     {
         notes.Count("versions-booked");
@@ -36,7 +36,9 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
                 $"and also as version {first.CommitTimestamp}, although it was written once");
     }
 
-    /// <summary>Demands every value that was acknowledged before a place in the history, of keys that the store has.</summary>
+    /// <summary>
+    /// Reports missing values of the given keys that were acknowledged before history index <c>horizon</c>.
+    /// </summary>
     public void Close(IEnumerable<string> keys, long horizon, RetainedWrites retained)
     {
         // Deleting a key of any type may leave a tombstone where its string would be.
@@ -46,7 +48,7 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
                 "although the write was acknowledged and the node has applied later writes");
     }
 
-    /// <summary>Reports a value, with the version that holds it or as one that no version holds.</summary>
+    /// <summary>Reports a violation for a written value. A null <c>row</c> means that the value is missing.</summary>
     public void Found(
         string kind,
         WrittenValue value,

@@ -1,28 +1,29 @@
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
-/// <summary>A value that a client wrote, and when, as places in the history.</summary>
+/// <summary>A value that a client wrote, with the history indexes of its invocation and acknowledgement.</summary>
 /// <param name="Key">The user's key.</param>
-/// <param name="Bytes">The value.</param>
 /// <param name="Phase">The last phase that was confirmed before the write was invoked.</param>
-/// <param name="Invoked">Index of the invocation, null where no history says it.</param>
+/// <param name="Invoked">The invocation's index, or null if unknown.</param>
 /// <param name="Acknowledged">Index of the first acknowledgement, null for a write that has none or whose place is not known.</param>
 internal sealed record WrittenValue(string Key, ReadOnlyMemory<byte> Bytes, string Phase, long? Invoked, long? Acknowledged)
 {
     public long? Acknowledged { get; private set; } = Acknowledged;
 
-    /// <summary>Index of the last acknowledgement: by then every write of it had taken effect. Null if one has no answer, and may do so later.</summary>
+    /// <summary>
+    /// The history index by which all writes of this value were acknowledged, or null if one is indeterminate.
+    /// </summary>
     public long? Settled { get; private set; } = Acknowledged;
 
-    /// <summary>Whether its client was told that the write certainly did not happen.</summary>
+    /// <summary>Whether every write of this value definitely failed.</summary>
     public bool Failed { get; set; }
 
-    /// <summary>Whether it is all that its key holds, and no part of a list, hash or stream.</summary>
+    /// <summary>Whether the value is its key's entire content, rather than an element of a collection.</summary>
     public bool IsWhole { get; init; } = true;
 
-    /// <summary>How often clients wrote it to its key.</summary>
+    /// <summary>The number of times clients wrote this value to this key.</summary>
     public int Writes { get; private set; } = 1;
 
-    /// <summary>Enters that a client wrote it once more. A version of it may still be that of the first write.</summary>
+    /// <summary>Records another write of the same value to the same key.</summary>
     public void AddWrite(bool failed, long? acknowledged)
     {
         Writes++;

@@ -9,12 +9,14 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Disks.Values;
 
 /// <summary>
-/// Which values clients wrote to which keys, and what they saw of them, to compare what is opened with and to name the operations that a
-/// finding is about. The history says when; without one the canaries themselves may.
+/// An index of the values that clients wrote and read, by key. Used to verify decrypted rows and to link findings to
+/// operations. Timing comes from the history, or else from the canaries.
 /// </summary>
 internal sealed class WrittenValues
 {
-    /// <summary>Of a row that holds no known value, so many of the operations that wrote its key are named, the last ones.</summary>
+    /// <summary>
+    /// The number of a key's latest writes that a finding cites when the row's value is unrecognized.
+    /// </summary>
     private const int NamedOperations = 8;
 
     private const int FewLengths = 4;
@@ -22,10 +24,10 @@ internal sealed class WrittenValues
     private readonly Dictionary<string, Dictionary<UInt128, WrittenValue>> _byKey = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<Observation>> _observations = new(StringComparer.Ordinal);
 
-    /// <summary>What clients wrote that is no canary: too short to be searched for on a disk.</summary>
+    /// <summary>The written values that are too short to serve as canaries.</summary>
     private readonly HashSet<(string Key, string Text)> _short = [];
 
-    /// <summary>How long the values are; of most runs all alike.</summary>
+    /// <summary>The distinct lengths of written values; usually just one.</summary>
     private readonly HashSet<int> _lengths = [];
 
     private WrittenValues(RunRecord run)
@@ -43,15 +45,14 @@ internal sealed class WrittenValues
         }
     }
 
-    /// <summary>Every value.</summary>
     public IEnumerable<WrittenValue> All => _byKey.Values.SelectMany(values => values.Values);
 
     public static WrittenValues In(RunRecord run) => Derived.From(run.History, run.Canaries, () => new WrittenValues(run));
 
-    /// <summary>Whether anybody kept account of a key.</summary>
+    /// <summary>Checks whether any tracked value was written to the key.</summary>
     public bool Knows(string key) => _byKey.ContainsKey(key);
 
-    /// <summary>The value that was written to a key and is, or stands inside, these bytes; null if there is none.</summary>
+    /// <summary>Finds a value written to the key that equals or is contained in the bytes, or returns null.</summary>
     public WrittenValue? Find(string key, ReadOnlySpan<byte> bytes)
     {
         if (!_byKey.TryGetValue(key, out var values))
@@ -61,16 +62,17 @@ internal sealed class WrittenValues
         return AtBegin(values, bytes) ?? Inside(values, bytes);
     }
 
-    /// <summary>Whether a client wrote exactly these bytes to a key, though no disk is searched for them.</summary>
+    /// <summary>
+    /// Checks whether the bytes are a value that a client wrote to the key but that is too short to be a canary.
+    /// </summary>
     public bool IsShort(string key, ReadOnlySpan<byte> bytes) => bytes.Length < Envelope.Overhead + 2 && _short.Contains((key, Encoding.UTF8.GetString(bytes)));
 
-    /// <summary>Every proof that a key held a value, in no order.</summary>
+    /// <summary>Returns the acknowledged writes and reads of a key's tracked values, unordered.</summary>
     public IReadOnlyList<Observation> Of(string key) => _observations.TryGetValue(key, out var observations) ? observations : [];
 
-    /// <summary>The values that were written to a key.</summary>
     public IEnumerable<WrittenValue> ValuesOf(string key) => _byKey.TryGetValue(key, out var values) ? values.Values : [];
 
-    /// <summary>Every key of which there is a proof.</summary>
+    /// <summary>The string keys with at least one acknowledged write or successful read of a tracked value.</summary>
     public IEnumerable<string> ObservedKeys => _observations.Keys;
 
     /// <summary>The invocation that wrote a value.</summary>
@@ -84,7 +86,7 @@ internal sealed class WrittenValues
         ? [.. values.Values.Select(value => value.Invoked).OfType<long>().Order().TakeLast(NamedOperations)]
         : [];
 
-    /// <summary>Most values that are filled up stand at the begin, or behind one byte: a look there spares a search.</summary>
+    /// <summary>Looks up a value at offset 0 or 1 by hash, as a fast path for padded values.</summary>
     private WrittenValue? AtBegin(Dictionary<UInt128, WrittenValue> values, ReadOnlySpan<byte> bytes)
     {
         foreach (var length in _lengths.Count <= FewLengths ? _lengths : [])
@@ -126,7 +128,9 @@ internal sealed class WrittenValues
             Observe(new Observation(value, from, until, IsRead: false));
     }
 
-    /// <summary>Only a string is replaced by the next write, and so has a newest version that says which write came last.</summary>
+    /// <summary>
+    /// Records a read or write of a string. Collection elements are ignored, since later writes do not replace them.
+    /// </summary>
     private void Observe(Observation observation)
     {
         if (!observation.Value.IsWhole)
@@ -136,7 +140,9 @@ internal sealed class WrittenValues
         observations.Add(observation);
     }
 
-    /// <summary>A malformed history is told by the checkers that judge it.</summary>
+    /// <summary>
+    /// Pairs invocations with completions. Returns no calls for a malformed history, which other checkers report.
+    /// </summary>
     private static CallTable Calls(History history)
     {
         try
@@ -154,11 +160,14 @@ internal sealed class WrittenValues
         .SelectMany(call => Written(call).Select(text => (text, call)))
         .ToLookup(written => written.text, written => (Call?)written.call, StringComparer.Ordinal);
 
-    /// <summary>The call that the canary names, for what takes an item out of a queue says its value, too.</summary>
+    /// <summary>
+    /// Picks the call that wrote a canary, preferring its recorded operation index, since a dequeue carries the same
+    /// value.
+    /// </summary>
     private static Call? WriteOf(Canary canary, IEnumerable<Call?> calls) =>
         calls.FirstOrDefault(call => call!.Value.InvokeIndex == canary.Operation) ?? calls.FirstOrDefault();
 
-    /// <summary>What a call may have written; a transaction says also what it read.</summary>
+    /// <summary>Lists the strings that a call may have written, excluding a transaction's reads.</summary>
     private static IEnumerable<string> Written(Call call) => call.Function == FunctionName.Txn
         ? Enumerable.Range(0, Math.Max(0, call.Value.Count)).Where(step => !ReadingCalls.IsRead(call.Value[step])).SelectMany(step => Texts(call.Value[step]))
         : Texts(call.Value);

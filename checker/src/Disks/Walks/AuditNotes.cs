@@ -7,14 +7,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Walks;
 
 /// <summary>
-/// What one disk checker gathers: violations, doubts and counts. Of each kind of finding on a node only the first are kept;
-/// the rest are counted, so that a disk full of them gives a report that can be read.
+/// Collects one disk checker's violations, inconclusive findings and counters. Only the first findings per kind and
+/// node are listed; the rest are counted.
 /// </summary>
 /// <param name="checker">The name of the result; empty if another checker reports these findings.</param>
 /// <param name="listsAll">Whether to keep every finding, up to <see cref="MostFindings"/> of a kind.</param>
 internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 {
-    /// <summary>The limit where all findings are asked for. Beyond it, they are only counted as usual.</summary>
+    /// <summary>The maximum number of findings listed per kind and node, even when all are requested.</summary>
     public const int MostFindings = 100_000;
 
     private const int KeptKeys = 1_000;
@@ -34,10 +34,10 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 
     private int KeptOfAKind => listsAll ? MostFindings : 20;
 
-    /// <summary>Something that must not be: the verdict becomes invalid.</summary>
+    /// <summary>Records a violation, which makes the verdict invalid.</summary>
     public void Violation(Finding finding) => Keep(_violations, InScope(finding));
 
-    /// <summary>The same for findings that cost something to describe: only those that are kept are made.</summary>
+    /// <summary>Records a finding, calling <c>describe</c> only if it will be listed.</summary>
     public void Violation(string kind, string? node, Func<string, Finding> describe)
     {
         if (IsKept(kind, node))
@@ -58,7 +58,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         Count(kind);
     }
 
-    /// <summary>Something that could not be judged: the verdict becomes unknown unless it is invalid.</summary>
+    /// <summary>Records an inconclusive finding, which makes the verdict unknown unless there is a violation.</summary>
     public void Doubt(Finding finding) => Keep(_doubts, InScope(finding) with { IsDoubt = true });
 
     /// <inheritdoc cref="Violation(string, string?, Func{string, Finding})"/>
@@ -77,7 +77,9 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 
     public static bool EveryKey(string _) => true;
 
-    /// <summary>Anything that the inventory lacks is inconclusive. It is named once for each node.</summary>
+    /// <summary>
+    /// Records an inconclusive finding, once per node, for a format that is not in the format inventory.
+    /// </summary>
     public void UnknownFormat(
         DiskImage image, string file, long offset, Unlisted format,
         Predicate<string>? hides = null, string? kind = null)
@@ -100,7 +102,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         });
     }
 
-    /// <summary>Reports that a disk contradicts a project's line.</summary>
+    /// <summary>Reports that a disk contradicts a user-supplied line of the format inventory.</summary>
     public void WrongClaim(DiskImage image, string file, InventoryLine line, string what) =>
         Violation(new Finding(EnvelopeKinds.WrongClaim, $"{line.Citation} does not hold on {image.Node}: {what}")
         {
@@ -109,20 +111,20 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
             File = file,
         });
 
-    /// <summary>A part of the check that the evidence rules out. It does not change the verdict; the first reason is kept.</summary>
+    /// <summary>Records that a check does not apply, without changing the verdict. The first reason is kept.</summary>
     public void NotApplicable(string check, string why)
     {
         if (!_notTested.Exists(other => other.Name == check))
             _notTested.Add(new Untested(UntestedReason.NotApplicable, check, InScope(why)));
     }
 
-    /// <summary>Protection that the node does not offer. It does not change the verdict.</summary>
+    /// <summary>Records that the node lacks a feature, without changing the verdict.</summary>
     public void Unsupported(string feature, string why) =>
         _notTested.Add(new Untested(UntestedReason.Unsupported, feature, why));
 
     /// <summary>Checks a file before its checksum is known. If it is damaged, its findings are inconclusive.</summary>
-    /// <param name="look">Finds violations and doubts.</param>
-    /// <param name="isIntact">Asked only if there were violations.</param>
+    /// <param name="look">Runs the check.</param>
+    /// <param name="isIntact">Called only if there were violations.</param>
     public void Provisionally(Action look, Func<bool> isIntact)
     {
         var before = _violations.Count;
@@ -142,7 +144,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         }
     }
 
-    /// <summary>Parts of a file that could not be read.</summary>
+    /// <summary>Records an inconclusive finding for each damaged part of a file.</summary>
     public void Unreadable(DiskImage image, string file, IEnumerable<(long Offset, string Reason)> damage)
     {
         foreach (var (offset, reason) in damage)
@@ -158,7 +160,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         }
     }
 
-    /// <summary>Counts what was looked at.</summary>
+    /// <summary>Adds to a counter in <c>CheckResult.Looked</c>.</summary>
     public void Count(string what, long number = 1) => CollectionsMarshal.GetValueRefOrAddDefault(_looked, what, out _) += number;
 
     public long Counted(string what) => _looked.GetValueOrDefault(what);
@@ -177,7 +179,9 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         };
     }
 
-    /// <summary>The last listed violation of each sort also counts for those that were left out.</summary>
+    /// <summary>
+    /// Returns the listed violations, adding the number of omitted ones to the weight of the last of their kind.
+    /// </summary>
     private List<Finding> WeighViolations()
     {
         var listed = _violations.ToList();

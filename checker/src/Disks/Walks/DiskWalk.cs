@@ -5,10 +5,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Disks.Walks;
 
-/// <summary>Goes through what an image holds, and notes what cannot be read instead of failing.</summary>
+/// <summary>
+/// Iterates over a disk image's rows and log entries, turning read errors into inconclusive findings.
+/// </summary>
 internal static class DiskWalk
 {
-    /// <summary>Visits every source of rows.</summary>
+    /// <summary>Visits every store or snapshot file of an image that contains rows.</summary>
     /// <returns>False if reading failed, so that a source was not visited to its end.</returns>
     public static bool Rows(DiskImage image, AuditNotes notes, Action<RowSource> visit)
     {
@@ -26,10 +28,10 @@ internal static class DiskWalk
     }
 
     /// <summary>Visits every entry of the Raft log.</summary>
-    /// <returns>The log, with what was seen of it.</returns>
+    /// <returns>The fully read log.</returns>
     public static WalLog Entries(DiskImage image, AuditNotes notes, Action<WalEntry> visit) => Entries(image, notes, (_, entry) => visit(entry));
 
-    /// <summary>The same, with the log as far as it was read up to each entry.</summary>
+    /// <summary>Visits every Raft log entry, together with the log's state at that point.</summary>
     public static WalLog Entries(DiskImage image, AuditNotes notes, Action<WalLog, WalEntry> visit)
     {
         var log = new WalLog(image);
@@ -44,8 +46,9 @@ internal static class DiskWalk
         return log;
     }
 
-    /// <summary>Reads something, and notes what it is if it cannot be read.</summary>
-    /// <returns>Whether it could be read.</returns>
+    /// <summary>
+    /// Runs a read and records any I/O or format error as an inconclusive finding. Returns whether it succeeded.
+    /// </summary>
     public static bool Guard(DiskImage image, AuditNotes notes, string file, Action read)
     {
         try

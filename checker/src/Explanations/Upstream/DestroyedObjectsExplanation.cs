@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Explains the reads of an S3 object that break off because a PutObject of unknown outcome committed it, and then
-/// deleted its chunks. They are reported as lost data.
+/// A known-issue rule for truncated S3 reads, caused by an indeterminate PutObject that committed the object and then
+/// deleted its chunks. Reports them as data loss.
 /// </summary>
 internal sealed record DestroyedObjectsExplanation : IssueExplanation
 {
@@ -61,11 +61,13 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
         return losses.Count;
     }
 
-    /// <summary>A model's request has a group of objects as its key, and names the object in its JSON.</summary>
+    /// <summary>Checks whether a request addresses an S3 object, either as its key or by name in its JSON.</summary>
     private static bool Names(Attempt attempt, string name) =>
         attempt.Key == name || attempt.Invocation.Value.ToString().Contains($"\"{name}\"", StringComparison.Ordinal);
 
-    /// <summary>The deletion can also come first, if the commit was still on its way.</summary>
+    /// <summary>
+    /// Finds objects in the Raft log whose chunks were deleted by a failed upload, before or after their commit.
+    /// </summary>
     private static IEnumerable<Loss> FindInReplay(Corrections proof)
     {
         var (log, versions) = (proof.Log, proof.Replay.Requests.SelectMany(request => request.Written).ToList());
@@ -90,7 +92,9 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
             RowKey.Parse(version.Row.Key).Rest.StartsWith(prefix, StringComparison.Ordinal);
     }
 
-    /// <summary>Without a Raft log: a node missed a chunk, and no write had yet replaced the failed one.</summary>
+    /// <summary>
+    /// Infers lost objects from missing-chunk errors in node logs, for use when the Raft log is incomplete.
+    /// </summary>
     private static IEnumerable<Loss> FindInOutput(RunEvidence evidence, LoggedWrites log)
     {
         var line = new IssueTrigger(TriggerEvent.Log)

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Explains acknowledged writes that are in the Raft log and in no store, if the log shows why.</summary>
 public sealed record DroppedWritesExplanation : IssueExplanation
 {
-    /// <summary>The mechanisms that belong to the issue.</summary>
+    /// <summary>The causes of dropped writes that this rule matches.</summary>
     public ImmutableArray<DropReason> Because { get; init; } = [];
 
     internal override ExplanationStage Stage => ExplanationStage.Correct;
@@ -21,7 +21,10 @@ public sealed record DroppedWritesExplanation : IssueExplanation
         "dropped writes need \"because\": list any of prepare-skipped, lock-aborted, lock-hidden, same-timestamp "
             + "and shared-identity");
 
-    /// <summary>The version of a skipped write holds its rival's value. A missing row has no offset.</summary>
+    /// <summary>
+    /// Matches a row with the wrong value, which results when a write is skipped for sharing another's timestamp.
+    /// Missing rows have no offset and do not match.
+    /// </summary>
     internal override bool MayExcuse(Finding finding) =>
         finding is { Kind: "log-not-applied", Offset: not null } && Because.Contains(DropReason.SameTimestamp);
 
@@ -42,7 +45,8 @@ public sealed record DroppedWritesExplanation : IssueExplanation
     });
 
     /// <summary>
-    /// A value of either transaction may be lost, stored although it failed, or stored again by a retry.
+    /// Attributes lost, duplicated and failed-but-stored values to the issue, if their transaction was mixed with
+    /// another of the same identity.
     /// </summary>
     private static void ExcuseMixedValues(ExplanationContext context, Corrections corrections)
     {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>Runs the explanations that need the replay of the Raft log, which is made once for all of them.</summary>
+/// <summary>Runs the known-issue rules that need a Raft log replay, sharing one replay among them.</summary>
 internal static class LogProofs
 {
     public static LoggedWrites Read(RunEvidence evidence) => evidence.Share(() => new LoggedWrites(
@@ -12,15 +12,16 @@ internal static class LogProofs
         evidence.Attempts,
         Derived.From(evidence.Run, inputs: null, () => LogReplay.Of(evidence.Run, evidence.CancellationToken))));
 
-    /// <summary>When the Raft log first names each new version of the route catalog.</summary>
+    /// <summary>
+    /// Returns the time window in which each new route catalog version first appears in the Raft log.
+    /// </summary>
     public static IEnumerable<TriggerWindow> FindNewRoutes(RunEvidence evidence) =>
         from request in Read(evidence).Replay.Requests.Where(RouteChanges.NamesNewVersion)
         group Read(evidence).SpanOf(request) by request.RouteVersion into spans
         let first = spans.MinBy(span => span.After)
         select new TriggerWindow([], evidence.TimeOf(first.After), evidence.TimeOf(first.Before));
 
-    /// <param name="context">Takes what was corrected, and what evidence was missing.</param>
-    /// <param name="correct">Corrects the history, and returns how often the bug had the chance to show.</param>
+    /// <param name="correct">Corrects the history and returns the number of times the bug was triggered.</param>
     public static void Apply(ExplanationContext context, Func<Corrections, int> correct)
     {
         var evidence = context.Evidence;

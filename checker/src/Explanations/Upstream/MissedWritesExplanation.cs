@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Explanations.Steps;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Accepts the requests that committed although they had missed a concurrent write. The Raft log must show both, and
-/// why they did not conflict.
+/// A known-issue rule for requests that committed despite missing a concurrent write. The Raft log must show both, and
+/// why no conflict was detected.
 /// </summary>
 internal sealed record MissedWritesExplanation : IssueExplanation
 {
-    /// <summary>The mechanism of the issue.</summary>
+    /// <summary>The kind of race that this rule matches.</summary>
     public RaceReason Because { get; init; }
 
     internal override ExplanationStage Stage => ExplanationStage.Search;

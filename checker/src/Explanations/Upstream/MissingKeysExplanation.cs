@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Excuses what a node does while it runs without some of the cluster's keys or cutovers. Its captured sidecar must
-/// show what it lacks, and only what follows from that is excused: see <see cref="NodeWithoutKeys"/>.
+/// A known-issue rule for the consequences of a node running without some keys or cutovers, as shown by its captured
+/// sidecar. See <see cref="NodeWithoutKeys"/>.
 /// </summary>
-/// <param name="When">How the node came to lack them.</param>
+/// <param name="When">The event that caused the node to miss them.</param>
 public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanation
 {
     internal override IEnumerable<IssueTrigger> Triggers => IssueTrigger.Flatten(When);

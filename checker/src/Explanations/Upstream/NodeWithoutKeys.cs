@@ -10,17 +10,21 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A node from the moment at which it missed changes of keys until the suite repaired it, and what follows from each
-/// missed change. One that only missed a rotation, for example, uses the old key but stores no cleartext.
+/// Determines which findings follow from the key changes that a node missed, until its repair. For example, a missed
+/// rotation explains use of the old key, but not cleartext.
 /// </summary>
 internal sealed partial class NodeWithoutKeys(
     RunEvidence evidence, string node, TriggerWindow window, MissedChanges missed)
 {
-    /// <summary>When it first led. From then on its log entries and snapshots reach the other nodes.</summary>
+    /// <summary>
+    /// The time the node first became leader without its keys, after which its entries and snapshots reach other nodes.
+    /// Null if never.
+    /// </summary>
     private readonly long? _led = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
 
     /// <summary>
-    /// A node applies its backlog after the trigger, so writes count from the fault that kept it away.
+    /// The start of the node's last fault before the trigger. Writes since then are in the backlog that it applies
+    /// without keys.
     /// </summary>
     private readonly long _absentSince = Period.Faults(evidence.Run.Timeline)
         .LastOrDefault(fault => fault.Begin <= window.End && fault.Nodes.Contains(node))?.Begin ?? long.MinValue;
@@ -29,7 +33,9 @@ internal sealed partial class NodeWithoutKeys(
 
     public bool CannotServeAtEnd => window.Until == long.MaxValue;
 
-    /// <summary>Returns null unless the evidence shows that the node lacked something after the trigger.</summary>
+    /// <summary>
+    /// Determines which key changes a node lacked after the trigger. Returns null if the evidence shows none.
+    /// </summary>
     public static NodeWithoutKeys? Find(RunEvidence evidence, string node, TriggerWindow trigger)
     {
         var starts = evidence.Run.Timeline
@@ -63,14 +69,16 @@ internal sealed partial class NodeWithoutKeys(
     }
 
     /// <summary>
-    /// It halts at an entry that needs a key. The others halt at the entries that it proposes in cleartext.
+    /// Checks whether a halt follows from the missing keys: this node could not apply an entry, or another rejected its
+    /// cleartext proposal.
     /// </summary>
     public bool ExplainsStop(Finding stop) => stop.Frames.IsEmpty && (stop.Node == node
         ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop) && !DecryptionFailures.IsCorruption(stop.Variant!)
         : Lacks(MissedChanges.RaftCutover) && evidence.TimeOf(stop) >= _led && IsAboutKeys(stop));
 
     /// <summary>
-    /// A node that skips the entries which it cannot open answers from the wrong state once it leads.
+    /// Checks whether a client-visible anomaly may come from this node leading after it skipped entries that it could
+    /// not decrypt.
     /// </summary>
     public bool ExplainsClientResult(Finding finding) => Lacks(MissedChanges.Raft)
         && finding.Capture is null
@@ -111,8 +119,8 @@ internal sealed partial class NodeWithoutKeys(
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");
 
     /// <summary>
-    /// The sidecar must lack a change from before the trigger ended: to lack only later ones is another bug. A node
-    /// that lacks one change cannot apply those that build on it, so all count then.
+    /// Returns the key changes that a captured sidecar lacks, provided that one predates the trigger's end. Lacking
+    /// only later ones is a different bug.
     /// </summary>
     private static MissedChanges Inspect(RunEvidence evidence, DiskImage image, TriggerWindow window)
     {
@@ -123,7 +131,9 @@ internal sealed partial class NodeWithoutKeys(
             : Compare(evidence.Run, sidecar, evidence.TimeOfCapture(image.Label));
     }
 
-    /// <summary>Compares a sidecar with the rollout steps that had begun by a moment, and were completed.</summary>
+    /// <summary>
+    /// Returns the changes that a sidecar lacks, among the successful rollout steps begun by <c>time</c>.
+    /// </summary>
     private static MissedChanges Compare(RunRecord run, Sidecar? sidecar, long time)
     {
         var missed = MissedChanges.None;

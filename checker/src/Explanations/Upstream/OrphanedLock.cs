@@ -8,10 +8,10 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>A lock on a client's key that its coordinator left behind. Times are nanoseconds of the run.</summary>
 internal sealed record OrphanedLock(string Key, long Begin, long End)
 {
-    /// <summary>No other transaction may roll a lock back for so long.</summary>
+    /// <summary>The lock TTL in nanoseconds, before which no other transaction may roll the lock back.</summary>
     public const long Lifetime = 30_000_000_000;
 
-    /// <summary>A lock that was older than this at a change of leader was left behind for another reason.</summary>
+    /// <summary>The maximum age, in nanoseconds, of a lock that is considered orphaned by a leader change.</summary>
     private const long CommitTime = 5_000_000_000;
 
     /// <summary>The locks that were taken just before a change of leader, until the log resolves each.</summary>
@@ -34,7 +34,9 @@ internal sealed record OrphanedLock(string Key, long Begin, long End)
         long TimeAt(long index) => run.History[(int)Math.Min(index, run.History.Count - 1)].Time;
     }
 
-    /// <summary>Without a Raft log: the keys on which a node gave up a script, after retrying it.</summary>
+    /// <summary>
+    /// Infers orphaned locks from scripts' retry-limit errors in node logs, for use when the Raft log is incomplete.
+    /// </summary>
     public static IEnumerable<OrphanedLock> FindInOutput(RunEvidence evidence) =>
         new IssueTrigger(TriggerEvent.Log) { Line = @"retry limit exceeded: key: (?<key>\w\S*): txn locked" }
             .FindWindows(evidence)

@@ -5,13 +5,13 @@ using Elastickv.Jepsen.Checker.Runs;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// Explains the requests that fail on a key whose lock has outlived its coordinator, and those that a node turns away
-/// while scripts that wait for such keys can fill its slots.
+/// A known-issue rule for requests that fail on an orphaned transaction lock, or get BUSY because scripts waiting for
+/// such locks fill the node's slots.
 /// </summary>
 /// <param name="When">For how long a lock may remain. One that stays longer is another bug.</param>
 internal sealed record OrphanedLocksExplanation(IssueTrigger When) : IssueExplanation
 {
-    /// <summary>A node has two slots for each core.</summary>
+    /// <summary>The fewest concurrent script slots that a node can have. It has two per core.</summary>
     private const int FewestSlots = 2;
 
     private const string Locked = "txn locked", Waiting = Locked + "|timeout|deadline exceeded", Busy = @"\bBUSY\b";

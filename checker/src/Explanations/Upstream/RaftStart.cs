@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Explanations;
 
-/// <summary>What etcd's Raft library logs when a group starts. The line does not name the group.</summary>
-/// <param name="Node">The node.</param>
+/// <summary>
+/// The indexes in the <c>newRaft</c> line that etcd's Raft library logs at startup. The line does not name the group.
+/// </summary>
 /// <param name="Time">The end of the second in which it was logged.</param>
 /// <param name="Applied">The node applies every entry above this index, even if it has done so before.</param>
 /// <param name="Commit">The commit index that its log records.</param>

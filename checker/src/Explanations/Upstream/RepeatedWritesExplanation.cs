@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Explains Redis writes that were sent to a follower and that the Raft log applied more than once.</summary>
 public sealed record RepeatedWritesExplanation : IssueExplanation
 {
-    /// <summary>How often one write may be applied, for each Raft term that it lives through.</summary>
+    /// <summary>The maximum number of times that one write may be applied per Raft term that it spans.</summary>
     public int Times { get; init; }
 
     internal override ExplanationStage Stage => ExplanationStage.Correct;

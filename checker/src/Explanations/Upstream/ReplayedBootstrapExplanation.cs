@@ -14,8 +14,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations;
 
 /// <summary>
-/// A node that applies the bootstrap again after a start resets the epochs of those keys in its sidecar. This explains
-/// epoch 0 under them, and the refusal of the next start. It explains no reused nonce.
+/// A known-issue rule for a node that reapplies the bootstrap entry after a restart, resetting its nonce epochs. It
+/// covers epoch 0 and the next start's refusal, but never a reused nonce.
 /// </summary>
 internal sealed record ReplayedBootstrapExplanation : IssueExplanation
 {
@@ -56,7 +56,9 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
     private static bool IsAboutEpoch(Finding finding) =>
         finding.Is(KeyStateKinds.EpochBehind, KeyStateKinds.SidecarFell);
 
-    /// <summary>Whether the node's previous start was such a one, and its storage key is still the first.</summary>
+    /// <summary>
+    /// Checks whether the node's previous start replayed the bootstrap entry, and the storage key has not been rotated.
+    /// </summary>
     private static bool FollowsReplay(RunEvidence evidence, Finding stop, List<RaftStart> replays, HashSet<uint> keys)
     {
         var time = evidence.TimeOf(stop);

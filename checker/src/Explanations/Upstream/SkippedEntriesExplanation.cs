@@ -17,12 +17,12 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// </summary>
 public sealed record SkippedEntriesExplanation : IssueExplanation
 {
-    /// <summary>A new leader may serve for so many nanoseconds before the suite sees it.</summary>
+    /// <summary>The time, in nanoseconds, that a new leader may serve before polling detects it.</summary>
     private const long PollingDelay = 500_000_000;
 
     /// <summary>
-    /// The event that changes the route catalog. With it, the explanation is not about backlogs, but about the first
-    /// entries that name a new catalog version, which a follower refuses until it has learnt that version.
+    /// The trigger for a route catalog change. If set, the rule covers entries that a follower rejects for naming a
+    /// catalog version it has not yet loaded, instead of startup backlogs.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IssueTrigger? NewRoutes { get; init; }
@@ -73,7 +73,10 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
                select (node, requests);
     }
 
-    /// <summary>Takes the requests that each node could skip, and returns how often a node had that chance.</summary>
+    /// <summary>
+    /// Finds which of the exposed requests each node skipped and attributes the consequences to the issue. Returns the
+    /// number of exposures.
+    /// </summary>
     private static int Explain(
         ExplanationContext context, Corrections corrections, List<(string Node, List<LoggedRequest> Requests)> exposed)
     {
@@ -99,7 +102,7 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
         return exposed.Count;
     }
 
-    /// <summary>A snapshot from such a replica lacks the same rows, and so does the node that installs it.</summary>
+    /// <summary>Propagates skipped requests to nodes that installed a snapshot from an affected leader.</summary>
     private static void AddInherited(
         ExplanationContext context, LogReplay replay, Dictionary<string, List<LoggedRequest>> skipped)
     {
@@ -134,7 +137,7 @@ public sealed record SkippedEntriesExplanation : IssueExplanation
     }
 
     /// <summary>
-    /// The requests of which a store or snapshot of the node has no row, although it is past them or is its last store.
+    /// Returns the requests that left no row in a node's final store, or in any of its states past their index.
     /// </summary>
     private static List<LoggedRequest> FindSkipped(
         ExplanationContext context, LogReplay replay, string node, List<LoggedRequest> exposed)

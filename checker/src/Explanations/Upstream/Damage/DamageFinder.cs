@@ -5,13 +5,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;
 
-/// <summary>Finds the commits that were torn, or that missed a write of a key. It looks at no reply.</summary>
-/// <param name="index">The commits of the run.</param>
-/// <param name="log">Their links with the history.</param>
-/// <param name="rows">The rows of the key.</param>
+/// <summary>
+/// Uses the Raft log to find a key's commits that were partly applied or missed a concurrent write. Reply values are
+/// not examined.
+/// </summary>
 internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows rows)
 {
-    /// <summary>How many of the commits before one can be concurrent with it.</summary>
+    /// <summary>The number of preceding commits examined as possibly concurrent.</summary>
     private const int MaxRivals = 32;
 
     private readonly List<Attempt> _operations = [.. log.OperationsOn(rows.Key)];
@@ -26,7 +26,9 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
         .Where(one => !RowName.IsFence(one.Row.Key) && !one.Row.HasValue(one.Previous?.Row.Value))
         .Select(one => one.Row.Key);
 
-    /// <summary>A second creation gives a queue a new generation, without the messages of the first.</summary>
+    /// <summary>
+    /// Checks whether a commit recreated a concurrently created queue, starting a new generation without its messages.
+    /// </summary>
     private static bool CreatesQueueAgain(LoggedCommit commit, LoggedCommit missed) =>
         missed.Entries.SelectMany(entry => entry.Written).Any(one =>
             RowName.Is(one.Row.Key, RowFamily.Queue) && one.Previous?.Row.Value is null)
@@ -61,7 +63,10 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
         }
     }
 
-    /// <summary>A transaction that only read the key has its commit among those of its other keys.</summary>
+    /// <summary>
+    /// Finds writes missed by a transaction that only read this key, and whose commit is therefore not among the key's
+    /// own.
+    /// </summary>
     private IEnumerable<KeyDamage> FindInReads(Attempt transaction) =>
         from commit in HasTransactions ? index.CommitsBy(transaction) : []
         where !rows.Commits.Exists(own => own.Entries == commit.Entries)

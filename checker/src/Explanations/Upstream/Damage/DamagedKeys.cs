@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;
 
 /// <summary>
-/// Serves the workloads whose checkers cannot go on from stored rows. Where the log proves that a known bug damaged
-/// one of their keys, its later replies are compared with its rows instead.
+/// Handles keys that the Raft log proves a known bug damaged, for workloads that <c>StepAnalysis</c> does not cover.
+/// Later replies for such a key are compared with its stored rows instead of the model.
 /// </summary>
 internal sealed class DamagedKeys(RunEvidence evidence)
 {
@@ -19,7 +19,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
 
     public static DamagedKeys Of(RunEvidence evidence) => evidence.Share(() => new DamagedKeys(evidence));
 
-    /// <summary>Takes the damage of some mechanisms out of the keys that are still invalid.</summary>
+    /// <summary>Corrects the history of each still invalid key that an accepted bug has damaged.</summary>
     public void Apply(ExplanationContext context, Predicate<string> accepts)
     {
         var anomalies = evidence.Current.Where(result => !StepAnalysis.Covers(result))
@@ -42,13 +42,15 @@ internal sealed class DamagedKeys(RunEvidence evidence)
             LogProofs.Apply(context, corrections => keys.Count(key => TrySetAside(corrections, key, accepts)));
     }
 
-    /// <summary>Whether a request used a key after one of these mechanisms had damaged it.</summary>
+    /// <summary>Checks whether a request used a key after an accepted bug had damaged it.</summary>
     public bool MetDamage(Attempt attempt, Predicate<string> accepts) => !ModelCorrections.IsModelled(attempt)
         && !RedisKeys.AreNamedBy(attempt)
         && LoggedWrites.KeysOf(attempt).SelectMany(key => Find(key)?.Damage ?? [])
             .Any(damage => damage.Only is null && damage.From < attempt.Completion.Index && accepts(damage.Step));
 
-    /// <summary>Names the damage of a key that has no order, so that causes keep bugs apart.</summary>
+    /// <summary>
+    /// Labels non-linearizable keys with the damage found in the log, so that different bugs get separate causes.
+    /// </summary>
     public CheckResult Diagnose(CheckResult result, Predicate<Finding> isExcused) => result with
     {
         Findings =
@@ -62,13 +64,19 @@ internal sealed class DamagedKeys(RunEvidence evidence)
         ],
     };
 
-    /// <summary>A breach of consistency. A difference that a model names is no effect of a race.</summary>
+    /// <summary>
+    /// Checks whether a finding is a client-visible consistency violation that a race could cause, rather than a
+    /// specific model mismatch.
+    /// </summary>
     private static bool IsAnomaly(Finding finding) =>
         finding is { Variant: null, Capture: null, Operations.IsEmpty: false }
         && KindCatalogue.Of(finding.Kind).CanBeQuarantined
         && MechanismCatalogue.Of(finding.Kind).Scope is MechanismScope.Key or MechanismScope.Itself;
 
-    /// <summary>A register has one row, so other explanations know exactly what became of each write.</summary>
+    /// <summary>
+    /// Returns a key's row history and proven damage. Returns null if it cannot be analyzed or is a register, which
+    /// other rules handle exactly.
+    /// </summary>
     private (KeyRows Rows, List<KeyDamage> Damage)? Find(string key)
     {
         if (_keys.TryGetValue(key, out var known))
@@ -87,7 +95,9 @@ internal sealed class DamagedKeys(RunEvidence evidence)
         }
     }
 
-    /// <summary>Whether it stored a canary that no write sent, or only one that failed. No race does that.</summary>
+    /// <summary>
+    /// Checks whether a commit stored a value that was never sent or whose write failed, which no race can explain.
+    /// </summary>
     private bool HasUnsentValue(LoggedCommit commit) => commit.Stored
         .SelectMany(row => Log.MarkedIn(RowValues.ContentOf(row)))
         .Any(canary => Log.WritersOf(canary).All(writer => writer.Completion.Type == OperationType.Fail));

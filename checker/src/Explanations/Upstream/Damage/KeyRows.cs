@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Damage;
 
-/// <summary>What the rows of one key held over time, as the values that its workload puts into a history.</summary>
+/// <summary>
+/// The successive states of one client key's rows, decoded for comparison with replies in the history.
+/// </summary>
 internal sealed class KeyRows
 {
     private readonly LoggedWrites _log;
@@ -38,7 +40,9 @@ internal sealed class KeyRows
 
     public RowSet Before(int position) => _states[position];
 
-    /// <summary>Whether a commit left rows that contradict each other in another way than before.</summary>
+    /// <summary>
+    /// Checks whether a commit increased the inconsistency among the key's rows, such as a wrong element count.
+    /// </summary>
     public bool IsDamagedBy(int position) => Read(position + 1).Damage > Read(position).Damage;
 
     /// <summary>
@@ -79,7 +83,9 @@ internal sealed class KeyRows
     private IEnumerable<string> ValuesIn(OperationValue value) =>
         value.Items?.SelectMany(ValuesIn) ?? (value.IsNil ? [] : ValuesIn(value.Text ?? value.ToString()));
 
-    /// <summary>A history has a long value as its canary.</summary>
+    /// <summary>
+    /// Returns the canaries in a text, which represent long values in the history, or else the text itself.
+    /// </summary>
     private List<string> ValuesIn(string text) =>
         _log.MarkedIn(Encoding.Latin1.GetBytes(text)) is [_, ..] canaries ? canaries : [text];
 

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// The replay of a replica that skipped some requests. It decides later conflicts differently from the others, and each
-/// such decision can change the next.
+/// Replays the log as a replica that skipped some requests, to find the resulting cascade of different conflict
+/// decisions.
 /// </summary>
 internal sealed class DivergedReplica
 {
@@ -32,7 +32,7 @@ internal sealed class DivergedReplica
         }
     }
 
-    /// <summary>The versions that only the others wrote.</summary>
+    /// <summary>The row versions that the other replicas wrote and this one lacks.</summary>
     public List<RowVersion> Missing { get; } = [];
 
     /// <summary>The rows that only this replica wrote.</summary>

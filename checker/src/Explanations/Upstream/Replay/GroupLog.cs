@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// The committed log of one Raft group, merged from all captures, up to its first gap. An entry of an unknown format is
-/// left out. The rows that it changed then differ from the store, so nothing is proved about them.
+/// One Raft group's committed log, merged from all captures up to its first gap. Entries of unknown format are omitted,
+/// so their rows cannot be verified.
 /// </summary>
 internal sealed class GroupLog
 {
@@ -43,14 +43,14 @@ internal sealed class GroupLog
 
     public List<LoggedRequest> Requests { get; } = [];
 
-    /// <summary>Why <see cref="Requests"/> ends early, for people; null if it does not.</summary>
+    /// <summary>A message explaining why <see cref="Requests"/> is incomplete, or null.</summary>
     public string? Gap { get; }
 
     /// <summary>The index of the first entry that was left out for its format.</summary>
     public ulong? FirstUnknown { get; private set; }
 
     /// <summary>
-    /// By term, the node that was seen to lead, or else has more stored votes than all other candidates together.
+    /// Returns each term's leader: the node seen leading, or else the one with a majority of the persisted votes.
     /// </summary>
     /// <param name="polled">The events that are about this group.</param>
     public Dictionary<ulong, string> FindLeaders(IEnumerable<RunEvent> polled)

@@ -31,7 +31,7 @@ internal sealed class GroupReplay
         }
     }
 
-    /// <summary>Null for the only group.</summary>
+    /// <summary>The Raft group's id, or null in a single-group cluster.</summary>
     public ulong? Id { get; init; }
 
     public List<LoggedRequest> Requests { get; }
@@ -53,7 +53,9 @@ internal sealed class GroupReplay
         return reason is null;
     }
 
-    /// <summary>Whether a store has, or may have had, a row of a request. A PREPARE shows by its COMMIT.</summary>
+    /// <summary>
+    /// Checks whether a store has, or may have collected, a request's row. For a PREPARE, checks that a COMMIT exists.
+    /// </summary>
     public bool TookEffect(LoggedRequest request, Mutation row) => request.Phase == RequestPhase.Prepare
         ? _committed.Contains(request.Transaction)
         : Array.Exists(_stores, store => request.Commit <= store.RetentionMark
@@ -88,8 +90,8 @@ internal sealed class GroupReplay
     }
 
     /// <summary>
-    /// A node that logs commands raises its timestamp with every request. The rows of a command are those that the
-    /// store has at that timestamp, unless another request names them.
+    /// Derives the timestamp and rows of each logged command. Timestamps increase with every request, and a command's
+    /// rows are those stored at its timestamp that no other request lists.
     /// </summary>
     private void FillInCommands()
     {

@@ -9,10 +9,7 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>
-/// The decrypted versions in one replica of a group. Whether the replicas agree is another checker's job.
-/// </summary>
-/// <param name="Node">The replica.</param>
+/// <summary>The decrypted row versions in one replica of a Raft group.</summary>
 /// <param name="Index">The last entry that it has applied.</param>
 /// <param name="RetentionMark">Versions up to this timestamp may have been compacted away.</param>
 /// <param name="Versions">Its rows, without locks and other transaction records.</param>
@@ -54,7 +51,7 @@ internal sealed record GroupStore(
     private static bool IsData(StoredRow row) =>
         row is { Kind: RowKind.Version, IsTransactionRecord: false, IsLocal: false };
 
-    /// <summary>A row that does not decrypt keeps its ciphertext, and so differs from what the log writes.</summary>
+    /// <summary>Decrypts a row. On failure it keeps the ciphertext, so the row will not match the log.</summary>
     private static Mutation Open(StoredRow row, KeyRing ring)
     {
         var value = row.Header.IsSealed && OpenedRow.TryOpen(row, ring, out var plain) ? plain : row.Body.Span;

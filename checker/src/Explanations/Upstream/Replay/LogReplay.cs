@@ -5,11 +5,14 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// The Raft logs of a run, replayed by elastickv's transaction rules. It proves the mechanism of a known bug; no
-/// checker uses it, so a mistake here cannot make a finding.
+/// A replay of a run's Raft logs under elastickv's transaction rules, used to prove that a known bug caused a finding.
 /// </summary>
+/// <remarks>
+/// <see cref="GroupLog"/> merges the captured logs, <see cref="TransactionRules"/> derives each request's outcome, and
+/// <see cref="GroupReplay"/> confirms the result against the stores.
+/// </remarks>
 /// <param name="groups">The groups that have a log and a store.</param>
-/// <param name="gaps">What could not be replayed, for people.</param>
+/// <param name="gaps">Messages about the parts that could not be replayed.</param>
 internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList<string> gaps)
 {
     private readonly ILookup<ulong, LoggedRequest> _byCommit = groups.SelectMany(group => group.Requests)
@@ -53,7 +56,7 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
     public GroupReplay GroupOf(LoggedRequest request) =>
         groups.First(group => group.Requests.ElementAtOrDefault(request.Order) == request);
 
-    /// <summary>Where a request is, for people.</summary>
+    /// <summary>Formats a request's log index and Raft group for a message.</summary>
     public string Describe(LoggedRequest request) =>
         $"log entry {request.Index}{(GroupOf(request).Id is { } id ? $" of group {id}" : "")}";
 
@@ -72,8 +75,8 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
         .FirstOrDefault(decision => decision?.Phase == RequestPhase.Commit);
 
     /// <summary>
-    /// Whether a commit was applied at or below the snapshot of a later request after that snapshot could be taken. A
-    /// snapshot is the timestamp of a third commit. If that one is in another group, its order is unknown and counts.
+    /// Checks whether <c>late</c> committed at or below <c>reader</c>'s snapshot timestamp, but was applied after the
+    /// commit that set that timestamp. If those two are in different groups, this order is assumed.
     /// </summary>
     public bool LandedBelow(LoggedRequest late, LoggedRequest reader) =>
         late.Order < reader.Order
@@ -85,7 +88,6 @@ internal sealed class LogReplay(IReadOnlyList<GroupReplay> groups, IReadOnlyList
             && (third.Order < late.Order || GroupOf(third) != GroupOf(late)));
 
     /// <summary>The rows that a committed transaction asked to lock, and that its group never wrote.</summary>
-    /// <param name="prepare">Its request for the locks.</param>
     /// <param name="hidden">Whether to return the rows whose locks its COMMIT did not find, or all others.</param>
     public List<Mutation> DroppedRows(LoggedRequest prepare, bool hidden = false)
     {

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Entries;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>A request in a committed log entry, and what the replay made of it.</summary>
+/// <summary>A request in a committed Raft entry, with its replayed outcome.</summary>
 internal sealed class LoggedRequest
 {
     public ulong Index { get; init; }
@@ -12,49 +12,50 @@ internal sealed class LoggedRequest
 
     public RequestPhase Phase { get; set; }
 
-    /// <summary>
-    /// The timestamp of the snapshot that it read. Outside a transaction it equals <see cref="Commit"/>.
-    /// </summary>
+    /// <summary>The request's snapshot timestamp. Equals <see cref="Commit"/> outside a transaction.</summary>
     public ulong Start { get; set; }
 
-    /// <summary>The version of the rows that it writes. Two requests can have the same.</summary>
+    /// <summary>The commit timestamp, which versions the written rows. Not unique across requests.</summary>
     public ulong Commit { get; set; }
 
-    /// <summary>The commit timestamp of the attempt that it repeats, or 0.</summary>
+    /// <summary>For a retry, the commit timestamp of the previous attempt; otherwise 0.</summary>
     public ulong PreviousCommit { get; set; }
 
     public string Primary { get; set; } = "";
 
-    /// <summary>What the phases of one transaction share. Concurrent writes of a key can share it too.</summary>
+    /// <summary>The identity shared by a transaction's phases. Concurrent writes of a key can collide on it.</summary>
     public (string Primary, ulong Start) Transaction => (Primary, Start);
 
     /// <summary>
-    /// Whether it fails on a node that has not loaded its routes. Commands do not say, so they count.
+    /// Whether the request fails on a node that has not loaded its route catalog. Assumed for commands.
     /// </summary>
     public bool NeedsRoutes { get; set; }
 
-    /// <summary>The version of the route catalog that it names, or 0. A new cluster has version 1.</summary>
+    /// <summary>The route catalog version in the request, or 0. A new cluster has version 1.</summary>
     public ulong RouteVersion { get; set; }
 
     public List<Mutation> Rows { get; init; } = [];
 
     public List<string> Reads { get; init; } = [];
 
-    /// <summary>Its position among the requests of its group.</summary>
+    /// <summary>The request's position in its Raft group's list of requests.</summary>
     public int Order { get; set; }
 
     public RequestOutcome Outcome { get; set; }
 
-    /// <summary>The highest timestamp that its group had applied before it.</summary>
+    /// <summary>The highest commit timestamp applied in the group before this request.</summary>
     public ulong HighestBefore { get; set; }
 
-    /// <summary>Whether it wrote rows after its group had applied the same or a higher timestamp.</summary>
+    /// <summary>Whether the request wrote rows after its group had applied an equal or higher timestamp.</summary>
     public bool IsLate => Commit <= HighestBefore && Written.Count > 0;
 
-    /// <summary>Whether it passed the check for conflicts only because a longer name hid a row or lock.</summary>
+    /// <summary>
+    /// Whether the request passed its conflict check only because a longer key hid a row or lock (see
+    /// <c>VersionTable.IsHidden</c>).
+    /// </summary>
     public bool OverlookedConflict { get; set; }
 
-    /// <summary>The versions that it wrote, without locks and other transaction records.</summary>
+    /// <summary>The row versions that the request wrote, excluding locks and other transaction records.</summary>
     public List<RowVersion> Written { get; private set; } = [];
 
     public static LoggedRequest Create(DecodedRequest request, ulong index, ulong term) => new()
@@ -77,7 +78,7 @@ internal sealed class LoggedRequest
             .Reverse().DistinctBy(row => row.Key, StringComparer.Ordinal).Reverse()],
     };
 
-    /// <summary>The same request, for another replay.</summary>
+    /// <summary>Returns a shallow copy with an empty <c>Written</c> list, for another replay.</summary>
     public LoggedRequest Copy()
     {
         var copy = (LoggedRequest)MemberwiseClone();

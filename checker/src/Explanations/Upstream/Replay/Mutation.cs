@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>A change of one row.</summary>
+/// <summary>A put or delete of one row.</summary>
 /// <param name="Key">The row's key without a version, one character for each byte.</param>
 /// <param name="Value">Null for a deletion.</param>
 internal sealed record Mutation(string Key, byte[]? Value)

@@ -5,9 +5,13 @@ internal enum RequestOutcome
     Refused,
     Applied,
 
-    /// <summary>It succeeded without writing, because all its rows had a version at its timestamp.</summary>
+    /// <summary>
+    /// The request succeeded without writing, because all its rows already had a version at its timestamp.
+    /// </summary>
     Skipped,
 
-    /// <summary>It is a retry, and its primary key has a version at the timestamp of its previous attempt.</summary>
+    /// <summary>
+    /// The request is a retry whose primary key already has a version at the previous attempt's timestamp.
+    /// </summary>
     AlreadyDone,
 }

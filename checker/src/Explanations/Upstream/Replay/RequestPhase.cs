@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
-/// <summary>What a logged request asks for. The first four have the numbers of upstream's phases.</summary>
+/// <summary>The transaction phase of a logged request. The first four values match upstream's numbering.</summary>
 internal enum RequestPhase
 {
     OnePhase,

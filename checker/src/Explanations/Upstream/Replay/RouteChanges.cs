@@ -1,19 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// A follower of elastickv learns a new route catalog outside the log. Until then it refuses the entries that name
-/// that version, while the leader applies them.
+/// Finds entries that an elastickv follower rejected because they name a route catalog version that it had not yet
+/// loaded. Followers load the catalog outside the log.
 /// </summary>
 internal static class RouteChanges
 {
     public static bool NamesNewVersion(LoggedRequest request) => request is { RouteVersion: > 1, Written.Count: > 0 };
 
     /// <summary>
-    /// Of the requests that a node lacks, those before the first of their catalog version that it applied. A node that
-    /// never applies one has another bug, and so does a leader.
+    /// Returns the requests that a follower lacks from before it first applied one with the same catalog version.
+    /// Excludes leaders and nodes that never catch up, which indicate another bug.
     /// </summary>
-    /// <param name="replay">The logs.</param>
-    /// <param name="node">The node.</param>
     /// <param name="lacking">The requests whose rows it lacks.</param>
     /// <param name="snapshots">
     /// The indexes of the snapshots that it installed. It applied no entry of those itself.

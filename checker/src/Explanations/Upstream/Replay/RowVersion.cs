@@ -9,10 +9,8 @@ internal sealed class RowVersion(Mutation row, ulong timestamp, LoggedRequest wr
 
     public LoggedRequest Writer => writer;
 
-    /// <summary>The version of the same row that was written before it.</summary>
     public RowVersion? Previous => previous;
 
-    /// <summary>The version of the same row that was written after it.</summary>
     public RowVersion? Next { get; set; }
 
     /// <summary>This version and the earlier ones, newest first.</summary>

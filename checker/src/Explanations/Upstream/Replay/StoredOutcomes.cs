@@ -1,22 +1,22 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// What the stores of one Raft group show of its requests. A node may refuse any request, so only they can tell. They
-/// tell nothing where replicas disagree, have collected the versions, or hold no row at all.
+/// Infers from a Raft group's stores whether each request was applied, since the log records no outcomes. Gives no
+/// result if replicas disagree, are empty or have collected the versions.
 /// </summary>
 internal sealed class StoredOutcomes(List<LoggedRequest> requests, GroupStore[] stores)
 {
     private readonly ILookup<(string, ulong), LoggedRequest> _commits =
         requests.Where(one => one.Phase == RequestPhase.Commit).ToLookup(one => one.Transaction);
 
-    /// <summary>Whether every replica stored all its rows. Those of a PREPARE are stored by a later COMMIT.</summary>
+    /// <summary>Checks whether every replica stored all rows of a request or, for a PREPARE, of its COMMIT.</summary>
     public bool HasAll(LoggedRequest request) =>
         request.Rows.Count > 0
         && (request.Phase == RequestPhase.Prepare ? _commits[request.Transaction] : [request]).Any(commit =>
             commit.Index >= request.Index && HoldsEverywhere(commit, store =>
                 request.Rows.TrueForAll(row => Find(store, commit, row.Key)?.HasValue(row.Value) == true)));
 
-    /// <summary>Whether no replica stored any of its rows.</summary>
+    /// <summary>Checks whether no replica stored any row of a request.</summary>
     public bool LacksAll(LoggedRequest request) => request.Rows.Count > 0 && HoldsEverywhere(request, store =>
         !request.Rows.Exists(row => Find(store, request, row.Key)?.HasValue(row.Value) == true));
 

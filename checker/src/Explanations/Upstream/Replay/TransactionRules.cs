@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Explanations.Replay;
 
 /// <summary>
-/// The state machine of one Raft group of elastickv (kv/fsm.go and store/lsm_store.go at d9a031d), with its bugs. The
-/// log holds refused requests too and no outcomes. These rules say why a request ended as it did, and how it ended only
-/// where the stores cannot tell.
+/// A model of elastickv's state machine, including its bugs (kv/fsm.go and store/lsm_store.go at d9a031d). It explains
+/// each logged request's outcome, and decides that outcome where the stores do not show it.
 /// </summary>
 /// <param name="tookEffect">
 /// Whether a request wrote a row. It decides only where a longer name hides a row or lock, so that the replay fits
@@ -23,7 +22,7 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
     private readonly Dictionary<(string, ulong), LoggedRequest> _decisions = [];
     private readonly HashSet<((string, ulong) Transaction, string Key)> _hiddenLocks = [];
 
-    /// <summary>What all replicas did, which overrules the rules; null to follow the rules alone.</summary>
+    /// <summary>The outcomes seen in the stores, which override the model; null to use only the model.</summary>
     public StoredOutcomes? Observed { get; init; }
 
     public IEnumerable<RowVersion> VersionsOf(string key) => _rows.Last(key)?.AndEarlier() ?? [];
@@ -35,7 +34,9 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
     public LoggedRequest? UnlockerOf(LoggedRequest prepare, string key) =>
         _locks.At(key, prepare.Start) is { } held && held.Writer == prepare ? held.Next?.Writer : null;
 
-    /// <summary>Whether a transaction's COMMIT passed over a key, because a longer name hid its lock.</summary>
+    /// <summary>
+    /// Checks whether a transaction's COMMIT skipped a key because a longer key with that prefix hid its lock.
+    /// </summary>
     public bool WasLockHidden(LoggedRequest request, string key) => _hiddenLocks.Contains((request.Transaction, key));
 
     public RequestOutcome Apply(LoggedRequest request) => request.Phase switch
@@ -102,7 +103,7 @@ internal sealed class TransactionRules(Func<LoggedRequest, Mutation, bool> tookE
             : RequestOutcome.Applied;
     }
 
-    /// <summary>A COMMIT or ABORT. Both pass over a key that is not locked.</summary>
+    /// <summary>Applies a COMMIT or ABORT, skipping keys that are not locked.</summary>
     private RequestOutcome Resolve(LoggedRequest request)
     {
         var commits = request.Phase == RequestPhase.Commit;

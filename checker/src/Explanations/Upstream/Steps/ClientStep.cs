@@ -2,8 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>A request, or a part of one, that must take effect at one moment.</summary>
-/// <param name="call">Its operation.</param>
+/// <summary>A client request, or part of one, that must take effect atomically.</summary>
 /// <param name="turn">Its place in a sequence. The parts of a batch share one.</param>
 internal abstract class ClientStep(Call call, int turn)
 {
@@ -13,15 +12,17 @@ internal abstract class ClientStep(Call call, int turn)
 
     public abstract bool IsReadOnly { get; }
 
-    /// <summary>Whether its reply says that it has changed something.</summary>
+    /// <summary>Whether the step's reply indicates that it modified data.</summary>
     public virtual bool ReportsChange => false;
 
-    /// <summary>Whether it may use the rows of this key.</summary>
+    /// <summary>Checks whether the step may access the rows of a client key.</summary>
     public abstract bool Names(string owner);
 
-    /// <summary>Compares its reply, and the rows that it left, with those that follow from the rows before.</summary>
+    /// <summary>Checks the step's reply and resulting rows against those expected from the preceding rows.</summary>
     public abstract StepResult Check(RowSet before, RowSet after, LooseKeys loose);
 
-    /// <summary>The names that known issues can give its writes, each with its key.</summary>
+    /// <summary>
+    /// Lists the trigger names by which known issues can match this step's writes, each with its key.
+    /// </summary>
     public virtual IEnumerable<(string Owner, string Name)> ListTriggers(RowSet before) => [];
 }
