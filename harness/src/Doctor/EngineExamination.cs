@@ -7,10 +7,11 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>The Docker Engine: what containers need. The kernel is asked by a toolbox container, because the Engine may be on another machine.</summary>
-/// <param name="time">The clock.</param>
-/// <param name="faults">Everything that can go wrong, to say what this kernel does not allow.</param>
-/// <param name="build">The digest of this build's reference node, as the image of it bears it; null if that is not known.</param>
+/// <summary>
+/// Preflight checks of the Docker Engine. Kernel features are probed in a container, because the Engine may be remote.
+/// </summary>
+/// <param name="faults">The fault catalogue, used to report unsupported faults.</param>
+/// <param name="build">The digest of this build's reference node, as in its image's label; null if unknown.</param>
 public sealed class EngineExamination(TimeProvider time, string? build, ImmutableArray<Fault> faults)
 {
     private const string Subject = "Docker Engine";
@@ -48,7 +49,9 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
         ];
     }
 
-    /// <summary>Runs choose containers by themselves only if the image holds what was built here.</summary>
+    /// <summary>
+    /// Checks that the reference node's image exists and matches this build. Runs default to Docker only if it does.
+    /// </summary>
     private async Task<Examination> NodeImageAsync(EngineClient engine, CancellationToken cancellationToken)
     {
         var found = await ImageAsync(engine, "node image", DockerClusterOptions.DefaultImage, NodeRemedy, cancellationToken);

@@ -1,8 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>One thing that a run needs, and whether this machine has it.</summary>
-/// <param name="Subject">What was looked at.</param>
-/// <param name="Grade">How it is.</param>
-/// <param name="Finding">What was found.</param>
-/// <param name="Remedy">What to do about it; null if nothing need be done or can be.</param>
+/// <summary>The result of one preflight check.</summary>
+/// <param name="Remedy">The suggested fix; null if none is needed or possible.</param>
 public sealed record Examination(string Subject, Grade Grade, string Finding, string? Remedy = null);

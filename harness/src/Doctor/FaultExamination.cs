@@ -6,17 +6,17 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>Which faults a machine lets be done, and for each of the others why not, and what would help.</summary>
+/// <summary>Reports which faults a machine supports, with a reason and remedy for the others.</summary>
 public static class FaultExamination
 {
     private const string Subject = "faults";
 
-    /// <summary>Those that can be done to processes here. Whether a disk can lose its power is tried with a small file system, and not guessed.</summary>
+    /// <summary>
+    /// Reports which faults the process driver supports here. Tests power loss on a real temporary volume.
+    /// </summary>
     public static async Task<IEnumerable<Examination>> ExamineProcessesAsync(ImmutableArray<Fault> faults) =>
         Examine(faults, MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() });
 
-    /// <param name="faults">Everything that can go wrong.</param>
-    /// <param name="machine">What the machine allows.</param>
     internal static IEnumerable<Examination> Examine(ImmutableArray<Fault> faults, MachineAbilities machine)
     {
         var undone = faults.Where(fault => fault.ObstacleOn(machine) is not null).ToLookup(fault => fault.ObstacleOn(machine)!, fault => fault.Name);

@@ -1,13 +1,13 @@
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>What an examination found.</summary>
+/// <summary>The status of a preflight check.</summary>
 public enum Grade
 {
     Good,
 
-    /// <summary>A run is possible, with less to it.</summary>
+    /// <summary>Runs are possible with restrictions.</summary>
     Limited,
 
-    /// <summary>What needs this cannot run.</summary>
+    /// <summary>A required prerequisite is absent.</summary>
     Missing,
 }

@@ -5,16 +5,19 @@ using Elastickv.Jepsen.Harness.Clusters.Local;
 
 namespace Elastickv.Jepsen.Harness.Doctor;
 
-/// <summary>This machine: what processes need, and where runs are stored.</summary>
-/// <param name="nodeBinary">The node that processes run.</param>
+/// <summary>Preflight checks of the local machine, for the process driver and the run store.</summary>
 /// <param name="store">The folder of all runs; need not exist yet.</param>
 public sealed class MachineExamination(string nodeBinary, string store)
 {
-    /// <summary>A run of three nodes has been seen to take 60 MB; a soak of ten 600 MB.</summary>
+    /// <summary>
+    /// The minimum free disk space in bytes. A three-node run has used 60 MB, and a soak of ten runs 600 MB.
+    /// </summary>
     private const long DiskForOneRun = 256L << 20;
     private const long EnoughDisk = 2L << 30;
 
-    /// <summary>Three nodes of the reference implementation take 200 MB each under load, the suite and its audit as much again.</summary>
+    /// <summary>
+    /// The minimum memory in bytes. Each of three reference nodes uses about 200 MB under load, as does the suite.
+    /// </summary>
     private const long MemoryForOneRun = 1L << 30;
     private const long EnoughMemory = 2L << 30;
     private const int Ports = 4 * 3;
@@ -96,7 +99,7 @@ public sealed class MachineExamination(string nodeBinary, string store)
         }
     }
 
-    /// <summary>Grades an amount of bytes.</summary>
+    /// <summary>Rates a byte count against a minimum and a recommended amount.</summary>
     internal static Examination Amount(string subject, long bytes, long needed, long enough, string remedy)
     {
         var text = string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1 << 30):0.0} GB");

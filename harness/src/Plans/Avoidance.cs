@@ -2,25 +2,27 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>What a run does or leaves out so that a known bug does not hide others. The verdict lists both.</summary>
+/// <summary>The workarounds and exclusions that keep a known bug from masking others. The verdict lists both.</summary>
 public sealed record Avoidance
 {
     /// <summary>The id of the known issue.</summary>
     public string Issue { get; init; } = "";
 
-    /// <summary>What the suite does to get past the bug: names of <see cref="Workaround"/>.</summary>
+    /// <summary>The names of the workarounds to apply; see <see cref="Workaround"/>.</summary>
     public ImmutableArray<string> Workarounds { get; init; } = [];
 
     /// <summary>Requests that are never sent, by workloads or by faults, such as <c>SCAN</c>.</summary>
     public ImmutableArray<string> Commands { get; init; } = [];
 
-    /// <summary>Pairs of requests that are not released together, such as <c>SETNX + LPUSH</c> or <c>list: DEL + *</c>.</summary>
+    /// <summary>
+    /// Pairs of requests that are never raced against each other, such as <c>SETNX + LPUSH</c> or <c>list: DEL + *</c>.
+    /// </summary>
     public ImmutableArray<string> Pairs { get; init; } = [];
 
-    /// <summary>Kinds of awkward names that workloads do not use, such as <c>prefixes</c>.</summary>
+    /// <summary>The categories of edge-case names that workloads avoid, such as <c>prefixes</c>.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
-    /// <summary>Optional settings of the node that swarm plans do not draw, such as <c>tso</c>.</summary>
+    /// <summary>Optional node settings that swarm plans never enable, such as <c>tso</c>.</summary>
     public ImmutableArray<string> Settings { get; init; } = [];
 
     /// <summary>Faults that are not injected, at all or at some moments.</summary>

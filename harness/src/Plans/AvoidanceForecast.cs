@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Tells from the order of a scenario's steps which of its faults known issues remove.</summary>
+/// <summary>Predicts from a scenario's step order which faults will be skipped because of known issues.</summary>
 internal static class AvoidanceForecast
 {
-    /// <summary>A random plan has none: it is generated around the known issues.</summary>
+    /// <summary>
+    /// Lists a scenario's faults that known issues exclude. Empty for random plans, which are generated around them.
+    /// </summary>
     public static IEnumerable<(string Fault, string Issue)> Find(Plan plan) =>
         from step in plan.Steps.OfType<FaultBeginStep>()
         where plan.Scenario is not null
@@ -14,7 +16,7 @@ internal static class AvoidanceForecast
         where Removes(plan with { Settings = plan.Settings with { Avoid = [avoidance] } }, step)
         select (step.Fault.Name, avoidance.Issue);
 
-    /// <summary>Null if no known issue removes a fault.</summary>
+    /// <summary>Formats a warning about faults excluded by known issues. Returns null if there are none.</summary>
     public static string? Describe(IEnumerable<(string Fault, string Issue)> removed)
     {
         var known = removed.Where(one => one.Issue.Length > 0).ToList();

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>The windows in which a plan injects no fault: those of known issues, and of their workarounds.</summary>
+/// <summary>Lists the fault exclusion windows required by known issues and their workarounds.</summary>
 internal static class AvoidanceRules
 {
     public static IEnumerable<(Avoidance Avoidance, AvoidedFault Rule)> Of(PlanSettings settings) =>

@@ -12,8 +12,7 @@ public static class AvoidanceValidator
     private const int MaxEntries = 10_000;
     private const double MaxSeconds = 60;
 
-    /// <param name="avoidance">What is to be checked.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">A name is unknown, or a value is out of its range.</exception>
     public static void Validate(Avoidance avoidance, ImmutableArray<Fault> faults)
     {

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>A fault that is not injected. Without <see cref="From"/> and <see cref="Until"/>, it never is.</summary>
+/// <summary>
+/// A rule that excludes a fault, for the whole run unless <see cref="From"/> or <see cref="Until"/> is set.
+/// </summary>
 /// <param name="Fault">
 /// The name of a fault or of a group of faults, or <see cref="All"/>, <see cref="Restarts"/> or <see cref="Transfers"/>.
 /// </param>
@@ -30,7 +32,7 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>The one variant of the fault that is avoided; null for all of them.</summary>
     public string? Way { get; init; }
 
-    /// <summary>The name of a fault or of a group that is allowed all the same; null for none.</summary>
+    /// <summary>A fault or group that is exempt from this rule; null for none.</summary>
     public string? Except { get; init; }
 
     /// <summary>The rollout step from whose start the fault is avoided; null for the start of the run.</summary>
@@ -39,19 +41,27 @@ public sealed record AvoidedFault(string Fault)
     /// <summary>The rollout step until whose end the fault is avoided; null for the end of the run.</summary>
     public string? Until { get; init; }
 
-    /// <summary>After <see cref="Until"/>, whether to wait for every node to be in the writer registry.</summary>
+    /// <summary>
+    /// Whether the exclusion lasts beyond <see cref="Until"/> until every node is in the writer registry.
+    /// </summary>
     public bool Registered { get; init; }
 
-    /// <summary>After that, whether every running node must have a snapshot from after the raft cutover.</summary>
+    /// <summary>
+    /// Whether the exclusion lasts until every running node has a snapshot taken after the Raft cutover.
+    /// </summary>
     public bool SnapshotAfterCutover { get; init; }
 
-    /// <summary>After that, how many more log entries every running node must have applied.</summary>
+    /// <summary>
+    /// The number of further log entries that every running node must apply before the exclusion ends.
+    /// </summary>
     public int Entries { get; init; }
 
-    /// <summary>After that, how many more seconds must have passed.</summary>
+    /// <summary>The delay before the exclusion ends once its other conditions are met.</summary>
     public double Seconds { get; init; }
 
-    /// <summary>Whether the same wait also separates two such faults, from <see cref="From"/> on.</summary>
+    /// <summary>
+    /// Whether, from <see cref="From"/> on, the rule's wait conditions also apply between consecutive matching faults.
+    /// </summary>
     public bool Spaced { get; init; }
 
     /// <summary>Whether every running node must have applied <see cref="Until"/> before the window closes.</summary>
@@ -64,7 +74,8 @@ public sealed record AvoidedFault(string Fault)
     internal int Last => Until is null ? int.MaxValue : RolloutAction.Position(Until);
 
     /// <summary>
-    /// A fault without targets stands for its whole kind, which a rule for one variant leaves allowed.
+    /// Checks whether the rule matches a fault. A fault without targets represents its whole kind, and does not match a
+    /// rule for one variant.
     /// </summary>
     internal bool Selects(Fault fault) =>
         SelectsKind(fault) && (Way is null || (!fault.Targets.IsEmpty && (fault as IHasWays)?.Way == Way));
@@ -80,13 +91,13 @@ public sealed record AvoidedFault(string Fault)
         _ => Fault == fault.Name || Fault == fault.Group,
     };
 
-    /// <summary>Whether it applies between two steps, once so many of them are done.</summary>
+    /// <summary>Checks whether the rule applies once the given number of rollout steps have completed.</summary>
     internal bool AppliesAfter(int stepsDone) => First < stepsDone && stepsDone <= Last;
 
-    /// <summary>Whether it applies while the step at this position runs.</summary>
+    /// <summary>Checks whether the rule applies during the rollout step at this position.</summary>
     internal bool AppliesDuring(int position) => First <= position && position <= Last;
 
-    /// <summary>When it applies, for a person.</summary>
+    /// <summary>Describes the exclusion window for reports.</summary>
     internal string DescribeWindow()
     {
         var way = (Way is null ? "" : $" as \"{Way}\"") + (Except is null ? "" : $" (except {Except})");

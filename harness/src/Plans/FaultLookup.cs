@@ -3,10 +3,9 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Finds faults by their names.</summary>
 public static class FaultLookup
 {
-    /// <exception cref="PlanException">No fault is called so.</exception>
+    /// <exception cref="PlanException">No fault has that name.</exception>
     public static Fault Named(this ImmutableArray<Fault> faults, string name) =>
         faults.FirstOrDefault(fault => fault.Name == name)
         ?? throw new PlanException(

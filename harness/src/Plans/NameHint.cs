@@ -23,7 +23,9 @@ public static class NameHint
         return hints.FirstOrDefault();
     }
 
-    /// <summary>The Levenshtein distance, except that two swapped neighbours alone are one error.</summary>
+    /// <summary>
+    /// Returns the Levenshtein distance, or 1 if the strings differ only by one adjacent transposition.
+    /// </summary>
     internal static int CountEdits(string typed, string name)
     {
         var same = typed.AsSpan().CommonPrefixLength(name);

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>
-/// Two requests that are released together, and the state that they meet in, as in <c>list: LPOP + RPUSH</c>. In
-/// <see cref="Avoidance.Pairs"/>, the state may be left out and a request may be <c>*</c>.
+/// Names two racing requests and their initial state, as in <c>list: LPOP + RPUSH</c>. In
+/// <see cref="Avoidance.Pairs"/>, the state is optional and a request may be <c>*</c>.
 /// </summary>
 internal sealed record PairName(string Subject, string First, string Second)
 {
@@ -11,7 +11,7 @@ internal sealed record PairName(string Subject, string First, string Second)
     public static PairName Of(string subject, string one, string other) =>
         string.CompareOrdinal(one, other) <= 0 ? new(subject, one, other) : new(subject, other, one);
 
-    /// <exception cref="PlanException">It has another form.</exception>
+    /// <exception cref="PlanException">The text is malformed.</exception>
     public static PairName Parse(string? text)
     {
         const StringSplitOptions Trim = StringSplitOptions.TrimEntries;

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Everything that will be done to a cluster, as data: written to a run's <c>plan.json</c>, and replayable as it stands.</summary>
+/// <summary>The settings and steps of a run, stored in <c>plan.json</c> for replay.</summary>
 public sealed record Plan
 {
     /// <summary>
@@ -20,16 +20,16 @@ public sealed record Plan
 
     public required int Version { get; init; }
 
-    /// <summary>What the plan was made from; also seeds the clients' choices and the key of the canaries.</summary>
+    /// <summary>The seed for plan generation, the clients' choices and the canary key.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public required ulong Seed { get; init; }
 
     public required PlanSettings Settings { get; init; }
 
-    /// <summary>The scenario that it carries out, with what a sound node does in it; null for a random plan.</summary>
+    /// <summary>The scenario and its expectations; null for a random plan.</summary>
     public ScenarioCard? Scenario { get; init; }
 
-    /// <summary>What happens. A step may only wait for steps that stand before it.</summary>
+    /// <summary>The steps to execute. A step may depend only on earlier steps.</summary>
     public required ImmutableArray<Step> Steps { get; init; }
 
     internal PlanPolicy Policy => PlanPolicy.Of(this);

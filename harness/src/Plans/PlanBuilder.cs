@@ -6,8 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans;
 
 /// <summary>
-/// Writes the steps of a plan: for scripts, scenario files and both generators. Each method returns the id of its
-/// step, which follows one convention unless the caller gives another.
+/// Builds a plan's step list. Each method returns the new step's id, which is generated unless the caller supplies one.
 /// </summary>
 public sealed class PlanBuilder
 {
@@ -48,7 +47,7 @@ public sealed class PlanBuilder
         return Add(new WaitStep { Id = id, When = when, Quiet = isQuiet });
     }
 
-    /// <summary>To whole milliseconds, as the file has them.</summary>
+    /// <summary>Rounds to whole milliseconds, the precision of plan files.</summary>
     internal static TimeSpan Round(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
 
     internal string Add(Step step)

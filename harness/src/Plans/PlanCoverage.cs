@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Says before a run what of a plan will not be tested.</summary>
+/// <summary>Predicts which parts of a plan will go untested.</summary>
 public static class PlanCoverage
 {
     /// <summary>The name under which avoided forwarding is listed as not tested.</summary>

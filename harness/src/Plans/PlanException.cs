@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>A plan cannot be read or made: one line that names the place, the cause and the remedy. The command line answers it with exit code 254.</summary>
+/// <summary>
+/// Thrown when a plan cannot be read or generated. The message gives the location, cause and remedy in one line; the
+/// CLI exits with code 254.
+/// </summary>
 public sealed class PlanException : Exception
 {
     public PlanException()

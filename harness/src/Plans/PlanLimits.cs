@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>What the settings of a run may be. The upper ends are what one machine can carry.</summary>
+/// <summary>Validates the ranges of a run's settings. The upper bounds reflect one machine's capacity.</summary>
 public static class PlanLimits
 {
     private const int MaxNodes = 9;
@@ -13,7 +13,7 @@ public static class PlanLimits
     private const int MaxSnapshotCount = 1_000_000;
     private const int MaxValueSize = 1 << 20;
 
-    /// <summary>Each may take as much room as a node's disk.</summary>
+    /// <summary>The maximum number of disk captures, each of which may be as large as a node's disk.</summary>
     private const int MaxCaptures = 50;
 
     /// <exception cref="PlanException">A setting is out of its range.</exception>
@@ -38,7 +38,7 @@ public static class PlanLimits
             AvoidanceValidator.CheckFields(avoidance ?? throw new PlanException("an entry of avoid is null; remove it."));
     }
 
-    /// <summary>Rejects what no command line or environment can hold.</summary>
+    /// <summary>Rejects arguments and variables that cannot be passed to a process.</summary>
     internal static void CheckNodeSettings(ImmutableArray<string> arguments, IReadOnlyDictionary<string, string> variables)
     {
         if (arguments.Any(argument => argument is null || argument.Contains('\0', StringComparison.Ordinal)))

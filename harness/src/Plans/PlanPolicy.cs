@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>How a plan is carried out. Stored plans imply it by their scenario and settings.</summary>
+/// <summary>The execution rules of a plan, derived from its scenario and settings.</summary>
 internal sealed record PlanPolicy
 {
-    /// <summary>Whether each fault waits until the cluster can take it beside the active ones.</summary>
+    /// <summary>Whether each fault waits until the cluster can tolerate it alongside the active faults.</summary>
     public required bool BudgetsFaults { get; init; }
 
     /// <summary>Whether faults and key operations after the rollout are left out when the run falls behind.</summary>
@@ -14,10 +14,10 @@ internal sealed record PlanPolicy
     /// <summary>Whether faults last longer on a node with slow elections.</summary>
     public required bool ScalesFaults { get; init; }
 
-    /// <summary>Whether the run is inconclusive if it misses any fault, step or moment.</summary>
+    /// <summary>Whether the run is inconclusive if any planned fault, step or trigger event is missed.</summary>
     public required bool RequiresEveryStep { get; init; }
 
-    /// <summary>The faults that must be witnessed at least once, because the user named them.</summary>
+    /// <summary>The faults whose effect must be observed at least once, because the user named them.</summary>
     public required ImmutableArray<string> RequiredFaults { get; init; }
 
     public static PlanPolicy Of(Plan plan) => new()

@@ -16,41 +16,42 @@ public sealed record PlanSettings
     /// <summary>How long faults are injected. Steps not begun after 2.5 times as long are dropped.</summary>
     public required TimeSpan TimeLimit { get; init; }
 
-    /// <summary>Operations per second that all workers together aim at.</summary>
+    /// <summary>The target operations per second across all workers.</summary>
     public required int Rate { get; init; }
 
-    /// <summary>Workers; each is bound to one node.</summary>
+    /// <summary>The number of workers, each bound to one node.</summary>
     public required int Concurrency { get; init; }
 
     public required string Workload { get; init; }
 
-    /// <summary>Whether most requests are colliding writes, and processes keep their files on tmpfs.</summary>
+    /// <summary>Whether most requests are conflicting writes, and nodes keep their files on tmpfs.</summary>
     public bool Dense { get; init; }
 
-    /// <summary>The user's races, which are sent beside the shipped ones.</summary>
+    /// <summary>User-defined request races, run in addition to the built-in ones.</summary>
     [JsonInclude]
     internal ImmutableArray<RaceFile> Races { get; init; } = [];
 
-    /// <summary>Bytes of each value that is written; 0 for as many as it takes to find it on a disk.</summary>
+    /// <summary>The size of written values in bytes; 0 for the minimum that a disk scan can recognize.</summary>
     public int ValueSize { get; init; }
 
-    /// <summary>What fills values up.</summary>
+    /// <summary>The kind of data that pads values to their size.</summary>
     public ValueShape ValueShape { get; init; }
 
-    /// <summary>The kinds of faults that the plan was asked for.</summary>
+    /// <summary>The names of the requested faults.</summary>
     public required ImmutableArray<string> Faults { get; init; }
 
     /// <summary>Whether each rollout step is followed by the episodes of <see cref="Fault.PlanBehindStep"/>.</summary>
     public bool EveryPhase { get; init; }
 
     /// <summary>
-    /// Where the suite chose the faults (<see cref="EveryPhase"/>), those that the user named beside a group. They are
-    /// always planned, and the run is unknown if one is never witnessed.
+    /// With <see cref="EveryPhase"/>, the faults that the user named individually. They are always planned, and the
+    /// verdict is unknown if one's effect is never observed.
     /// </summary>
     public ImmutableArray<string> NamedFaults { get; init; } = [];
 
     /// <summary>
-    /// Whether faults run in independent streams. Each then waits until the cluster can take it beside the active ones.
+    /// Whether faults run in concurrent streams. Each fault then waits until the cluster can tolerate it alongside the
+    /// active ones.
     /// </summary>
     public bool Overlap { get; init; }
 
@@ -66,7 +67,7 @@ public sealed record PlanSettings
     /// </summary>
     public required int SnapshotCount { get; init; }
 
-    /// <summary>Entries that stay in a node's log behind a snapshot; null for the node's default.</summary>
+    /// <summary>The number of log entries retained before a snapshot; null for the node's default.</summary>
     public int? CatchUpEntries { get; init; }
 
     /// <summary>The nodes' election timeout, in seconds; null for the node's default.</summary>
@@ -91,11 +92,13 @@ public sealed record PlanSettings
     /// <summary>How many Raft groups each node runs; null for one.</summary>
     public int? Groups { get; init; }
 
-    /// <summary>Whether the user asked for one group, so that a swarm plan must not draw more.</summary>
+    /// <summary>Whether the user requested a single Raft group, so that a swarm plan must not choose more.</summary>
     [JsonIgnore]
     public bool KeepsOneGroup { get; init; }
 
-    /// <summary>The operator's command line. It is not stored: a plan from elsewhere must not name a program.</summary>
+    /// <summary>
+    /// The path of the admin CLI. Not serialized, so that an untrusted plan cannot name an executable.
+    /// </summary>
     [JsonIgnore]
     public string? AdminBinary { get; init; }
 
@@ -111,16 +114,16 @@ public sealed record PlanSettings
     [JsonIgnore]
     public int GroupCount => Groups ?? 1;
 
-    /// <summary>What is left out because of known issues.</summary>
+    /// <summary>The exclusions and workarounds for known issues.</summary>
     public ImmutableArray<Avoidance> Avoid { get; init; } = [];
 
     /// <summary>Whether a known issue asks for any workaround.</summary>
     internal bool UsesWorkarounds => Avoid.Any(avoidance => !avoidance.Workarounds.IsEmpty);
 
-    /// <summary>The workarounds that known issues ask for, to read their plan constraints.</summary>
+    /// <summary>Instances of the required workarounds, used to query their plan constraints.</summary>
     internal IEnumerable<WorkaroundHooks> Workarounds => WorkaroundCatalogue.Create(Avoid);
 
-    /// <summary>Enough clients to keep a node busy. Each sends its next request when it has an answer.</summary>
+    /// <summary>Returns settings for a dense run, with enough closed-loop clients to saturate a node.</summary>
     internal PlanSettings MakeDense() =>
         this with { Dense = true, Rate = 6_000, Concurrency = 12 * Math.Min(Nodes, 2), SnapshotCount = 1_000 };
 

@@ -2,25 +2,29 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>How long a plan takes as a rule.</summary>
+/// <summary>Estimates a plan's step times and total duration.</summary>
 public static class PlanTimes
 {
-    /// <summary>From the silence of a leader to the first entry of the next, in election timeouts.</summary>
+    /// <summary>
+    /// The typical time from a leader's failure to its successor's first entry, in election timeouts.
+    /// </summary>
     private const double Election = 2;
 
     private static readonly TimeSpan UsualElectionTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Every other operation writes, and each write is an entry.</summary>
+    /// <summary>The average log entries per client operation, assuming that half are writes.</summary>
     private const double EntriesPerOperation = 0.5;
 
-    /// <summary>How long a call of the rollout and the start of a stopped node take, give or take.</summary>
+    /// <summary>The typical duration of a rollout call.</summary>
     private static readonly TimeSpan RolloutCall = TimeSpan.FromSeconds(0.1);
     private static readonly TimeSpan NodeStart = TimeSpan.FromSeconds(1);
 
-    /// <summary>When each step begins if no step takes any time, since the clients began.</summary>
+    /// <summary>
+    /// Returns each step's start time relative to the workload's start, assuming that steps are instantaneous.
+    /// </summary>
     public static Dictionary<string, TimeSpan> Of(Plan plan) => Schedule(plan, _ => TimeSpan.Zero);
 
-    /// <summary>From the first operation to the end of the last step.</summary>
+    /// <summary>Estimates the time from the first operation to the end of the last step.</summary>
     public static TimeSpan Estimate(Plan plan)
     {
         var stops = plan.Steps.OfType<FaultBeginStep>().Where(step => step.Fault.StopsNodes).Select(step => step.Id).ToHashSet(StringComparer.Ordinal);
@@ -33,7 +37,7 @@ public static class PlanTimes
         }).Values.DefaultIfEmpty().Max();
     }
 
-    /// <summary>When each step is reached, with how long it takes itself.</summary>
+    /// <summary>Returns each step's completion time, given the steps' durations.</summary>
     private static Dictionary<string, TimeSpan> Schedule(Plan plan, Func<Step, TimeSpan> lasts)
     {
         var times = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);

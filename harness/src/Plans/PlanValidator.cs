@@ -7,12 +7,16 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>Whether a plan can be run: its settings are within limits, its steps refer to each other in order, and every fault ends.</summary>
+/// <summary>
+/// Checks that a plan's settings are within limits, its steps refer only to earlier ones, and every fault is healed.
+/// </summary>
 public static partial class PlanValidator
 {
     private const int MaxSteps = 10_000;
 
-    /// <exception cref="PlanException">It cannot; the message names the first reason and begins with <paramref name="source"/>.</exception>
+    /// <exception cref="PlanException">
+    /// The plan is invalid. The message starts with <paramref name="source"/> and gives the first error.
+    /// </exception>
     public static void Validate(Plan plan, string source)
     {
         try

@@ -1,6 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>A user's request table that has races. A plan stores its text, so a replay needs no file.</summary>
-/// <param name="Name">What messages call the file.</param>
-/// <param name="Text">Its contents.</param>
+/// <summary>
+/// A user file that defines request races. Plans embed its text, so that replays do not need the file.
+/// </summary>
+/// <param name="Name">The file's name in messages.</param>
 internal sealed record RaceFile(string Name, string Text);

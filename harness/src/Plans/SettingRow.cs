@@ -22,29 +22,29 @@ internal sealed record SettingRow
     public ImmutableSortedDictionary<string, string> Files { get; init; } =
         ImmutableSortedDictionary<string, string>.Empty;
 
-    /// <summary>Whether the nodes of a cluster must agree on it.</summary>
+    /// <summary>Whether the setting must be applied to all nodes or none.</summary>
     public bool AllNodes { get; init; }
 
-    /// <summary>It is drawn only with so many Raft groups.</summary>
+    /// <summary>The minimum number of Raft groups for the setting to be chosen at random.</summary>
     public int MinGroups { get; init; }
 
-    /// <summary>A regular expression for a line of the node's log that shows it to be in effect.</summary>
+    /// <summary>A regular expression for a log line that confirms that the setting is active.</summary>
     public string? Log { get; init; }
 
-    /// <summary>The same for a line of the node's metrics.</summary>
+    /// <summary>A regular expression for a metrics line that confirms that the setting is active.</summary>
     public string? Metric { get; init; }
 
-    /// <summary>What a correct node gives up with it, for people.</summary>
+    /// <summary>A description of the guarantee that the setting weakens.</summary>
     public string? Weakens { get; init; }
 
-    /// <summary>Regular expressions for the errors that it makes lawful, each with its meaning.</summary>
+    /// <summary>Regular expressions for the errors that the setting permits, each with its meaning.</summary>
     public ImmutableSortedDictionary<string, ErrorMeaning> Allows { get; init; } =
         ImmutableSortedDictionary<string, ErrorMeaning>.Empty;
 
-    /// <summary>In a plan, the nodes that have it; empty for all.</summary>
+    /// <summary>The nodes to which a plan applies the setting; empty for all.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>The flags and variables that it sets.</summary>
+    /// <summary>The names of the flags and variables that the setting assigns.</summary>
     internal IEnumerable<string> Knobs => Args.Select(FlagOf).Concat(Env.Keys);
 
     public static string FlagOf(string argument) => argument.Split('=')[0].TrimStart('-');

@@ -30,7 +30,7 @@ internal static class SettingTable
     }
 
     /// <summary>Gives every node the setting of this name.</summary>
-    /// <exception cref="PlanException">There is none.</exception>
+    /// <exception cref="PlanException">The name is unknown.</exception>
     public static PlanSettings Add(PlanSettings settings, string name)
     {
         var names = ListRows(settings).Select(row => row.Name).ToList();
@@ -40,8 +40,8 @@ internal static class SettingTable
     }
 
     /// <summary>
-    /// Adds some settings, each to some nodes. It leaves out those that known issues avoid, those whose flags the build
-    /// lacks, and those that would override a flag or variable which is already set.
+    /// Assigns random optional settings to random nodes. Skips those that known issues exclude, that the build lacks,
+    /// or that conflict with a flag or variable already set.
     /// </summary>
     public static PlanSettings Draw(PlanSettings settings, IReadOnlySet<string> flags, SeededRandom random)
     {
@@ -68,7 +68,7 @@ internal static class SettingTable
         return settings;
     }
 
-    /// <summary>A row of the user's replaces a shipped one of its name.</summary>
+    /// <summary>Lists all settings. A user-defined setting replaces a built-in one of the same name.</summary>
     private static IEnumerable<SettingRow> ListRows(PlanSettings settings) =>
         settings.UserSettings.UnionBy(Shipped, row => row.Name, StringComparer.Ordinal);
 

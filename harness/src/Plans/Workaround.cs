@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Plans;
 
-/// <summary>The names of what the suite can do to get a node past a known bug, so that no fault is left out.</summary>
+/// <summary>The names of workarounds that let a run get past a known bug without excluding faults.</summary>
 public static class Workaround
 {
     /// <summary>Sets a stopped node's <c>raft_applied_index</c> to the index of its newest snapshot.</summary>
@@ -12,7 +12,7 @@ public static class Workaround
     /// <summary>Changes keys only while every node is caught up, so that none skips the change by snapshot.</summary>
     public const string CatchUpBeforeKeyChange = "catch-up-before-key-change";
 
-    /// <summary>Transfers the leadership when a follower waits in vain for another snapshot.</summary>
+    /// <summary>Transfers leadership when a follower is stuck waiting for another snapshot.</summary>
     public const string TransferWhenStalled = "transfer-when-stalled";
 
     /// <summary>Rebuilds a lost sidecar with epochs well above the registered ones.</summary>

@@ -10,9 +10,8 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>
-/// A cluster of child processes on loopback. Every node is told its own addresses for its peers, and each of them is a link, so that any direction
-/// between any two nodes can be cut by itself. Nothing survives the run: the processes die with the suite, and what a killed suite
-/// left behind is ended before the next cluster starts.
+/// A cluster of child processes on loopback. Nodes reach their peers through proxies, so each direction of each link
+/// can be cut. The processes die with the suite, and orphans are removed before the next cluster starts.
 /// </summary>
 public sealed class ProcessCluster : ICluster
 {
@@ -56,15 +55,15 @@ public sealed class ProcessCluster : ICluster
         PowerObstacle = "the nodes' data directories are not on separate file systems",
     };
 
-    /// <summary>Never: this machine carries it.</summary>
+    /// <summary>A token that is never cancelled, since the cluster is local.</summary>
     public CancellationToken Lost => CancellationToken.None;
 
-    /// <summary>How many processes of earlier runs that were themselves killed had to be ended first.</summary>
+    /// <summary>The number of orphaned processes from earlier runs that were killed during setup.</summary>
     public int LeftoversEnded { get; private init; }
 
     private string FilesFolder => Path.GetFullPath(Path.Combine(_options.RunDirectory, "settings"));
 
-    /// <summary>Makes folders, keys, ports and links, and asks the binary what it can do. No node runs yet.</summary>
+    /// <summary>Probes the binary and creates folders, keys, ports and links, without starting any node.</summary>
     /// <exception cref="ClusterException">The binary cannot be used, a port is in use, or the folder cannot be written.</exception>
     public static async Task<ProcessCluster> CreateAsync(ProcessClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
     {
@@ -90,7 +89,9 @@ public sealed class ProcessCluster : ICluster
         await DefectConfirmation.RequireAsync(_nodes, _defect.Variable, _time, cancellationToken);
     }
 
-    /// <summary>Ends every process, then the links. May be called again, and after a start that failed half-way.</summary>
+    /// <summary>
+    /// Kills all processes and releases the cluster's resources. Idempotent, and safe after a failed start.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         if (_disposed)
@@ -195,7 +196,10 @@ public sealed class ProcessCluster : ICluster
         }
     }
 
-    /// <summary>The file is outside the run's folder, where no capture sees it and no fault hits it.</summary>
+    /// <summary>
+    /// Creates an instrumented node's point file outside the run folder, where it is neither captured nor hit by
+    /// faults.
+    /// </summary>
     private async Task<(ProcessBuild Build, NodePoints? Points)> AddPointsAsync(ProcessBuild build, string node)
     {
         if (Abilities.Points is not { } table)
@@ -207,8 +211,8 @@ public sealed class ProcessCluster : ICluster
     }
 
     /// <summary>
-    /// All members adopt the address under which a node is added, so a link that is private to one of them will not do.
-    /// A process works in its node's folder, which bears the node's id.
+    /// Opens one shared proxy address per node, because all members adopt the address with which a node is added. A
+    /// connecting node is identified by its working folder's name.
     /// </summary>
     private void OpenMembershipAddresses(NodeProgram program, NodeProgram? previous)
     {
@@ -223,7 +227,10 @@ public sealed class ProcessCluster : ICluster
         }
     }
 
-    /// <summary>Null where this machine cannot do it: then the run goes on without, and what needs it is reported as not done.</summary>
+    /// <summary>
+    /// Creates a node's dedicated file system. On failure, records the reason and returns null, so that faults which
+    /// need it are skipped.
+    /// </summary>
     private async Task<NodeVolume?> MakeVolumeAsync(string node, NodeFolder folder)
     {
         try
@@ -258,7 +265,10 @@ public sealed class ProcessCluster : ICluster
         Tuning = _options.Tuning with { FilesFolder = FilesFolder },
     };
 
-    /// <summary>A node knows itself by its real ports and every other by links of its own, if there are any.</summary>
+    /// <summary>
+    /// Returns the addresses at which one node reaches a member: real ports for itself, and new proxies for a peer if
+    /// links are enabled.
+    /// </summary>
     private NodePeer View(string viewer, string peer, NodePorts ports)
     {
         return new NodePeer(peer, Way(ports.Raft), Way(ports.Redis))

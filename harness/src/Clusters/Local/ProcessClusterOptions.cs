@@ -3,7 +3,6 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>What a cluster of processes is made of.</summary>
 public sealed record ProcessClusterOptions
 {
     public const int MaxNodes = 9;
@@ -19,10 +18,10 @@ public sealed record ProcessClusterOptions
     /// <summary>The run's folder. The nodes live in <c>nodes/ID/{data,encryption}</c> below it, captures go to <c>captures/LABEL/ID</c>.</summary>
     public required string RunDirectory { get; init; }
 
-    /// <summary>1 to <see cref="MaxNodes"/>.</summary>
+    /// <summary>The number of nodes, from 1 to <see cref="MaxNodes"/>.</summary>
     public int NodeCount { get; init; } = 3;
 
-    /// <summary>What every node is told about its log and its elections.</summary>
+    /// <summary>The settings shared by all nodes, such as snapshot and election parameters.</summary>
     public NodeTuning Tuning { get; init; } = NodeTuning.Default;
 
     /// <summary>A planted defect, for every node. A build that cannot plant it is refused.</summary>
@@ -31,10 +30,13 @@ public sealed record ProcessClusterOptions
     /// <summary>Further variables for every node.</summary>
     public ImmutableDictionary<string, string> Environment { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The first of four ports a node, ten apart from node to node; null takes free ones. The links always take free ones.</summary>
+    /// <summary>
+    /// The first node's first port; successive nodes are ten ports apart. Null uses ephemeral ports, as proxies always
+    /// do.
+    /// </summary>
     public int? BasePort { get; init; }
 
-    /// <summary>Whether nodes reach each other through links that can be cut; without them nothing stands between the nodes, as a measurement wants it.</summary>
+    /// <summary>Whether nodes connect through fault-injecting proxies. Benchmarks turn this off.</summary>
     public bool HasLinks { get; init; } = true;
 
     /// <summary>Whether each node's files are on a file system of their own, whose power can be cut. Needs root and loop devices.</summary>
@@ -46,6 +48,6 @@ public sealed record ProcessClusterOptions
     /// <summary>How long the first start of a node may take.</summary>
     public TimeSpan StartLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Where started processes are noted, see <see cref="ProcessRegistry"/>.</summary>
+    /// <summary>The folder in which <see cref="ProcessRegistry"/> records started processes.</summary>
     public string RegistryFolder { get; init; } = ProcessRegistry.DefaultFolder;
 }

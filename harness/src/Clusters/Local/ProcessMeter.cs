@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>The meter of a node that is a local process.</summary>
+/// <summary>Measures the resource usage of a node that is a local process.</summary>
 /// <param name="changes">Held while the disk is read, so that no fault unmounts it meanwhile.</param>
 internal sealed class ProcessMeter(ProcessNode node, NodeSettings settings, NodeFolder folder, Turn changes)
     : NodeMeter(settings.Id, Path.GetFullPath("../..", folder.Root))

@@ -88,10 +88,10 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     internal NodePoints? Points { get; init; }
 
-    /// <summary>Its process id while it runs.</summary>
+    /// <summary>The process id; null while the node is stopped.</summary>
     internal int? Pid => Living?.Pid;
 
-    /// <summary>What it is told at its next start.</summary>
+    /// <summary>The settings for the node's next start.</summary>
     private NodeSettings Settings => _change.Apply(_settings);
 
     private ProcessBuild Build => IsOnPreviousBuild ? _previous! : _current;
@@ -254,14 +254,14 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public Task<IReadOnlyList<string>> ReadLogTailAsync(int lines, CancellationToken cancellationToken) => Task.FromResult(_log.Tail(lines));
 
-    /// <summary>Ends the process, if there is one. May be called again.</summary>
+    /// <summary>Kills the process, if any, and closes the log. Idempotent.</summary>
     public async ValueTask DisposeAsync()
     {
         await KillAsync(CancellationToken.None);
         _log.Dispose();
     }
 
-    /// <summary>The life that runs already, or a new one.</summary>
+    /// <summary>Starts the process unless it is already running, and returns the current execution.</summary>
     private async Task<NodeLife> BeginAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
@@ -280,7 +280,7 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
             throw new InvalidOperationException($"{Id} is running: {reason}");
     }
 
-    /// <summary>A later loss of power must not take away files that the suite wrote.</summary>
+    /// <summary>Flushes the node's disk, so that files written by the suite survive a later power loss.</summary>
     private Task FlushAsync() => _volume?.FlushAsync() ?? Task.CompletedTask;
 
     private StartReadiness ReadinessOf(StartChange change) =>

@@ -5,9 +5,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Runs a <see cref="SnapshotTool"/> on captured disks, so that it works with every driver.</summary>
-/// <param name="tool">The program.</param>
 /// <param name="source">The capture of the node whose newest snapshot is published.</param>
-/// <param name="time">Limits each call.</param>
 public sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
@@ -18,7 +16,9 @@ public sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimePro
 
     private string Root => Path.Combine(tool.RunDirectory, "captures", Label, source.Node);
 
-    /// <summary>Returns the published objects, which are stored like a capture.</summary>
+    /// <summary>
+    /// Publishes the captured node's newest snapshot, and returns the published objects as a disk image.
+    /// </summary>
     /// <exception cref="ClusterException">The tool failed.</exception>
     public async Task<DiskImage> PublishAsync(CancellationToken cancellationToken)
     {
@@ -33,7 +33,10 @@ public sealed class SnapshotOffload(SnapshotTool tool, DiskImage source, TimePro
         return FolderImage.Read(source.Node, Label, Root);
     }
 
-    /// <summary>Returns a new disk for a node, which can be read until this is disposed.</summary>
+    /// <summary>
+    /// Restores the published snapshot into a disk image for a node. The image is readable until this object is
+    /// disposed.
+    /// </summary>
     /// <exception cref="ClusterException">The tool failed.</exception>
     public async Task<DiskImage> RestoreAsync(INode node, CancellationToken cancellationToken)
     {

@@ -7,17 +7,23 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// <summary>Finds the process that holds the other end of a loopback connection, from <c>/proc</c>.</summary>
 internal static class SocketOwner
 {
-    /// <summary>A table that changes while it is read may skip a line.</summary>
+    /// <summary>
+    /// The number of lookup attempts, since a socket table that changes during a read may skip a line.
+    /// </summary>
     private const int Tries = 3;
     private const int InodeColumn = 9;
 
-    /// <summary>A dual-stack socket that is connected to an IPv4 address is listed in the second.</summary>
+    /// <summary>
+    /// The kernel's TCP socket tables. A dual-stack socket appears in <c>tcp6</c> even when connected over IPv4.
+    /// </summary>
     private static readonly string[] Tables = ["/proc/net/tcp", "/proc/net/tcp6"];
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     public static bool IsAvailable => File.Exists(Tables[0]);
 
-    /// <summary>Returns null if none of the candidates holds it, as after the opener has hung up.</summary>
+    /// <summary>
+    /// Returns the candidate PID that owns the connection's other end, or null if none does, as after a disconnect.
+    /// </summary>
     public static async Task<int?> FindAsync(Socket accepted, Func<IEnumerable<int>> candidates)
     {
         if ((accepted.RemoteEndPoint, accepted.LocalEndPoint) is not (IPEndPoint opener, IPEndPoint listener))

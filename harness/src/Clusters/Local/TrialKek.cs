@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>What stands where a node is to look for its KEK while it is started in a way that it must refuse.</summary>
+/// <summary>Creates and removes the invalid KEK file, folder or FIFO for a start that the node must refuse.</summary>
 internal static class TrialKek
 {
-    /// <summary>Puts it there; nothing if the change says nothing of it.</summary>
+    /// <summary>Creates the substitute KEK entry that the change specifies, if any.</summary>
     public static async Task PlaceAsync(string path, StartChange change, CancellationToken cancellationToken)
     {
         if (change.KekPlace == KekPlace.Folder)

@@ -4,14 +4,15 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
-/// <summary>Opens files that another process has locked: the base library asks for a shared lock first, and a node that is only asleep keeps its exclusive ones.</summary>
+/// <summary>
+/// Opens files that another process has locked. .NET would request a shared lock, which fails while a running or paused
+/// node holds an exclusive one.
+/// </summary>
 internal static partial class UnlockedFile
 {
     private const int ReadOnlyCloseOnExec = 0x80000;
     private const int NoSuchFile = 2;
 
-    /// <exception cref="FileNotFoundException">There is no such file.</exception>
-    /// <exception cref="IOException">It cannot be opened.</exception>
     public static FileStream OpenRead(string path)
     {
         var handle = Open(path, ReadOnlyCloseOnExec);

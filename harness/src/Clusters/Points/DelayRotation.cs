@@ -3,21 +3,21 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
 /// <summary>
-/// Delays one node. Every point is armed for one hit at first, so that code which runs only once sleeps too. Then the
-/// point that has slept least is armed again, so seldom that the node sleeps for at most 30 % of the time.
+/// Injects sleeps at one node's instrumentation points. Arms every point once, to cover run-once code, then re-arms the
+/// least-hit points at a rate that limits sleeping to 30 % of the time.
 /// </summary>
 internal sealed class DelayRotation(NodePoints node, ImmutableArray<Point> points)
 {
     private const double SleepShare = 0.3;
 
-    /// <summary>What a slow driver or a stalled suite may arm at once to catch up.</summary>
+    /// <summary>The maximum number of points re-armed in one step when catching up after a delay.</summary>
     private const int MaxBatch = 8;
 
     private readonly Dictionary<Point, int> _sleeps = points.ToDictionary(point => point, _ => 0);
     private readonly HashSet<Point> _armed = [];
     private List<Point> _next = [.. points];
 
-    /// <summary>The time for each sleep.</summary>
+    /// <summary>The target interval between injected sleeps.</summary>
     public static TimeSpan Period { get; } = TimeSpan.FromMilliseconds(PointProtocol.SleepMilliseconds / SleepShare);
 
     /// <summary>Arms the next points, and returns those that have slept since the last step.</summary>

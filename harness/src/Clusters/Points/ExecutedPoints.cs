@@ -2,12 +2,17 @@ using System.Collections;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary><c>executed-points.txt</c> of a run: the digest of the table, and a bit for each point in base64.</summary>
+/// <summary>
+/// Reads and writes a run's <c>executed-points.txt</c>: the point table's digest, and a base64 bitmap of executed
+/// instrumentation points.
+/// </summary>
 internal static class ExecutedPoints
 {
     private const string FileName = "executed-points.txt";
 
-    /// <summary>Writes nothing for a build without points.</summary>
+    /// <summary>
+    /// Saves the instrumentation points that any node executed. Does nothing for an uninstrumented build.
+    /// </summary>
     public static async Task WriteAsync(ICluster cluster, string runFolder, CancellationToken cancellationToken)
     {
         if (cluster.Abilities.Points is not { } table)
@@ -27,7 +32,10 @@ internal static class ExecutedPoints
             Path.Combine(runFolder, FileName), [table.Digest, Convert.ToBase64String(bytes)], cancellationToken);
     }
 
-    /// <summary>By id. A run of another build has executed none.</summary>
+    /// <summary>
+    /// Loads a run's executed points as a bitmap by id. All bits are clear if the file is missing or from another
+    /// build.
+    /// </summary>
     public static BitArray Read(PointTable table, string runFolder)
     {
         var path = Path.Combine(runFolder, FileName);

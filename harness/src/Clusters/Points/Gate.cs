@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>The state of a point in the file that the suite shares with a node.</summary>
+/// <summary>The state of an instrumentation point in the file shared with a node.</summary>
 internal enum Gate
 {
     Unseen,

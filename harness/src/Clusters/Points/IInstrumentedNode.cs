@@ -1,8 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>A node whose driver knows points. An internal member of <see cref="INode"/> would break its proxies.</summary>
+/// <summary>
+/// A node that exposes instrumentation points. Separate from <see cref="INode"/>, where an internal member would break
+/// proxies.
+/// </summary>
 internal interface IInstrumentedNode
 {
-    /// <summary>Null unless the build under test is instrumented.</summary>
+    /// <summary>The node's instrumentation points; null if the build is not instrumented.</summary>
     NodePoints? Points { get; }
 }

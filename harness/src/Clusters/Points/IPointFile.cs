@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>The file that one node maps, wherever its driver keeps it.</summary>
+/// <summary>The memory-mapped file that controls one node's instrumentation points.</summary>
 internal interface IPointFile
 {
     /// <summary>Reads the whole file, and then sets some of its words, in order.</summary>

@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>The file of a node that is a process of this machine. Linux keeps writes and mappings coherent.</summary>
+/// <summary>
+/// The instrumentation point file of a local process. Linux keeps file writes coherent with the node's mapping.
+/// </summary>
 internal sealed class LocalPointFile(string path) : IPointFile
 {
     public async Task<byte[]> ExchangeAsync(

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>Arms the points of one node, and remembers which of them it has executed. Thread-safe.</summary>
+/// <summary>Arms one node's instrumentation points and tracks which have been executed. Thread-safe.</summary>
 internal sealed class NodePoints(PointTable table, IPointFile file)
 {
     private readonly Turn _turn = new();
@@ -12,7 +12,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
 
     public PointTable Table => table;
 
-    /// <summary>The latest request, which stays when its points are disarmed.</summary>
+    /// <summary>The most recent kill request, retained after its points are disarmed.</summary>
     public PointKill? Kill { get; private set; }
 
     public Task RequestAsync(PointKill kill, CancellationToken cancellationToken)
@@ -21,7 +21,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
         return ArmKillAsync(kill.At, kill.Hit, cancellationToken);
     }
 
-    /// <summary>Lets the node die at these points, and at no others.</summary>
+    /// <summary>Arms the node to kill itself at these points, replacing any earlier kill points.</summary>
     public async Task ArmKillAsync(ImmutableArray<Point> points, int hit, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
@@ -33,14 +33,16 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
 
     public Task DisarmKillAsync(CancellationToken cancellationToken) => ArmKillAsync([], hit: 1, cancellationToken);
 
-    /// <summary>Returns the gates of all points as they were before, by id.</summary>
+    /// <summary>
+    /// Sets the state of the given points, except armed kill points. Returns the previous states of all points, by id.
+    /// </summary>
     public async Task<Gate[]> SetAsync(IEnumerable<Point> points, Gate gate, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
         return await ExchangeAsync([.. Set(points.Except(_armed), gate)], cancellationToken);
     }
 
-    /// <summary>Returns the disk calls that it has executed since the last call.</summary>
+    /// <summary>Returns and resets the disk-call points that the node has executed since the last call.</summary>
     public async Task<ImmutableArray<Point>> TakeDiskCallsAsync(CancellationToken cancellationToken)
     {
         var gates = await SetAsync([], Gate.Unseen, cancellationToken);
@@ -49,7 +51,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
         return calls;
     }
 
-    /// <summary>Which points any process of the node has executed, by id.</summary>
+    /// <summary>Returns a bitmap, by id, of the points that the node has executed across all restarts.</summary>
     public async Task<BitArray> ReadExecutedAsync(CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);

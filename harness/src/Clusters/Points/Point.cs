@@ -13,14 +13,16 @@ internal sealed record Point(int Id, PointSite Site, string Function, int LastLi
 
     public bool HandlesError { get; init; }
 
-    /// <summary>Whether it stands for the start of a function.</summary>
+    /// <summary>Whether the point marks a function entry.</summary>
     public bool IsEntry { get; init; }
 
-    /// <summary>Whether it stands for a <c>case</c>.</summary>
+    /// <summary>Whether the point marks a <c>case</c> clause.</summary>
     public bool IsClause { get; init; }
 
     public int Column { get; init; }
 
-    /// <summary>The last line of the statement with its function literals, or of an entry's function.</summary>
+    /// <summary>
+    /// The last line of the statement including its function literals, or of the whole function for an entry point.
+    /// </summary>
     public int EndLine { get; init; } = LastLine;
 }

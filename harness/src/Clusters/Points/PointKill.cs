@@ -2,16 +2,16 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Points;
 
-/// <summary>A request that a node kill itself, and what has come of it.</summary>
-/// <param name="at">The node dies before whichever of these it reaches.</param>
-/// <param name="hit">At which hit of any of them, from 1.</param>
+/// <summary>A request that a node kill itself at an instrumentation point, and its outcome.</summary>
+/// <param name="at">The points that trigger the kill.</param>
+/// <param name="hit">The hit that triggers it, counted from 1 over all these points.</param>
 internal sealed class PointKill(ImmutableArray<Point> at, int hit = 1)
 {
     public ImmutableArray<Point> At => at;
 
     public int Hit => hit;
 
-    /// <summary>Where it dies once more while it starts again.</summary>
+    /// <summary>The points at which the node is killed again during its restart.</summary>
     public ImmutableArray<Point> Then { get; init; } = [];
 
     public bool CutsPower { get; init; }

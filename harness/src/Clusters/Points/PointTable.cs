@@ -12,7 +12,7 @@ internal sealed class PointTable
 {
     private const int Columns = 6;
 
-    /// <summary>A command tests one build, or compares two, in many runs.</summary>
+    /// <summary>A cache of tables by digest, since many runs use the same one or two builds.</summary>
     private static readonly ConcurrentDictionary<string, PointTable> Loaded = new(StringComparer.Ordinal);
 
     private readonly ILookup<string, Point> _byName;
@@ -37,11 +37,11 @@ internal sealed class PointTable
 
     public ImmutableArray<Point> DiskCalls { get; }
 
-    /// <summary>Null for a build without points.</summary>
-    /// <param name="digest">What the build has announced.</param>
+    /// <summary>Loads and caches a build's point table. Returns null for an uninstrumented build.</summary>
+    /// <param name="digest">The digest that the build printed.</param>
     /// <param name="program">The binary or image, for the message.</param>
     /// <param name="print">Lets the build print its table.</param>
-    /// <exception cref="ClusterException">It prints another table.</exception>
+    /// <exception cref="ClusterException">The table does not match the digest.</exception>
     public static async Task<PointTable?> LoadAsync(string? digest, string program, Func<Task<CommandResult>> print)
     {
         if (digest is null)
@@ -65,7 +65,7 @@ internal sealed class PointTable
             ? Points.RemoveAll(point => point.Site.Line != line || point.Site.File != file)
             : [.. _byName[name]];
 
-    /// <summary>The same, with the whole function for a statement that only another build has.</summary>
+    /// <summary>Finds points by name, falling back to the whole function if this build lacks the statement.</summary>
     public ImmutableArray<Point> FindNear(string name) =>
         Find(name) is { IsEmpty: false } found ? found : [.. _byName[name[..Math.Max(0, name.LastIndexOf(':'))]]];
 
@@ -95,7 +95,7 @@ internal sealed class PointTable
         };
     }
 
-    /// <summary>Statements of one function with the same label are told apart by their order.</summary>
+    /// <summary>Appends <c>#2</c>, <c>#3</c> and so on to points with the same name, in line order.</summary>
     private static IEnumerable<Point> Number(IEnumerable<Point> alike) => alike
         .OrderBy(point => point.Site.Line)
         .Select((point, index) =>

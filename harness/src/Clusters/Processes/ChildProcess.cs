@@ -29,10 +29,12 @@ public sealed class ChildProcess
 
     public int Pid { get; }
 
-    /// <summary>Its exit code, 128 + signal if a signal ended it; complete once its outputs are read, too.</summary>
+    /// <summary>
+    /// A task that returns the exit code, or 128 plus the signal number, once the output has been read.
+    /// </summary>
     public Task<int> Exited { get; }
 
-    /// <summary>The last line of its standard error, where a refusal states its reason; of its standard output if it never wrote to the former.</summary>
+    /// <summary>The last line of standard error, or of standard output if standard error was empty.</summary>
     public string? LastLine => _lastError ?? _lastOutput;
 
     /// <summary>Starts a process. <paramref name="log"/> is called with every line of both outputs, from two threads.</summary>
@@ -45,14 +47,14 @@ public sealed class ChildProcess
         return new ChildProcess(process, log);
     }
 
-    /// <summary>Sends a signal; nothing if it has exited.</summary>
+    /// <summary>Sends a signal unless the process has exited.</summary>
     public void Send(Signal signal)
     {
         if (!Exited.IsCompleted && !_process.HasExited)
             Signals.Send(Pid, signal);
     }
 
-    /// <summary>SIGKILL, and waits until it is gone.</summary>
+    /// <summary>Sends SIGKILL, waits for the exit, and returns the exit code.</summary>
     public async Task<int> KillAsync()
     {
         Send(Signal.Kill);
@@ -67,7 +69,7 @@ public sealed class ChildProcess
         return code;
     }
 
-    /// <summary>Reading a pipe blocks a thread, so each output has one that is not the pool's.</summary>
+    /// <summary>Reads an output stream on a dedicated thread, since pipe reads block.</summary>
     private Task Follow(Stream output, Action<string> last)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

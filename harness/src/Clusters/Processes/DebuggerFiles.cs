@@ -2,12 +2,14 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>The pipes and the socket for debuggers that a process of .NET makes among the temporary files, and leaves there if it is killed.</summary>
+/// <summary>
+/// Removes the debugger pipes and diagnostic socket that a killed .NET process leaves in the temporary folder.
+/// </summary>
 internal static class DebuggerFiles
 {
     private static readonly string[] Kinds = ["clr-debug-pipe", "dotnet-diagnostic"];
 
-    /// <summary>Removes those of a process that is gone; their names hold its id and its start time.</summary>
+    /// <summary>Deletes a dead process's files, identified by the PID and start time in their names.</summary>
     public static void RemoveOf(ProcessIdentity process)
     {
         foreach (var kind in Kinds)

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>Cuts a stream of bytes into lines. A line that is too long is cut; the last one needs no line break.</summary>
+/// <summary>Splits a byte stream into lines of at most 16 KiB. The last line needs no terminator.</summary>
 internal static class LineReader
 {
     private const int MaxLine = 16 * 1024;
@@ -23,7 +23,9 @@ internal static class LineReader
             line(buffer.AsMemory(0, length));
     }
 
-    /// <summary>Hands on the complete lines and moves the rest to the front; returns its length.</summary>
+    /// <summary>
+    /// Emits the complete lines, moves the remainder to the front of the buffer, and returns its length.
+    /// </summary>
     private static int Emit(byte[] buffer, int length, Action<ReadOnlyMemory<byte>> line)
     {
         var start = 0;

@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
 /// <summary>
-/// The log of one node over all its starts: whole lines of both outputs, in the order in which they came, each written at once so that a crash of the
-/// suite loses none. Bounded on disk and in memory; what goes beyond the limit is left out, and the log says so.
+/// A node's combined stdout and stderr across restarts. Lines are written unbuffered, so that a suite crash loses none.
+/// At the size limit, the file ends with a truncation notice.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LogFile : IDisposable

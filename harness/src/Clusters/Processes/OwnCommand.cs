@@ -1,13 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>This program, as its user typed it: what is printed to be typed next works from the same folder, whether or not the program is on the PATH.</summary>
+/// <summary>
+/// Provides this program's name as the user invoked it, so that suggested commands work even if it is not on the PATH.
+/// </summary>
 public static class OwnCommand
 {
     private const string Program = "elastickv-jepsen";
 
     public static string Name { get; } = Of(ReadTyped());
 
-    /// <param name="typed">The first word of a process's command line: another program's if this one is only a part of it, as in a test.</param>
+    /// <param name="typed">The process's <c>argv[0]</c>, which is another program when hosted, as in a test.</param>
     internal static string Of(string typed) => Path.GetFileName(typed) == Program ? typed : Program;
 
     private static string ReadTyped()

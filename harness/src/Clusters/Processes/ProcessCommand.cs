@@ -3,7 +3,6 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>A program to start.</summary>
 /// <param name="Program">Path of the executable.</param>
 /// <param name="Arguments">Its arguments, without the program itself.</param>
 /// <param name="Folder">Its working folder.</param>

@@ -5,11 +5,17 @@ internal static class ProcessGroup
 {
     private const long MaxLogBytes = 16 << 20;
 
-    /// <summary>If the suite is killed, the kernel ends only the program. This watchdog then ends its group.</summary>
+    /// <summary>
+    /// A shell wrapper that kills the process group once the program dies. If the suite is killed, the kernel kills
+    /// only the program.
+    /// </summary>
     private const string Watched =
         """(while kill -0 $$; do sleep 1; done; kill -s KILL -- -$$) >/dev/null 2>&1 & exec "$0" "$@" """;
 
-    /// <summary>Returns the exit code and the last line. Both outputs go to a file.</summary>
+    /// <summary>
+    /// Runs a command with its output logged to a file, then kills its process group. Returns the exit code and last
+    /// line.
+    /// </summary>
     public static async Task<(int Code, string? LastLine)> RunAsync(
         ProcessCommand command, string logPath, CancellationToken stop)
     {

@@ -2,10 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>
-/// A process for as long as the machine is up: ids are used again, the pair of id and start time is not.
-/// </summary>
-/// <param name="Pid">Its id.</param>
+/// <summary>A PID and start time, which together identify a process within one boot despite PID reuse.</summary>
 /// <param name="StartTime">When it started, in clock ticks since boot: field 22 of <c>/proc/PID/stat</c>.</param>
 public sealed record ProcessIdentity(int Pid, ulong StartTime)
 {
@@ -15,14 +12,14 @@ public sealed record ProcessIdentity(int Pid, ulong StartTime)
     public static ProcessIdentity Own { get; } = Of(Environment.ProcessId)
         ?? throw new InvalidOperationException("this process is not listed in /proc");
 
-    /// <summary>Whether it still runs. A zombie does not.</summary>
+    /// <summary>Whether the process exists and is not a zombie.</summary>
     public bool IsAlive => Of(Pid) == this;
 
-    /// <summary>Waits until a process that was sent SIGSTOP stands still, or is gone: a second at most.</summary>
+    /// <summary>Waits up to a second for a process to stop after SIGSTOP, or to exit.</summary>
     public static void WaitUntilStopped(int pid) => SpinWait.SpinUntil(() => StateOf(pid) is 'T' or 't' or null, TimeSpan.FromSeconds(1));
 
-    /// <summary>A process and all that it has started, and those in turn; nothing if it is gone.</summary>
-    /// <exception cref="IOException">One ends meanwhile.</exception>
+    /// <summary>Returns the PIDs of a process and all its descendants; empty if it has exited.</summary>
+    /// <exception cref="IOException">A process exited during the enumeration.</exception>
     public static IEnumerable<int> Family(int pid) => Directory.Exists($"/proc/{pid}/task")
         ? Directory.GetDirectories($"/proc/{pid}/task")
             .SelectMany(thread => File.ReadAllText($"{thread}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries))
@@ -30,7 +27,7 @@ public sealed record ProcessIdentity(int Pid, ulong StartTime)
             .Prepend(pid)
         : [];
 
-    /// <summary>Null if no process has this id now.</summary>
+    /// <summary>Returns the identity of the live process with this PID, or null if there is none.</summary>
     public static ProcessIdentity? Of(int pid)
     {
         try
@@ -43,7 +40,7 @@ public sealed record ProcessIdentity(int Pid, ulong StartTime)
         }
     }
 
-    /// <summary>Reads one that was written down. Null if it is none.</summary>
+    /// <summary>Parses a PID and start time. Returns null if either is invalid.</summary>
     public static ProcessIdentity? Parse(string pid, string startTime) =>
         int.TryParse(pid, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
         && ulong.TryParse(startTime, NumberStyles.None, CultureInfo.InvariantCulture, out var start)

@@ -3,8 +3,9 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
 /// <summary>
-/// What this run of the suite has started, on disk, so that a later run can end what a killed one left behind. One file a run, named after
-/// the suite's own process: <c>PID-STARTTIME-NUMBER</c>. First line the boot id, then one line <c>PID STARTTIME</c> for each process.
+/// Records started processes on disk, so that a later run can kill orphans. Each file is named
+/// <c>PID-STARTTIME-NUMBER</c> after the suite's process, and holds the boot id and one <c>PID STARTTIME</c> line per
+/// child.
 /// </summary>
 public sealed class ProcessRegistry : IDisposable
 {
@@ -24,8 +25,8 @@ public sealed class ProcessRegistry : IDisposable
     }
 
     /// <summary>
-    /// Where every run of this user keeps its file: <c>$XDG_STATE_HOME</c>, else <c>~/.local/state</c>, else a folder of the user's own among the
-    /// temporary ones, below <c>elastickv-jepsen/processes</c>.
+    /// The per-user registry folder: <c>elastickv-jepsen/processes</c> under <c>$XDG_STATE_HOME</c>,
+    /// <c>~/.local/state</c> or a temporary folder, in that order.
     /// </summary>
     public static string DefaultFolder
     {
@@ -49,8 +50,8 @@ public sealed class ProcessRegistry : IDisposable
     }
 
     /// <summary>
-    /// Ends every process that a run which is itself gone left behind, removes the files that its own left, and forgets that run. A process is only touched if id and start time match.
-    /// Returns what was ended.
+    /// Kills and returns the orphaned processes of dead runs, and deletes those runs' registry and debugger files. Both
+    /// PID and start time must match.
     /// </summary>
     public static IReadOnlyList<ProcessIdentity> ReapLeftovers(string folder)
     {
@@ -76,7 +77,7 @@ public sealed class ProcessRegistry : IDisposable
             _file.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{process.Pid} {process.StartTime}"));
     }
 
-    /// <summary>Forgets the run. Everything it started must have ended.</summary>
+    /// <summary>Deletes the registry file. All recorded processes must have exited.</summary>
     public void Dispose()
     {
         lock (_lock)
@@ -95,7 +96,7 @@ public sealed class ProcessRegistry : IDisposable
         return lines.Skip(1)
             .Select(line => line.Split(' ') is [var pid, var start] ? ProcessIdentity.Parse(pid, start) : null)
             .OfType<ProcessIdentity>()
-            // Nobody starts the first process of a machine or of a container, though a suite may be one.
+            // PID 1 is never a child, although the suite itself may be PID 1.
             .Where(process => process is { Pid: > 1, IsAlive: true });
     }
 

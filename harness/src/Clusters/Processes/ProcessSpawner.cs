@@ -20,7 +20,7 @@ internal sealed class ProcessSpawner
 
     public static ProcessSpawner Shared => Instance.Value;
 
-    /// <summary>Starts it with both outputs redirected.</summary>
+    /// <summary>Starts a command with stdout and stderr redirected.</summary>
     /// <exception cref="System.ComponentModel.Win32Exception">It cannot be started at all.</exception>
     public Task<Process> StartAsync(ProcessCommand command)
     {
@@ -49,7 +49,8 @@ internal sealed class ProcessSpawner
     }
 
     /// <summary>
-    /// setsid keeps the terminal's Ctrl-C from the nodes: the suite heals and judges first. Best first; the last works everywhere.
+    /// Lists the command prefixes to try, best first. <c>setsid</c> shields nodes from Ctrl-C, so that the suite can
+    /// heal faults and check the run first.
     /// </summary>
     private static IEnumerable<ImmutableArray<string>> Wrappers()
     {
@@ -61,7 +62,8 @@ internal sealed class ProcessSpawner
     }
 
     /// <summary>
-    /// Begins what follows only if it is a child of this process: a suite that was killed before its child asked to die with it would never be missed.
+    /// Returns a command prefix that proceeds only if the parent is unchanged. This covers a suite that dies before the
+    /// child sets its parent-death signal.
     /// </summary>
     internal static ImmutableArray<string> OnlyAsChildOf(int parent) =>
         ["sh", "-c", "[ \"$PPID\" = \"$0\" ] && exec \"$@\"", parent.ToString(CultureInfo.InvariantCulture)];

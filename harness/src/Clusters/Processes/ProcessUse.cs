@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>Reads what processes use from <c>/proc</c>.</summary>
+/// <summary>Reads a process's resource usage from <c>/proc</c>.</summary>
 internal static class ProcessUse
 {
     private const double TicksPerSecond = 100;
@@ -36,7 +36,8 @@ internal static class ProcessUse
     }
 
     /// <summary>
-    /// Counts <c>fdinfo</c>: listing <c>fd</c> follows its links, which keeps a disk busy that a fault may unmount.
+    /// Counts open descriptors through <c>fdinfo</c>. Listing <c>fd</c> would follow its links and keep a disk busy
+    /// that a fault may unmount.
     /// </summary>
     private static long? CountDescriptors(List<int> family)
     {

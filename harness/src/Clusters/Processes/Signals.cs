@@ -3,12 +3,12 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>kill(2).</summary>
+/// <summary>Wrappers for kill(2) and prlimit(2).</summary>
 internal static partial class Signals
 {
     private const int NoSuchProcess = 3;
 
-    /// <summary>False if there is no such process any more.</summary>
+    /// <summary>Sends a signal. Returns false if the process no longer exists.</summary>
     public static bool Send(int pid, Signal signal)
     {
         // 0 and negative ids mean whole groups.

@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>A folder among the system's temporary ones, gone when disposed. Its name holds the process that made it, so that what a killed suite leaves is found and removed.</summary>
+/// <summary>
+/// A temporary folder that is deleted on disposal. Its name identifies the creating process, so that orphans can be
+/// cleaned up.
+/// </summary>
 public sealed partial class TemporaryFolder : IDisposable
 {
     internal const string InMemory = "/dev/shm";
@@ -14,14 +17,14 @@ public sealed partial class TemporaryFolder : IDisposable
 
     public string Path { get; }
 
-    /// <param name="purpose">A word that tells a person what it is for.</param>
+    /// <param name="purpose">A lowercase word to include in the name.</param>
     public static TemporaryFolder Create(string purpose)
     {
         var own = ProcessIdentity.Own;
         return new TemporaryFolder(Directory.CreateTempSubdirectory(string.Create(CultureInfo.InvariantCulture, $"{Prefix}{own.Pid}-{own.StartTime}-{purpose}-")).FullName);
     }
 
-    /// <summary>The same on tmpfs.</summary>
+    /// <summary>Creates a private temporary folder in <c>/dev/shm</c>.</summary>
     internal static TemporaryFolder CreateInMemory(string purpose)
     {
         const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -32,7 +35,9 @@ public sealed partial class TemporaryFolder : IDisposable
 
     public void Dispose() => Directory.Delete(Path, recursive: true);
 
-    /// <summary>Removes those of processes that are gone. Nothing may be mounted in them any more. Returns how many there were.</summary>
+    /// <summary>
+    /// Deletes the folders of dead processes and returns their number. Unmount anything inside them first.
+    /// </summary>
     public static int RemoveLeftovers() => new[] { System.IO.Path.GetTempPath(), InMemory }
         .Where(Directory.Exists)
         .SelectMany(root => Directory.EnumerateDirectories(root, $"{Prefix}*"))
@@ -42,7 +47,9 @@ public sealed partial class TemporaryFolder : IDisposable
         Name().Match(System.IO.Path.GetFileName(path)) is { Success: true } name
         && ProcessIdentity.Parse(name.Groups["pid"].Value, name.Groups["start"].Value) is { IsAlive: false };
 
-    /// <summary>Another user's stays, and what another suite removes at this moment counts there.</summary>
+    /// <summary>
+    /// Deletes a folder. Returns false on failure, as when another user owns it or another suite is deleting it.
+    /// </summary>
     private static bool Remove(string path)
     {
         try

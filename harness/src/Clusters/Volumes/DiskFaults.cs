@@ -2,9 +2,9 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
-/// <summary>The faults of a node's volume, which are the same for a process and a container.</summary>
+/// <summary>Injects faults into a node's volume, for both the process and Docker drivers.</summary>
 /// <param name="volume">Null if the node has none.</param>
-/// <param name="turn">Keeps them apart from everything else that is done to the node.</param>
+/// <param name="turn">The lock that serializes changes to the node.</param>
 internal sealed class DiskFaults(string node, NodeVolume? volume, Turn turn)
 {
     private NodeVolume Volume => volume ?? throw new InvalidOperationException($"{node} has no dedicated file system");

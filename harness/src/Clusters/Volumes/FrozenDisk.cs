@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
-/// <summary>A file system on which nobody can write for a while (FIFREEZE): who tries waits in the kernel until it goes on.</summary>
+/// <summary>Freezes a file system (FIFREEZE), which blocks writers in the kernel until it is thawed.</summary>
 internal static class FrozenDisk
 {
     /// <summary>
-    /// One process does both halves, and ignores the suite's signals. It thaws when the time is up or its input is
-    /// closed, which also happens if the suite is killed.
+    /// A script that freezes and thaws in one process, ignoring the suite's signals. It thaws on timeout or when its
+    /// input closes, as when the suite is killed.
     /// </summary>
     private const string Script = """
         trap "" HUP INT TERM
@@ -15,10 +15,10 @@ internal static class FrozenDisk
         fsfreeze --freeze "$0" && { timeout --foreground --signal KILL "$1" cat; fsfreeze --unfreeze "$0"; }
         """;
 
-    /// <summary>For <c>timeout</c>, zero means no limit.</summary>
+    /// <summary>The minimum freeze duration, since <c>timeout</c> treats zero as unlimited.</summary>
     private const double LeastSeconds = 0.001;
 
-    /// <summary>Stops it, and lets it go on after this time or at <paramref name="thaw"/>.</summary>
+    /// <summary>Freezes the file system until the duration passes or <paramref name="thaw"/> is cancelled.</summary>
     /// <exception cref="IOException">This machine cannot do it.</exception>
     public static Task HoldAsync(string mount, TimeSpan duration, CancellationToken thaw)
     {
@@ -26,7 +26,7 @@ internal static class FrozenDisk
         return SystemTool.RunWithInputAsync("sh", ["-c", Script, mount, seconds], thaw);
     }
 
-    /// <summary>Lets it go on; nothing to do if it does.</summary>
+    /// <summary>Thaws the file system if it is frozen.</summary>
     public static async Task ThawAsync(string mount)
     {
         try
@@ -35,7 +35,7 @@ internal static class FrozenDisk
         }
         catch (IOException)
         {
-            // It was not stopped.
+            // It was not frozen.
         }
     }
 }

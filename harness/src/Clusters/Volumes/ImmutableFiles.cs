@@ -8,7 +8,10 @@ namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 /// </summary>
 internal static class ImmutableFiles
 {
-    /// <summary>Returns whether the part exists and writes to it fail now.</summary>
+    /// <summary>
+    /// Sets or clears the immutable attribute on part of a volume. Returns whether the part exists and writes to it now
+    /// fail.
+    /// </summary>
     public static async Task<bool> SetAsync(string mount, Place part, bool isImmutable)
     {
         var folders = FindFolders(mount, part);

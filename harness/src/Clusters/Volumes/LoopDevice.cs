@@ -5,13 +5,16 @@ internal static class LoopDevice
 {
     private const string Deleted = " (deleted)";
 
-    /// <summary>Every device of this machine that has a file, with that file.</summary>
+    /// <summary>All attached loop devices and their backing files.</summary>
     public static IEnumerable<(string Device, string File)> All =>
         Directory.Exists("/sys/block")
             ? Directory.GetDirectories("/sys/block", "loop*").Select(folder => ($"/dev/{Path.GetFileName(folder)}", FileOf(folder))).Where(device => device.Item2.Length > 0)
             : [];
 
-    /// <summary>Makes a device of the file for as long as something is done with it; one that is mounted meanwhile stays until it is unmounted.</summary>
+    /// <summary>
+    /// Attaches the file to a loop device for the duration of a callback. A device that gets mounted stays attached
+    /// until unmounted.
+    /// </summary>
     /// <exception cref="IOException">This machine cannot do it.</exception>
     public static async Task UseAsync(string file, Func<string, Task> use)
     {
@@ -26,14 +29,14 @@ internal static class LoopDevice
         }
     }
 
-    /// <summary>Gives back the devices that a killed suite has made of the file.</summary>
+    /// <summary>Detaches all loop devices backed by the file, such as those left by a killed suite.</summary>
     public static async Task DetachAsync(string file)
     {
         foreach (var (device, _) in All.Where(device => device.File == file).ToList())
             await SystemTool.RunAsync("losetup", "--detach", device);
     }
 
-    /// <summary>Empty if the device has none, or no longer.</summary>
+    /// <summary>Returns a loop device's backing file, or an empty string if it has none.</summary>
     private static string FileOf(string folder)
     {
         try

@@ -4,37 +4,40 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 /// <summary>
-/// The disk of one node as a file system of its own, in an image file behind a loop device with direct I/O: what the node has not flushed is in this machine's memory and
-/// not in the file. To cut the power means to go on with the file as it is at that moment, see <see cref="PowerCut"/>.
+/// A node's dedicated ext4 file system on a direct-I/O loop device. Unflushed writes stay in the page cache and not in
+/// the image file, so <see cref="PowerCut"/> simulates power loss by reverting to the image.
 /// </summary>
 /// <remarks>
-/// The names of image and mount point tell whose they are, and the image always is a device or mounted, so that what a killed suite leaves is found and removed; see
-/// <see cref="VolumeLeftovers"/>.
+/// The image and mount point are named after the owning process, and the image stays attached or mounted, so that
+/// <see cref="VolumeLeftovers"/> can find orphans.
 /// </remarks>
 internal sealed class NodeVolume : IAsyncDisposable
 {
-    /// <summary>The real node preallocates 128 MB.</summary>
+    /// <summary>The volume size in bytes. elastickv preallocates 128 MB.</summary>
     private const long Size = 512L << 20;
 
-    /// <summary>Nothing but the node's own flushes may write its changes down: the journal's timer must not, in seconds.</summary>
+    /// <summary>
+    /// The ext4 journal commit interval in seconds, set high so that the timer does not persist unflushed writes.
+    /// </summary>
     private const int CommitInterval = 900;
 
     private const string Filler = ".filler-";
 
-    /// <summary>A smaller piece of disk than this no file can have.</summary>
+    /// <summary>The smallest allocation unit, in bytes.</summary>
     private const long Block = 4096;
 
     private NodeVolume(string root) => Root = root;
 
-    /// <summary>Where it is mounted.</summary>
+    /// <summary>The mount point.</summary>
     public string Root { get; }
 
     public long FreeBytes => new DriveInfo(Root).AvailableFreeSpace;
 
-    /// <summary>Makes the file system and shows its folders where the node has its own, which must be there and empty.</summary>
+    /// <summary>
+    /// Creates the file system and bind-mounts it over the node's folders, which must exist and be empty.
+    /// </summary>
     /// <param name="run">The run's folder.</param>
-    /// <param name="node">The node's id.</param>
-    /// <param name="folders">The folders that are to be on it; none if somebody else shows what is in <see cref="Root"/>.</param>
+    /// <param name="folders">The folders to bind-mount; none if Docker mounts <see cref="Root"/> itself.</param>
     /// <exception cref="IOException">This machine cannot do it.</exception>
     public static async Task<NodeVolume> CreateAsync(string run, string node, params string[] folders)
     {
@@ -59,13 +62,19 @@ internal sealed class NodeVolume : IAsyncDisposable
         }
     }
 
-    /// <summary>Whatever is on it now outlasts a loss of power.</summary>
+    /// <summary>Syncs the file system, so that its current contents survive a power loss.</summary>
     public Task FlushAsync() => SystemTool.RunAsync("sync", "--file-system", Root);
 
-    /// <summary>The power is gone: everything that was not flushed is lost. The node must have been killed right before. Returns whether it really was so.</summary>
+    /// <summary>
+    /// Discards all unflushed writes, and returns whether marker files confirm the loss. Kill the node immediately
+    /// before.
+    /// </summary>
     public Task<bool> CutPowerAsync() => PowerCut.CutAsync(Root);
 
-    /// <summary>Takes all the space that is left, with files that the node does not see. They have no content, so that it costs this machine nothing.</summary>
+    /// <summary>
+    /// Consumes all free space with preallocated files outside the node's folders. No data is written, so the host's
+    /// disk is unaffected.
+    /// </summary>
     public void Fill()
     {
         var files = 0;
@@ -76,17 +85,19 @@ internal sealed class NodeVolume : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives back what <see cref="Fill"/> took.</summary>
+    /// <summary>Releases the space consumed by <see cref="Fill"/>.</summary>
     public void Free()
     {
         foreach (var file in Directory.GetFiles(Root, $"{Filler}*"))
             File.Delete(file);
     }
 
-    /// <summary>Whoever writes to it waits for this long, as for a disk that is busy with something else. What was written before is flushed by that.</summary>
+    /// <summary>
+    /// Blocks writers for the given duration by freezing the file system, which also flushes earlier writes.
+    /// </summary>
     public Task StallAsync(TimeSpan duration, CancellationToken thaw) => FrozenDisk.HoldAsync(Root, duration, thaw);
 
-    /// <summary>Leaves the files where they were shown, and removes the rest.</summary>
+    /// <summary>Removes the volume, leaving plain copies of its files in the bind-mounted folders.</summary>
     public async ValueTask DisposeAsync() => await VolumeLeftovers.TakeDownAsync(Root);
 
     private static bool TryTake(string file, long size)
@@ -103,7 +114,10 @@ internal sealed class NodeVolume : IAsyncDisposable
         }
     }
 
-    /// <summary>The list stands on it before anything is shown, so that whoever finds the volume knows where.</summary>
+    /// <summary>
+    /// Formats and mounts the volume. Records the bind mounts before creating them, so that orphan cleanup can find
+    /// them.
+    /// </summary>
     private async Task BeginAsync(string device, string[] folders)
     {
         await SystemTool.RunAsync("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0,lazy_journal_init=1", device);

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
 /// <summary>
-/// What a volume's folders hold after its power was cut: that which its image held at that moment, once the journal is replayed. It takes the place of what they hold now. The file system
-/// itself stays mounted, so that everybody who has it open, as the containers beside a node do, sees the same.
+/// Simulates power loss: copies a volume's image, replays its journal, and replaces the live folders' contents with the
+/// result. The volume stays mounted, so containers that use it see the change.
 /// </summary>
 internal static class PowerCut
 {
@@ -10,13 +10,15 @@ internal static class PowerCut
     private const string Lost = ".lost";
     private static readonly byte[] Mark = [.. Enumerable.Repeat((byte)0x5A, 8192)];
 
-    /// <summary>The image while it is being copied: nothing has changed yet.</summary>
+    /// <summary>Returns the temporary path used while the image is being copied.</summary>
     public static string CopyOf(string mount) => $"{VolumeLeftovers.NextImageOf(mount)}.part";
 
-    /// <summary>Leaves a file of ours on the new volume, which is flushed with everything else: it must be there after each cut.</summary>
+    /// <summary>Writes a marker file that is flushed during setup and must survive every power cut.</summary>
     public static Task PrepareAsync(string mount) => File.WriteAllBytesAsync(Path.Combine(mount, Kept), Mark);
 
-    /// <summary>Returns whether power was really lost: the file that was flushed must be there, and one that was not must not.</summary>
+    /// <summary>
+    /// Simulates a power loss. Returns true if the flushed marker file survived and an unflushed one was lost.
+    /// </summary>
     public static async Task<bool> CutAsync(string mount)
     {
         await File.WriteAllBytesAsync(Path.Combine(mount, Lost), Mark);
@@ -25,7 +27,10 @@ internal static class PowerCut
         return await FinishAsync(mount);
     }
 
-    /// <summary>Goes on with a cut whose image is there: from its begin, if a suite was killed in the midst of it.</summary>
+    /// <summary>
+    /// Restores the volume's folders from the copied image, and returns whether the markers confirm the loss. Can be
+    /// rerun after an interruption.
+    /// </summary>
     public static async Task<bool> FinishAsync(string mount)
     {
         var (image, recovered) = (VolumeLeftovers.NextImageOf(mount), $"{mount}.recovered");

@@ -5,12 +5,17 @@ namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 /// <summary>Runs the system's own tools for loop devices and mounts.</summary>
 internal static class SystemTool
 {
-    /// <summary>What it printed.</summary>
-    /// <exception cref="IOException">It is missing or failed; the message holds what it said.</exception>
+    /// <summary>Runs a tool and returns its trimmed standard output.</summary>
+    /// <exception cref="IOException">
+    /// The tool is missing or failed. The message includes its standard error.
+    /// </exception>
     public static Task<string> RunAsync(string tool, params string[] arguments) =>
         RunWithInputAsync(tool, arguments, new CancellationToken(canceled: true));
 
-    /// <summary>The same, with an empty input that stays open until <paramref name="closeInput"/>.</summary>
+    /// <summary>
+    /// Runs a tool, keeping its standard input open until <paramref name="closeInput"/> is cancelled, and returns its
+    /// output.
+    /// </summary>
     public static async Task<string> RunWithInputAsync(string tool, string[] arguments, CancellationToken closeInput)
     {
         using var process = new Process();

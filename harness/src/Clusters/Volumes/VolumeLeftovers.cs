@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
-/// <summary>The volumes that a killed suite left behind, mounted or not. A mount's name holds the process that made it, and so does the name of its image.</summary>
+/// <summary>Removes volumes orphaned by a killed suite. Mount and image names identify the owning process.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class VolumeLeftovers
 {
@@ -24,23 +24,28 @@ public static partial class VolumeLeftovers
         return mounted.Concat(devices.Select(device => device.Mount)).Distinct(StringComparer.Ordinal).Count();
     }
 
-    /// <summary>Lets those go on that wait for a disk which a killed suite has stopped: nobody can end them before.</summary>
+    /// <summary>Thaws orphaned frozen volumes, since processes blocked on them cannot be killed.</summary>
     public static async Task ThawAsync()
     {
         foreach (var mount in await MountedAsync())
             await FrozenDisk.ThawAsync(mount);
     }
 
-    /// <summary>The file that a mount's file system is in.</summary>
+    /// <summary>Returns the path of a mount's backing image.</summary>
     internal static string ImageOf(string mount) => $"{mount}.img";
 
-    /// <summary>The same as it was when its power was cut, for as long as the node's folders do not hold that yet.</summary>
+    /// <summary>
+    /// Returns the path of the image copy taken at a power cut, which exists until the folders are restored from it.
+    /// </summary>
     internal static string NextImageOf(string mount) => $"{mount}.img.next";
 
-    /// <summary>The file on it that names the folders which are shown elsewhere, and where: those of the same names.</summary>
+    /// <summary>Returns the path of the file that lists a volume's bind-mount targets.</summary>
     internal static string ListOf(string mount) => Path.Combine(mount, ".shown");
 
-    /// <summary>Takes a volume down. What was shown of it elsewhere stays there as plain files. Whoever is killed meanwhile has left what the next one needs to go on.</summary>
+    /// <summary>
+    /// Unmounts and deletes a volume, leaving plain copies in its bind-mounted folders. Can be rerun after an
+    /// interruption.
+    /// </summary>
     internal static async Task TakeDownAsync(string mount)
     {
         if (File.Exists(NextImageOf(mount)))
@@ -58,7 +63,7 @@ public static partial class VolumeLeftovers
         Directory.Delete(mount);
     }
 
-    /// <summary>Unmounts a place, if anything is mounted there; somebody may still be reading a file for a moment.</summary>
+    /// <summary>Unmounts a path if it is mounted, retrying while it is busy.</summary>
     internal static Task UnmountAsync(string place) => Repeat.TryAsync(
         async _ =>
         {
@@ -68,7 +73,9 @@ public static partial class VolumeLeftovers
         },
         failure => failure is IOException, Tries, Pause, TimeProvider.System, CancellationToken.None);
 
-    /// <summary>Where the image cannot be read, what the folders hold is all that there is.</summary>
+    /// <summary>
+    /// Completes an interrupted power cut. If the image is unreadable, keeps the folders' current contents.
+    /// </summary>
     private static async Task FinishCutAsync(string mount)
     {
         try
@@ -81,7 +88,9 @@ public static partial class VolumeLeftovers
         }
     }
 
-    /// <summary>The suite was killed while the file system was made.</summary>
+    /// <summary>
+    /// Removes a volume that is attached but not mounted, because the suite was killed while creating it.
+    /// </summary>
     private static async Task TakeBackAsync(string device, string file, string mount)
     {
         try
@@ -108,7 +117,7 @@ public static partial class VolumeLeftovers
         Directory.Move(copy, outside);
     }
 
-    /// <summary>Two suites may start at the same moment: the second finds nothing to do.</summary>
+    /// <summary>Runs a removal under a lock file, since two suites may clean up concurrently.</summary>
     private static async Task AloneAsync(string mount, Func<Task> remove) => await Repeat.TryAsync(
         async _ =>
         {
@@ -121,7 +130,7 @@ public static partial class VolumeLeftovers
         },
         failure => failure is IOException, Tries, Pause, TimeProvider.System, CancellationToken.None);
 
-    /// <summary>Every place where something is mounted.</summary>
+    /// <summary>Returns all mount points.</summary>
     private static async Task<IEnumerable<string>> PlacesAsync() => (await File.ReadAllLinesAsync("/proc/self/mountinfo")).Select(line => Unescape(line.Split(' ')[4]));
 
     private static async Task<List<string>> MountedAsync() => [.. (await PlacesAsync()).Where(IsLeft).Distinct(StringComparer.Ordinal)];
@@ -130,7 +139,7 @@ public static partial class VolumeLeftovers
         Name().Match(Path.GetFileName(place)) is { Success: true } name
         && ProcessIdentity.Parse(name.Groups["pid"].Value, name.Groups["start"].Value) is { IsAlive: false };
 
-    /// <summary>The kernel writes a space in a path as \040.</summary>
+    /// <summary>Decodes the <c>\040</c> with which <c>mountinfo</c> escapes spaces.</summary>
     private static string Unescape(string path) => path.Replace("\\040", " ", StringComparison.Ordinal);
 
     [GeneratedRegex("^elastickv-jepsen-(?<pid>[0-9]{1,9})-(?<start>[0-9]{1,18})-n[0-9]$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]

@@ -2,12 +2,12 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 
-/// <summary>Whether this machine lets nodes have file systems of their own, tried once.</summary>
+/// <summary>Tests once whether this machine supports dedicated node volumes with simulated power loss.</summary>
 public static class VolumeProbe
 {
     private static readonly Lazy<Task<string?>> Tried = new(TryAsync);
 
-    /// <summary>Why it cannot be done; null if it can.</summary>
+    /// <summary>Returns why dedicated volumes are unsupported, or null if they work.</summary>
     public static Task<string?> ObstacleAsync() => Tried.Value;
 
     private static async Task<string?> TryAsync()

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Expectations;
 
-/// <summary>What a sound node does in a scenario.</summary>
+/// <summary>A behaviour that a correct node must show in a scenario.</summary>
 /// <param name="Text">One sentence.</param>
 /// <param name="Checkers">The names of the checkers that can refute it.</param>
 public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
@@ -19,10 +19,15 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         "Everything that was planned was done and seen.",
     ];
 
-    /// <summary>The name of something without which it is not reached, if a known issue avoids it; null for nothing.</summary>
+    /// <summary>
+    /// The name of a feature that this expectation needs, and that a known issue may exclude; null for none.
+    /// </summary>
     public string? Needs { get; init; }
 
-    /// <summary>What a sound node does whatever happens to it. A scenario's own expectations stand before these, and a checker speaks for the first that names it.</summary>
+    /// <summary>
+    /// The expectations common to all scenarios. They follow a scenario's own, and each checker's result counts for the
+    /// first expectation that names it.
+    /// </summary>
     public static ImmutableArray<Expectation> Always { get; } =
     [
         new("No acknowledged write is lost, and no read is stale.", ["linearizable", "durable"]),
@@ -41,6 +46,6 @@ public sealed record Expectation(string Text, ImmutableArray<string> Checkers)
         new("Every planned fault was injected and its effect observed.", ["coverage", "stats", "collisions"]),
     ];
 
-    /// <summary>Whether it is one of <see cref="Always"/>, also in the words that older plans have.</summary>
+    /// <summary>Checks whether this is one of <see cref="Always"/>, in current or older wording.</summary>
     public bool IsCommon() => Always.Any(always => always.Text == Text) || EarlierTexts.Contains(Text);
 }

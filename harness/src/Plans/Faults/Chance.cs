@@ -5,26 +5,25 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>
-/// What a fault draws while a random plan is made: whom it hurts and for how long. What is to outlast an election lasts well over 4 s: the election timeout is 2 s to 4 s, and a
-/// leader without a quorum steps down within the same time.
+/// The generator context from which faults draw random targets and durations. To outlast an election, a fault must last
+/// well over 4 s, since election and leader step-down timeouts are 2 to 4 s.
 /// </summary>
 public sealed class Chance(int nodes, SeededRandom random)
 {
-    /// <summary>How many nodes the cluster has.</summary>
     public int Nodes => nodes;
 
-    /// <summary>How many Raft groups it has.</summary>
+    /// <summary>The number of Raft groups.</summary>
     public int Groups { get; init; } = 1;
 
     public SeededRandom Random => random;
 
-    /// <summary>As often the leader as everyone else together.</summary>
+    /// <summary>Picks the leader half of the time, and otherwise a random follower.</summary>
     public string AnyNode() => nodes == 1 || random.NextBoolean() ? FaultTarget.Leader : Follower();
 
-    /// <summary>Not the leader, unless there is nobody else: who can be spared without an election.</summary>
+    /// <summary>Picks a random follower, or the leader in a single-node cluster.</summary>
     public string Follower() => nodes == 1 ? FaultTarget.Leader : FaultTarget.Follower(1 + random.Next(nodes - 1));
 
-    /// <summary>As many nodes as the others can do without; at least one.</summary>
+    /// <summary>Picks a random minority of maximum size, with at least one node.</summary>
     public ImmutableArray<string> Minority()
     {
         var ids = NodeIds.All(nodes).ToArray();
@@ -32,6 +31,6 @@ public sealed class Chance(int nodes, SeededRandom random)
         return [.. ids.Take(Math.Max(1, (nodes - 1) / 2)).Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>A time between the two, in seconds.</summary>
+    /// <summary>Picks a random duration between two bounds given in seconds.</summary>
     public TimeSpan Seconds(double least, double most) => random.Between(TimeSpan.FromSeconds(least), TimeSpan.FromSeconds(most));
 }

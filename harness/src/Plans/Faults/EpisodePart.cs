@@ -1,11 +1,14 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>One fault of an episode.</summary>
-/// <param name="Fault">What happens; its target <c>same-as:</c> stands for the first fault of the episode.</param>
-/// <param name="Begins">How long after the episode's begin.</param>
-/// <param name="Lasts">How long it is kept up.</param>
+/// <param name="Fault">The fault. The target <c>same-as:</c> refers to the episode's first fault.</param>
+/// <param name="Begins">The offset from the episode's start.</param>
+/// <param name="Lasts">The fault's duration.</param>
 public sealed record EpisodePart(Fault Fault, TimeSpan Begins, TimeSpan Lasts)
 {
-    /// <summary>By how many entries the log must grow before it ends, however long that takes; <see cref="Lasts"/> is then what it takes as a rule. 0 for a fault that ends by the clock.</summary>
+    /// <summary>
+    /// The number of entries by which the log must grow before the fault is healed, which makes <see cref="Lasts"/> an
+    /// estimate; 0 to heal by time.
+    /// </summary>
     public int Entries { get; init; }
 }

@@ -13,31 +13,40 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// </summary>
 public abstract record Fault
 {
-    /// <summary>As plans, timelines and <c>--faults</c> spell it.</summary>
+    /// <summary>The name used in plans, timelines and <c>--faults</c>.</summary>
     public abstract string Name { get; }
 
-    /// <summary>What it is done to, such as <c>nodes</c>: <c>--faults</c> takes a whole group, too.</summary>
+    /// <summary>The fault's category, such as <c>network</c>, which <c>--faults</c> also accepts.</summary>
     public abstract string Group { get; }
 
-    /// <summary>Its description in the help and the manual.</summary>
+    /// <summary>The description shown in the help and the manual.</summary>
     public abstract string Summary { get; }
 
-    /// <summary>What it does to a cluster. The flags below follow from it, so a new fault need not set them.</summary>
+    /// <summary>
+    /// The fault's effects on the cluster, from which properties such as <c>StopsNodes</c> are derived.
+    /// </summary>
     public virtual FaultTraits Traits => FaultTraits.None;
 
-    /// <summary>The planted defect of the reference node that it brings out, if a test of its own does not.</summary>
+    /// <summary>
+    /// The planted reference node defect that demonstrates this fault; null if a dedicated test does so.
+    /// </summary>
     internal virtual FaultProof? Proof => null;
 
-    /// <summary>The part of its nodes' disks to which writes fail, if it is only one.</summary>
+    /// <summary>The part of the targets' disks where writes fail, if limited to one part.</summary>
     public virtual Place? FailingPlace => null;
 
-    /// <summary>Whether a classic plan has it only if it is named.</summary>
+    /// <summary>Whether classic (non-swarm) plans include the fault only when the user names it.</summary>
     public virtual bool OnlyByName => (Traits & (FaultTraits.OnlyByName | FaultTraits.SwarmOnly)) != FaultTraits.None;
 
-    /// <summary>Whether it keeps its nodes from touching their disks until it ends, so that those can be captured.</summary>
+    /// <summary>
+    /// Whether the targets cannot write to disk until the fault is healed, so that their disks can be captured.
+    /// </summary>
     public virtual bool StopsNodes => Traits.HasFlag(FaultTraits.Stops);
 
-    /// <summary>Whether it writes into a stopped node's files what no node wrote. Then that disk is not captured, for it would be judged as the node's own.</summary>
+    /// <summary>
+    /// Whether the fault tampers with a stopped node's files. Such a disk is not captured, because checkers would blame
+    /// the node for its contents.
+    /// </summary>
     public virtual bool ForgesFiles => false;
 
     /// <summary>Whether each node must have a file system of its own, whose power can be cut.</summary>
@@ -46,79 +55,91 @@ public abstract record Fault
     /// <summary>Whether nodes lose their disks and join the group anew.</summary>
     public virtual bool WipesNodes => Traits.HasFlag(FaultTraits.Wipes);
 
-    /// <summary>The step of the rollout, one of <see cref="RolloutAction"/>, before which it makes no sense; null for none.</summary>
+    /// <summary>The <see cref="RolloutAction"/> that must precede the fault; null for none.</summary>
     public virtual string? After => null;
 
-    /// <summary>Whether it ends a node's process and starts it again.</summary>
+    /// <summary>Whether the fault ends and restarts a node's process.</summary>
     public virtual bool RestartsNodes => StopsNodes || WipesNodes || Traits.HasFlag(FaultTraits.Restarts);
 
-    /// <summary>Whether it keeps its nodes from taking part in the group while it lasts.</summary>
+    /// <summary>Whether the targets cannot take part in Raft while the fault is active.</summary>
     public virtual bool DisablesNodes => StopsNodes || RestartsNodes || Traits.HasFlag(FaultTraits.Disables);
 
-    /// <summary>Whether its nodes get a snapshot when it is healed, which replaces what their disks held.</summary>
+    /// <summary>Whether the targets receive a snapshot after healing, which replaces their stored data.</summary>
     public virtual bool ForcesSnapshot => Traits.HasFlag(FaultTraits.ForcesSnapshot);
 
-    /// <summary>Whether its effect depends on timing, so that one witnessed injection stands for all of a plan.</summary>
+    /// <summary>Whether the fault's effect depends on timing, so that observing it once per plan suffices.</summary>
     public virtual bool IsSporadic => Traits.HasFlag(FaultTraits.Sporadic);
 
-    /// <summary>Whether it asks a leader to transfer its leadership.</summary>
     public virtual bool TransfersLeadership => Traits.HasFlag(FaultTraits.TransfersLeadership);
 
-    /// <summary>Whether it gives the Raft groups different leaders.</summary>
+    /// <summary>Whether the fault moves the Raft groups' leaders to different nodes.</summary>
     public virtual bool ScattersLeaders => false;
 
-    /// <summary>Whether it may take a rollout step before the plan does.</summary>
+    /// <summary>Whether the fault may perform a rollout step ahead of the plan.</summary>
     public virtual bool MayTakeStep => false;
 
-    /// <summary>Whether it makes no sense on a cluster without encryption.</summary>
     public virtual bool NeedsEncryption => After is not null;
 
-    /// <summary>The admin call that it sends and a node may lack, one of <see cref="AdminCall"/>; null for none.</summary>
+    /// <summary>The <see cref="AdminCall"/> that the fault requires and a build may lack; null for none.</summary>
     public virtual string? OptionalCall => null;
 
-    /// <summary>Whether a random plan that avoids known issues must still do it to the leader at least once.</summary>
+    /// <summary>
+    /// Whether a random plan that avoids known issues must still apply the fault to the leader at least once.
+    /// </summary>
     public virtual bool IsEssential => false;
 
-    /// <summary>Whether a plan whose faults the suite chooses has it at least once after encryption is on.</summary>
+    /// <summary>
+    /// Whether plans with automatically chosen faults must include this one after encryption is enabled.
+    /// </summary>
     public virtual bool IsDueAfterCutover => false;
 
-    /// <summary>The stream of a swarm plan that it belongs to: its group, with partitions apart from other link faults.</summary>
+    /// <summary>
+    /// The concurrent stream of a swarm plan in which the fault runs: its group, except that partitions have their own.
+    /// </summary>
     internal string Stream => Group == FaultGroup.Network && DisablesNodes ? "partition" : Group;
 
-    /// <summary>Whether it leaves its nodes running and connected, so that a rule for all faults spares it.</summary>
+    /// <summary>
+    /// Whether the targets stay running and connected, which exempts the fault from rules that exclude all faults.
+    /// </summary>
     internal virtual bool IsHarmless => false;
 
     internal bool RunsAlone => Traits.HasFlag(FaultTraits.RunsAlone);
 
-    /// <summary>Whether it decides if its nodes run, so that no other such fault may have them.</summary>
+    /// <summary>
+    /// Whether the fault stops or restarts its targets, which therefore cannot be shared with another such fault.
+    /// </summary>
     internal bool ControlsProcess => StopsNodes || RestartsNodes;
 
-    /// <summary>Whether its nodes get back only with the help of a working cluster.</summary>
+    /// <summary>Whether the targets need a working cluster to recover.</summary>
     internal bool NeedsCluster => WipesNodes || (NeedsEncryption && RestartsNodes);
 
-    /// <summary>The nodes that it targets, by id or role; see <see cref="FaultTarget"/>.</summary>
+    /// <summary>The target nodes, by id or role; see <see cref="FaultTarget"/>.</summary>
     [JsonPropertyOrder(-1)]
     public ImmutableArray<string> Targets { get; init; } = [];
 
-    /// <summary>The ids of the nodes that the targets stand for, once it begins.</summary>
+    /// <summary>The node ids to which the targets resolve at injection.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>Why it cannot be done on such a machine; null if it can. What cannot be done is put on record and not begun.</summary>
+    /// <summary>
+    /// Returns why the machine does not support the fault, or null if it does. Unsupported faults are recorded and
+    /// skipped.
+    /// </summary>
     public virtual Obstacle? ObstacleOn(MachineAbilities machine) => null;
 
-    /// <summary>What such a node lacks for it, by its own <c>--help</c>; null if it lacks nothing.</summary>
+    /// <summary>Returns why the build does not support the fault, or null if it does.</summary>
     public virtual Obstacle? ObstacleIn(NodeAbilities node) => null;
 
-    /// <summary>Whether it works on the KEK file, and so needs one.</summary>
+    /// <summary>Whether the fault requires a KEK file instead of a key service.</summary>
     public virtual bool NeedsKekFile => false;
 
     /// <summary>
-    /// Whether it changes a node's build. The catalogue has two such faults: first the upgrade, then the rollback.
+    /// Whether the fault changes a node's build. The catalogue has two such faults: first the upgrade, then the
+    /// rollback.
     /// </summary>
     public virtual bool UpgradesNode => false;
 
-    /// <summary>Why it does not fit a cluster with these settings; null if it does.</summary>
+    /// <summary>Returns why the fault is incompatible with the settings, or null if it is compatible.</summary>
     public virtual Obstacle? ObstacleWith(PlanSettings settings) =>
         WipesNodes && settings.GroupCount > 1
             ? new Obstacle("a node cannot join several Raft groups", "leave out the fault or --groups")
@@ -126,19 +147,21 @@ public abstract record Fault
             ? new Obstacle("it needs a KEK file", "leave out the fault or --kek-service")
         : null;
 
-    /// <summary>Whether a generated plan with these settings may choose it without being asked by name.</summary>
+    /// <summary>
+    /// Checks whether a generator may choose the fault under these settings without the user naming it.
+    /// </summary>
     public virtual bool IsUsualWith(PlanSettings settings) => true;
 
-    /// <summary>Draws its targets, parameters and duration for a random plan.</summary>
+    /// <summary>Chooses the fault's targets, parameters and duration for a random plan.</summary>
     public abstract Episode PlanEpisode(Chance chance);
 
     /// <summary>
-    /// A combination with other wanted faults that finds more than each alone; null if there is none. It replaces the
-    /// first ordinary episode, and is repeated if there is time.
+    /// Returns an episode that combines this fault with other requested ones, or null. It replaces the first ordinary
+    /// episode, and repeats if time allows.
     /// </summary>
     public virtual Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted) => null;
 
-    /// <summary>Whether no random plan goes without it where the choice is left to the suite.</summary>
+    /// <summary>Whether every plan with automatically chosen faults includes this one.</summary>
     public virtual bool InEveryPlan => false;
 
     /// <summary>
@@ -147,10 +170,12 @@ public abstract record Fault
     /// </summary>
     public virtual Episode? PlanBehindStep(Chance chance) => null;
 
-    /// <summary>What must be observed for it to count as tested: all of these. A fault without any never counts.</summary>
+    /// <summary>
+    /// Returns the effects that must all be observed for the fault to count as tested. A fault with none never counts.
+    /// </summary>
     public virtual ImmutableArray<Witness> Witnesses() => [];
 
-    /// <summary>Runs while the nodes are still stopped and empty.</summary>
+    /// <summary>Prepares the cluster before the nodes first start, while their disks are empty.</summary>
     internal virtual Task BeforeFirstStartAsync(ICluster cluster, CancellationToken cancellationToken) =>
         Task.CompletedTask;
 

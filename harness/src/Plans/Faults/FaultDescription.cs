@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Tells the checkers what a fault does, so that they need not know its name.</summary>
+/// <summary>Describes a fault's effects in a timeline event, so that checkers need not recognize its name.</summary>
 internal static class FaultDescription
 {
     public static FaultBegan Create(string step, Fault fault)

@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>What shows that a fault can find a bug. The manual prints it, and a test checks it.</summary>
+/// <summary>
+/// Names the planted defect that demonstrates a fault's ability to find bugs. The manual prints it, and a test checks
+/// it.
+/// </summary>
 /// <param name="Defect">A planted defect of the reference node; null if none is known to need the fault.</param>
 internal sealed record FaultProof(string? Defect)
 {

@@ -4,15 +4,12 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>What faults work on.</summary>
-/// <param name="Cluster">The nodes and the links between them.</param>
-/// <param name="Keeper">Starts nodes and brings back those that refuse, with evidence.</param>
+/// <summary>The context in which faults are injected: the cluster and the run's services.</summary>
+/// <param name="Keeper">The supervisor that starts and recovers nodes.</param>
 /// <param name="Sidecars">The sidecars that the nodes had earlier.</param>
-/// <param name="Control">The admin services of the cluster.</param>
 /// <param name="Rollout">The calls of the rollout's steps.</param>
-/// <param name="Clients">Holds clients back.</param>
-/// <param name="Evidence">Puts on record what checkers must know.</param>
-/// <param name="Time">The clock of the run.</param>
+/// <param name="Clients">Pauses clients.</param>
+/// <param name="Evidence">Records observations for the checkers.</param>
 public sealed record FaultScene(
     ICluster Cluster,
     INodeKeeper Keeper,
@@ -33,7 +30,9 @@ public sealed record FaultScene(
 
     private SharedLinks Links { get; } = new();
 
-    /// <summary>The network for one fault. Healing a link through it leaves in force what other faults do to it.</summary>
+    /// <summary>
+    /// Returns one fault's view of the network. Healing a link through it keeps other faults' effects.
+    /// </summary>
     public INetwork NetworkOf(Fault fault) => Links.ViewOf(fault, Cluster.Network);
 
     /// <exception cref="ArgumentException">There is no such node.</exception>
@@ -41,7 +40,7 @@ public sealed record FaultScene(
         Cluster.Nodes.FirstOrDefault(node => node.Id == id)
             ?? throw new ArgumentException($"there is no node {id}", nameof(id));
 
-    /// <summary>Every pair of one of the nodes and one of the others.</summary>
+    /// <summary>Returns every pair of a node in the given set and a node outside it.</summary>
     public IEnumerable<(string Inside, string Outside)> Border(IReadOnlyCollection<string> inside) =>
         from one in inside
         from other in Cluster.Nodes

@@ -3,13 +3,16 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>
-/// Whom a fault hurts: <c>n2</c>, a node by its id; <c>leader</c>, whoever leads when the fault begins; <c>follower-2</c>, the second node after the leader in
-/// the order of ids, round the ring; <c>same-as:f3</c>, whomever fault f3 hurt.
+/// Formats and parses fault targets: a node id such as <c>n2</c>; <c>leader</c>, resolved at injection;
+/// <c>follower-2</c>, the second node after the leader in cyclic id order; or <c>same-as:f3</c>, the targets of fault
+/// f3.
 /// </summary>
 public static class FaultTarget
 {
     public const string Leader = "leader";
-    /// <summary>The node at which the moment of the fault's trigger was observed; the leader if it was not.</summary>
+    /// <summary>
+    /// The target that means the node where the trigger's event was observed, or the leader if it was not.
+    /// </summary>
     public const string Observed = "observed";
 
     private const string FollowerPrefix = "follower-";

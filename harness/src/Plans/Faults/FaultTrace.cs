@@ -4,14 +4,16 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>The cluster as it was before one fault was injected, and the events since: what witnesses compare with.</summary>
+/// <summary>
+/// The cluster's state before a fault's injection and the events since, used to verify the fault's effect.
+/// </summary>
 public sealed class FaultTrace
 {
     private readonly ConcurrentQueue<RunEvent> _events = new();
     private readonly Dictionary<string, (NodeState State, NodeExit? Exit)> _before;
     private readonly IReadOnlyList<LinkTraffic> _traffic;
 
-    /// <summary>Must be created right before the fault is injected.</summary>
+    /// <summary>Records the baseline state. Call this immediately before injecting the fault.</summary>
     internal FaultTrace(FaultScene scene, Fault fault)
     {
         Scene = scene;
@@ -27,7 +29,7 @@ public sealed class FaultTrace
     /// <summary>The nodes that the fault targets.</summary>
     public IEnumerable<INode> Nodes => Fault.Nodes.Select(Scene.Node);
 
-    /// <summary>Everything that was recorded since, by anybody.</summary>
+    /// <summary>All events recorded since the injection, from any source.</summary>
     public IEnumerable<RunEvent> Events => _events;
 
     /// <summary>Whether a target had a process before the fault, and that process has ended since.</summary>

@@ -1,55 +1,57 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>What generators and the executor must know about a fault.</summary>
+/// <summary>The properties of a fault that affect plan generation and execution.</summary>
 [Flags]
 public enum FaultTraits
 {
     None = 0,
 
-    /// <summary>Its nodes do not touch their disks until it ends.</summary>
+    /// <summary>The targets do not write to disk until the fault is healed.</summary>
     Stops = 1 << 0,
 
-    /// <summary>It ends a process and starts it again.</summary>
+    /// <summary>The fault ends and restarts a process.</summary>
     Restarts = 1 << 1,
 
-    /// <summary>Its nodes take no part in the group while it lasts.</summary>
+    /// <summary>The targets cannot take part in Raft while the fault is active.</summary>
     Disables = 1 << 2,
 
-    /// <summary>Its nodes lose their disks and join anew.</summary>
+    /// <summary>The targets lose their disks and rejoin.</summary>
     Wipes = 1 << 3,
 
-    /// <summary>Its nodes get a snapshot when it is healed.</summary>
+    /// <summary>The targets receive a snapshot after healing.</summary>
     ForcesSnapshot = 1 << 4,
 
     TransfersLeadership = 1 << 5,
 
-    /// <summary>It makes a node rotate the data keys by itself.</summary>
+    /// <summary>The fault makes a node rotate the data keys itself.</summary>
     RotatesKeys = 1 << 6,
 
-    /// <summary>Its effect depends on timing, so one witnessed injection stands for all of a plan.</summary>
+    /// <summary>The effect depends on timing, so observing it once per plan suffices.</summary>
     Sporadic = 1 << 7,
 
-    /// <summary>No generator draws it.</summary>
+    /// <summary>Generators use the fault only if the user names it.</summary>
     OnlyByName = 1 << 8,
 
-    /// <summary>Swarm plans draw it. Classic plans do not, so their seeds keep their plans.</summary>
+    /// <summary>
+    /// Only swarm plans choose the fault, so that existing seeds keep producing the same classic plans.
+    /// </summary>
     SwarmOnly = 1 << 9,
 
-    /// <summary>It needs a healthy cluster, and no other fault may be active during it.</summary>
+    /// <summary>The fault needs a healthy cluster with no other active fault.</summary>
     RunsAlone = 1 << 10,
 
-    /// <summary>It makes admin calls of its own. The faults of the group <c>admin</c> need not say so.</summary>
+    /// <summary>The fault makes admin calls. Implied for the <c>admin</c> group.</summary>
     CallsAdmin = 1 << 11,
 
-    /// <summary>Writes to its nodes' disks fail: everywhere, or in <see cref="Fault.FailingPlace"/>.</summary>
+    /// <summary>Writes to the targets' disks fail, either everywhere or in <see cref="Fault.FailingPlace"/>.</summary>
     FailsWrites = 1 << 12,
 
-    /// <summary>It cuts only some links of its nodes, which can then still disturb the others.</summary>
+    /// <summary>The partition is partial, so the targets can still disrupt other nodes.</summary>
     CutsSomeLinks = 1 << 13,
 
-    /// <summary>Swarm plans draw it after everything else, so that it changes none of a seed's other faults.</summary>
+    /// <summary>Swarm plans choose the fault last, so that a seed's other faults stay the same.</summary>
     DrawnLast = 1 << 14,
 
-    /// <summary>Writes to its nodes' disks wait.</summary>
+    /// <summary>Writes to the targets' disks block.</summary>
     StallsDisks = 1 << 15,
 }

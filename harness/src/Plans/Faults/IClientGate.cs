@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Keeps the clients of nodes from asking anything new. Each of them finishes what it is at.</summary>
+/// <summary>Pauses the clients of selected nodes. Requests in flight still complete.</summary>
 public interface IClientGate
 {
-    /// <summary>Must be undone by <see cref="Release"/>; may be done several times over.</summary>
+    /// <summary>
+    /// Blocks new requests to the nodes. Calls nest, and each needs a matching <see cref="Release"/>.
+    /// </summary>
     void Hold(ImmutableArray<string> nodes);
 
     void Release(ImmutableArray<string> nodes);

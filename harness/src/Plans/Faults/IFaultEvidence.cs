@@ -5,17 +5,15 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Puts on record what a fault saw and a checker must know.</summary>
+/// <summary>Records a fault's observations for the checkers.</summary>
 public interface IFaultEvidence
 {
-    /// <summary>An admin call was made that had to be refused.</summary>
-    /// <param name="node">Who was asked.</param>
-    /// <param name="call">What was asked, and what is wrong with it.</param>
-    /// <param name="refusal">Its answer; null if it accepted.</param>
+    /// <summary>Records the outcome of an admin call that the node should reject.</summary>
+    /// <param name="call">The call, and why it is invalid.</param>
+    /// <param name="refusal">The error; null if the node accepted the call.</param>
     void Forbidden(INode node, string call, GrpcException? refusal);
 
-    /// <summary>A node was brought forward by another's snapshot, not by entries.</summary>
-    /// <param name="node">Who.</param>
+    /// <summary>Records that a node caught up by installing a snapshot.</summary>
     /// <param name="logged">The last entry of its log before.</param>
     /// <param name="snapshot">The last entry that its snapshot covers now.</param>
     void SnapshotInstalled(INode node, ulong logged, ulong snapshot);
@@ -25,10 +23,9 @@ public interface IFaultEvidence
     {
     }
 
-    /// <summary>Records a measurement for a witness. The default records nothing, so the fault does not count.</summary>
-    /// <param name="fault">The name of the fault.</param>
-    /// <param name="node">The node that was measured.</param>
-    /// <param name="measurement">What was measured.</param>
+    /// <summary>
+    /// Records a measurement of a fault's effect. The default does nothing, so the fault does not count as tested.
+    /// </summary>
     void Observed(string fault, INode node, EventData measurement)
     {
     }

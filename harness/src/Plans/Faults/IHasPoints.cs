@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>A fault at many points, which shrinking narrows.</summary>
+/// <summary>A fault that acts at a set of instrumentation points, which the shrinker can reduce.</summary>
 internal interface IHasPoints
 {
     ImmutableArray<string> At { get; }

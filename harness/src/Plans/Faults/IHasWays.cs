@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>A fault with variants, of which a known issue may avoid single ones.</summary>
+/// <summary>A fault with variants that known issues can exclude individually.</summary>
 public interface IHasWays
 {
     /// <summary>The variant, as plans name it.</summary>

@@ -3,74 +3,69 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Starts nodes and brings back those that refuse because of their sidecar, with evidence.</summary>
+/// <summary>The node supervisor: starts, replaces and recovers nodes, and records the outcomes as evidence.</summary>
 public interface INodeKeeper
 {
     /// <summary>Replaces the sidecar of a stopped node and remembers the one it had; null removes it.</summary>
     Task TamperAsync(INode node, Tampering tampering, byte[]? content, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Keeps a node's sidecar for the checkers, and its disk if it is stopped: no other log may hold its entries later.
-    /// Call it before they are lost in another way than by <see cref="TamperAsync"/>.
+    /// Saves a node's sidecar for the checkers, and its disk if it is stopped, since no other log may retain its
+    /// entries. Call this before destroying them other than by <see cref="TamperAsync"/>.
     /// </summary>
     Task NoteSidecarAsync(INode node, CancellationToken cancellationToken);
 
-    /// <summary>Starts a stopped node once as it should not be started, and puts on record what it did. It is stopped afterwards.</summary>
-    /// <param name="node">Who.</param>
+    /// <summary>
+    /// Starts a stopped node once with a misconfiguration, records the outcome, and leaves the node stopped.
+    /// </summary>
     /// <param name="reason">Why it must refuse, one of <see cref="Checker.Evidence.StartReason"/>.</param>
     /// <param name="detail">What exactly is wrong.</param>
-    /// <param name="change">How it is started.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     Task TryStartAsync(INode node, string reason, string detail, StartChange change, CancellationToken cancellationToken);
 
-    /// <summary>Puts on record that a fault found nothing to tamper with.</summary>
+    /// <summary>Records that a fault found nothing to tamper with.</summary>
     void NothingToTamper(INode node, string fault, string reason);
 
     /// <summary>
-    /// Replaces a node whose disk is of no use any more: removes it from the group, wipes it, and adds it anew under the same id. Gives up after <paramref name="limit"/>; whatever
-    /// is missing then, <see cref="BringBackAsync"/> makes up for.
+    /// Removes a node from the group, wipes it, and re-adds it under the same id. <see cref="BringBackAsync"/>
+    /// completes any steps left after <paramref name="limit"/>.
     /// </summary>
-    /// <param name="node">Who; it may still run.</param>
-    /// <param name="asLearner">Whether it has no vote until <see cref="BringBackAsync"/> gives it one.</param>
-    /// <param name="limit">How long it may take.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="node">The node, which may still be running.</param>
+    /// <param name="asLearner">Whether it stays a learner until <see cref="BringBackAsync"/>.</param>
     /// <returns>Whether it is a member again.</returns>
     Task<bool> ReplaceAsync(INode node, bool asLearner, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// The same, but it comes back as somebody whom the group has not known: with another id, and a vote in the end. Once it is replaced or taken out again it has its own.
+    /// Replaces a node with a wiped one that joins under a new Raft id and eventually becomes a voter. The next
+    /// replacement or removal restores the original id.
     /// </summary>
     Task<bool> ReplaceByAnotherAsync(INode node, string id, TimeSpan limit, CancellationToken cancellationToken);
 
-    /// <summary>Removes a node from the group, ends it and wipes it. Until <see cref="BringBackAsync"/> makes it a member again it is started as one that joins.</summary>
-    /// <param name="node">Who; it may still run.</param>
-    /// <param name="limit">How long the group may take to let it go.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>Whether it is out.</returns>
+    /// <summary>
+    /// Removes a node from the group, stops it and wipes it. It starts with join flags until
+    /// <see cref="BringBackAsync"/> re-adds it.
+    /// </summary>
+    /// <param name="node">The node, which may still be running.</param>
+    /// <returns>Whether the node was removed.</returns>
     Task<bool> TakeOutAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 
     /// <summary>
-    /// From now on until it is brought back, taken out or replaced the node may end by itself: what is wrong with its disk is no fault of its own. Nobody starts it meanwhile.
+    /// Marks the node's exits as expected, because a fault affects its disk, and suspends automatic restarts. Lasts
+    /// until the node is recovered, removed or replaced.
     /// </summary>
     void Excuse(INode node);
 
-    /// <summary>Excuses a stopped node and starts it once. Returns whether it runs; it may well refuse, or end.</summary>
-    /// <param name="node">Who.</param>
-    /// <param name="reason">Why it is excused: one of <see cref="Checker.Evidence.StartReason"/>.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <summary>Starts a stopped node once, treating a refusal or exit as expected. Returns whether it runs.</summary>
+    /// <param name="reason">Why it may exit; a <see cref="Checker.Evidence.StartReason"/>.</param>
     Task<bool> StartExcusedAsync(INode node, string reason, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Stops a node whose files or flags are to be changed, so that it stays stopped until it is started here. One that has just ended by itself would otherwise be brought back meanwhile.
-    /// </summary>
+    /// <summary>Stops a node and suspends its automatic restart, so that its files or flags can be changed.</summary>
     /// <param name="node">In any state.</param>
-    /// <param name="grace">How long it may take to end in order; null to kill it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="grace">The time allowed for a clean shutdown; null to kill the node.</param>
     Task TakeDownAsync(INode node, TimeSpan? grace, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Brings a stopped node back: starts it, and if its sidecar was tampered with, rebuilds that and starts it again. One that is being replaced becomes a voter again. Gives up
-    /// after <paramref name="limit"/>. Returns whether the node runs.
+    /// Recovers a stopped node within <paramref name="limit"/>: starts it, rebuilds a tampered sidecar, and completes a
+    /// pending replacement. Returns whether the node runs.
     /// </summary>
     Task<bool> BringBackAsync(INode node, TimeSpan limit, CancellationToken cancellationToken);
 

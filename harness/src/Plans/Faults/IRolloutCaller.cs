@@ -3,17 +3,16 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Makes the calls of the rollout's steps for those who misuse them. They carry the same keys as the rollout's own.</summary>
+/// <summary>
+/// Prepares rollout calls, with the same keys as the real rollout, for faults that misuse the admin API.
+/// </summary>
 public interface IRolloutCaller
 {
-    /// <summary>Another operator, who takes the same steps with keys of his own.</summary>
+    /// <summary>A caller that simulates a second operator with different keys.</summary>
     IRolloutCaller Another { get; }
 
-    /// <summary>The call of a step as it would be sent to this leader now.</summary>
+    /// <summary>Builds a rollout step's request from the leader's current state, without sending it.</summary>
     /// <param name="action">One of <see cref="RolloutAction"/>; null for the first that has not taken effect yet, or the last.</param>
-    /// <param name="leader">Who is asked for what the request needs.</param>
-    /// <param name="limit">How long that may take.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="Clusters.Admin.GrpcException">The leader does not tell.</exception>
+    /// <exception cref="Clusters.Admin.GrpcException">The query to the leader failed.</exception>
     Task<PreparedCall> PrepareAsync(string? action, INode leader, TimeSpan limit, CancellationToken cancellationToken);
 }

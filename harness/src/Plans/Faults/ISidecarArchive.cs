@@ -5,21 +5,24 @@ namespace Elastickv.Jepsen.Harness.Plans.Faults;
 /// <summary>The sidecars that each node had earlier, so that an older one can be put back.</summary>
 public interface ISidecarArchive
 {
-    /// <summary>Waits, if the node has had more than one sidecar, until it has certainly stored that it applied what gave it the newest of them: a few seconds at most.</summary>
+    /// <summary>
+    /// Waits a few seconds at most until the node has durably applied the entry that produced its newest sidecar. Only
+    /// waits if it has had several.
+    /// </summary>
     Task SettleAsync(INode node, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Waits until the node has certainly stored that it applied what gave it its first sidecar: a few seconds at most. Whether it has: before that, and without a sidecar, it
-    /// may start as a node that has not come to the bootstrap yet.
+    /// Waits a few seconds at most until the node has durably applied the entry that produced its first sidecar, and
+    /// returns whether it has. Until then it may legally start without one.
     /// </summary>
     Task<bool> SettleFirstAsync(INode node, CancellationToken cancellationToken);
 
-    /// <summary>The node has an empty disk: what it had and applied before says nothing any more.</summary>
+    /// <summary>Discards a node's sidecar history after its disk is wiped.</summary>
     void Forget(INode node);
 
     /// <summary>
-    /// The newest sidecar of the node that lacks an event which the node has certainly applied: with it in place, it must refuse to start.
-    /// Null if there is none.
+    /// Returns the newest archived sidecar that lacks an event which the node has applied, so that the node must refuse
+    /// it. Null if there is none.
     /// </summary>
     SidecarCopy? Older(string node);
 }

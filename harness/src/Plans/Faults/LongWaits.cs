@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
 /// <summary>
-/// Lets a fault make half of each node's clients wait for longer than the node's own deadlines. Clients usually give up
-/// within two seconds, and never see what a node answers when those expire. Thread-safe.
+/// Lets a fault extend the timeouts of half of each node's clients, so that they see the responses sent when
+/// server-side deadlines expire. Clients normally give up within two seconds. Thread-safe.
 /// </summary>
 internal sealed class LongWaits
 {
-    /// <summary>A usual timeout is at least 1 s, and elastickv gives up a Redis command after 30 s.</summary>
+    /// <summary>
+    /// The multiplier that takes a client timeout of at least 1 s past elastickv's 30 s Redis deadline.
+    /// </summary>
     public const double TimeoutFactor = 45;
 
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(3);
@@ -19,10 +21,10 @@ internal sealed class LongWaits
 
     public bool IsOn => Volatile.Read(ref _faults) > 0;
 
-    /// <summary>How many answers, since the last <see cref="Begin"/>, came too late for a usual client.</summary>
+    /// <summary>The number of responses since the last <see cref="Begin"/> that took 3 s or longer.</summary>
     public long LateAnswers => Interlocked.Read(ref _lateAnswers);
 
-    /// <summary>A client changes its timeout when its next request ends.</summary>
+    /// <summary>Enables long timeouts. Each client switches when its next request completes.</summary>
     public void Begin()
     {
         Interlocked.Exchange(ref _lateAnswers, 0);

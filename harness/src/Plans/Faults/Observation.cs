@@ -2,12 +2,13 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>What a <see cref="Witness"/> saw.</summary>
-/// <param name="Outcome">Whether it is what had to be observed.</param>
-/// <param name="Evidence">What was observed, or what was missing, for a person.</param>
+/// <summary>The result of checking whether a fault had its intended effect.</summary>
+/// <param name="Evidence">A description of what was observed or missing.</param>
 public sealed record Observation(FaultOutcome Outcome, string Evidence)
 {
-    /// <summary>A part of the fault that does not apply to this node; the fault counts all the same.</summary>
+    /// <summary>
+    /// A note on a part of the fault that does not apply to this node. The fault still counts as tested.
+    /// </summary>
     public string? Caveat { get; init; }
 
     public static Observation Seen(string evidence) => new(FaultOutcome.Witnessed, evidence);

@@ -1,8 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Why a fault cannot be done.</summary>
-/// <param name="Reason">What is missing.</param>
-/// <param name="Remedy">What would help.</param>
+/// <summary>The reason why a fault is unsupported, with a remedy.</summary>
 public sealed record Obstacle(string Reason, string Remedy)
 {
     public override string ToString() => $"{Reason}; {Remedy}";

@@ -3,19 +3,23 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Remembers which fault does what to each link, so that healing one leaves the others in force.</summary>
+/// <summary>Tracks each fault's effect on each link, so that healing one fault leaves the others in force.</summary>
 internal sealed class SharedLinks
 {
     private readonly ConcurrentDictionary<(string From, string To), Link> _links = new();
 
-    /// <summary>The network as one fault sees it: its changes add to those of others, and it heals only its own.</summary>
+    /// <summary>
+    /// Returns a network view whose changes add to those of other faults, and which heals only its own.
+    /// </summary>
     public INetwork ViewOf(Fault fault, INetwork network) => new View(_links, fault, network);
 
     private sealed class Link
     {
         public Turn Lock { get; } = new();
 
-        /// <summary>Two injections of one kind of fault are equal records, so they are told apart by reference.</summary>
+        /// <summary>
+        /// The condition that each active fault imposes. Keyed by reference, since two injections can be equal records.
+        /// </summary>
         public Dictionary<Fault, LinkCondition> Conditions { get; } = new(ReferenceEqualityComparer.Instance);
 
         public LinkCondition Combined => Conditions.Values.Aggregate(LinkCondition.Clear, (all, one) => all.Combine(one));

@@ -1,12 +1,12 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>When a <see cref="Witness"/> looks.</summary>
+/// <summary>The point in a fault's lifetime at which its effect is checked.</summary>
 public enum WitnessMoment
 {
     /// <summary>Right after the fault was injected.</summary>
     Injected,
 
-    /// <summary>When the fault is due to be healed. A witness that waits keeps the fault up.</summary>
+    /// <summary>Just before healing. The fault stays active until the check completes.</summary>
     BeforeHealing,
 
     /// <summary>Right after the fault was healed.</summary>

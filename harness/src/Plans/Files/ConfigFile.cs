@@ -18,7 +18,7 @@ public static class ConfigFile
         MaxDepth = 32,
     };
 
-    /// <summary>How fields and values are spelled: as in a plan.</summary>
+    /// <summary>The serializer options, which match those of plan files.</summary>
     public static JsonSerializerOptions Options { get; } = PlanFile.Options([]);
 
     /// <summary>Reads a file or a pipe, and checks its size and syntax.</summary>
@@ -26,8 +26,10 @@ public static class ConfigFile
     /// <exception cref="IOException">It cannot be read.</exception>
     public static JsonNode? Read(string path) => Parse(ReadText(path), path);
 
-    /// <summary>Converts a part of a file to a type, and accepts other spellings whose meaning is plain.</summary>
-    /// <exception cref="JsonException">It does not fit; the message names the field and what it takes.</exception>
+    /// <summary>Deserializes a JSON node, accepting unambiguous alternatives such as <c>"5"</c> for 5.</summary>
+    /// <exception cref="JsonException">
+    /// The node does not match the type. The message names the field and the expected value.
+    /// </exception>
     public static object Bind(JsonNode? node, Type type)
     {
         try

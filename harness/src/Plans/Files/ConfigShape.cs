@@ -5,13 +5,13 @@ using System.Text.Json.Serialization.Metadata;
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
 /// <summary>
-/// Compares the objects and lists of a configuration file with the type that they describe. The serializer's own
-/// errors name .NET types; these name the field and what it takes.
+/// Validates configuration JSON against a .NET type. Unlike the serializer's errors, its messages name the field and
+/// the expected value.
 /// </summary>
 internal static class ConfigShape
 {
     /// <summary>Returns a copy of the node that the serializer can read.</summary>
-    /// <exception cref="JsonException">It does not fit.</exception>
+    /// <exception cref="JsonException">The node does not match the type.</exception>
     public static JsonNode Fit(JsonNode? node, Type type, string path)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
@@ -31,7 +31,10 @@ internal static class ConfigShape
         };
     }
 
-    /// <summary>One item stands for a list of one. A number for a list of names may be meant as a count.</summary>
+    /// <summary>
+    /// Normalizes a list, wrapping a single item. Rejects a number for a list of strings, since it may be meant as a
+    /// count.
+    /// </summary>
     private static JsonArray FitList(JsonNode? node, Type item, string path) => node switch
     {
         JsonArray list => new JsonArray([.. list.Select((child, index) => Fit(child, item, $"{path}[{index}]"))]),

@@ -5,7 +5,9 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
-/// <summary>Reads one value of a configuration file: also 1201 for "1201", "5" for 5, and "2s" for a time.</summary>
+/// <summary>
+/// Coerces configuration scalars to their target type: 1201 to "1201", "5" to 5, or "2s" to a duration.
+/// </summary>
 internal static partial class ConfigValue
 {
     private const int MaxQuoted = 40;

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
-/// <summary>A fault as its name, under <c>kind</c>, and its parameters.</summary>
+/// <summary>Serializes a fault as an object with its parameters and its name in <c>kind</c>.</summary>
 /// <param name="faults">Every fault that can be read.</param>
 internal sealed class FaultConverter(ImmutableArray<Fault> faults) : JsonConverter<Fault>
 {

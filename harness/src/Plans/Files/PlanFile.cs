@@ -8,22 +8,20 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
-/// <summary>Reads and writes <c>plan.json</c>. Reading is strict: what is not understood is an error and not left out.</summary>
+/// <summary>Reads and writes <c>plan.json</c>. Unknown fields are errors.</summary>
 public static class PlanFile
 {
-    /// <summary>No plan that makes sense is larger; a larger file is some other file.</summary>
+    /// <summary>The maximum plan file size, far above any realistic plan.</summary>
     private const int MaxBytes = 4 << 20;
 
     private static readonly JsonSerializerOptions Writing = Options([]);
 
-    /// <param name="path">The file.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">The file cannot be read, or is not a plan that this suite can run.</exception>
     public static Plan Read(string path, ImmutableArray<Fault> faults) => Parse(ReadBytes(path), path, faults);
 
-    /// <param name="json">What the file of a plan holds.</param>
-    /// <param name="path">Where it comes from, for errors.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="path">The source name for error messages.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">It is not a plan that this suite can run.</exception>
     public static Plan Parse(ReadOnlySpan<byte> json, string path, ImmutableArray<Fault> faults)
     {
@@ -44,13 +42,13 @@ public static class PlanFile
 
     public static void Write(Plan plan, string path) => File.WriteAllBytes(path, Bytes(plan));
 
-    /// <summary>What the file of a plan holds.</summary>
+    /// <summary>Serializes a plan as UTF-8 JSON.</summary>
     public static byte[] Bytes(Plan plan) => JsonSerializer.SerializeToUtf8Bytes(WithFittingVersion(plan), Writing);
 
-    /// <summary>Says what is wrong with a part of a plan, in the words of its file.</summary>
+    /// <summary>Rephrases a deserialization error in terms of the plan file's fields.</summary>
     public static string Explain(JsonException exception) => PlanJsonError.Explain(exception);
 
-    /// <summary>An old plan that is replayed with settings of version 4 is stored as such.</summary>
+    /// <summary>Upgrades an old plan's version number if it uses settings introduced in version 4.</summary>
     private static Plan WithFittingVersion(Plan plan) =>
         plan.Settings is { Unencrypted: false, Avoid.IsEmpty: true, NodeArgs.IsEmpty: true, NodeEnv.IsEmpty: true }
             and { Groups: null, KekService: null, Upgrades: false, KeysInScope: false, Dense: false }
@@ -70,7 +68,7 @@ public static class PlanFile
         }
     }
 
-    /// <summary>How the parts of a plan are read and written. Scenario files share them.</summary>
+    /// <summary>Creates the serializer options for plan and scenario files.</summary>
     public static JsonSerializerOptions Options(ImmutableArray<Fault> faults) => new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
@@ -113,7 +111,9 @@ public static class PlanFile
         }
     }
 
-    /// <summary>Every step of a plan names its type, and no step of a scenario does.</summary>
+    /// <summary>
+    /// Checks whether the JSON is a scenario instead of a plan: none of its steps has <c>step</c> or <c>when</c>.
+    /// </summary>
     private static bool IsScenario(ReadOnlySpan<byte> json)
     {
         var syntax = new JsonDocumentOptions

@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Plans.Files;
 
-/// <summary>Says what is wrong with the text of a plan. The parser's own words tell where its types live, which helps nobody who edits a file.</summary>
+/// <summary>Rephrases JSON errors for people who edit plan files, without .NET type names.</summary>
 internal static class PlanJsonError
 {
-    /// <summary>One sentence with the place in the file, if there is one.</summary>
+    /// <summary>Returns a one-sentence explanation, with the JSON path if known.</summary>
     public static string Explain(JsonException exception)
     {
         var message = Reason(WithoutPlace(exception.Message));
@@ -25,11 +25,11 @@ internal static class PlanJsonError
         return message.Contains("does not contain any JSON tokens", StringComparison.Ordinal) ? "it is empty." : message;
     }
 
-    /// <summary>All that stands in quotation marks: the names of properties. A type, which a message may name before them, holds a dot.</summary>
+    /// <summary>Extracts the quoted property names from a message, skipping type names, which contain a dot.</summary>
     private static string Quoted(string message) =>
         string.Join(", ", message.Split('\'').Where((part, number) => number % 2 == 1 && !part.Contains('.', StringComparison.Ordinal)));
 
-    /// <summary>Without the addendum of path, line and byte.</summary>
+    /// <summary>Removes the path, line and byte position from a serializer message.</summary>
     private static string WithoutPlace(string message)
     {
         var end = message.IndexOf(" Path: ", StringComparison.Ordinal);

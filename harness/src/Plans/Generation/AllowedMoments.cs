@@ -4,10 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
-/// <summary>Where in a random plan a fault may stand, given what the settings avoid and whether there is a rollout.</summary>
+/// <summary>
+/// Determines at which stages of the rollout a random plan may schedule each fault, given the known-issue exclusions.
+/// </summary>
 internal sealed class AllowedMoments(PlanSettings settings)
 {
-    /// <summary>Exceptions to the window of a single step are ignored, so that they change no seed's plan.</summary>
+    /// <summary>
+    /// The exclusion rules. Exemptions from single-step windows are ignored, so that existing seeds keep their plans.
+    /// </summary>
     private readonly List<AvoidedFault> _rules =
     [
         .. AvoidanceRules.Of(settings).Select(each => each.Rule)
@@ -17,14 +21,14 @@ internal sealed class AllowedMoments(PlanSettings settings)
     /// <summary>The rollout steps of the plan.</summary>
     public ImmutableArray<string> Steps { get; } = settings.Unencrypted ? [] : RolloutAction.InOrder;
 
-    /// <summary>Whether there is any moment for a fault.</summary>
+    /// <summary>Checks whether the fault can be scheduled anywhere in the plan.</summary>
     public bool Allows(Fault fault) =>
         !(settings.Unencrypted && fault.NeedsEncryption)
         && fault.ObstacleWith(settings) is null
         && PlanCoverage.FindAvoidance(settings, fault) is null
         && Positions(fault.After).Any(stepsDone => AllowsAfter(fault, stepsDone));
 
-    /// <summary>Whether an episode may stand between two steps, once so many of them are done.</summary>
+    /// <summary>Checks whether an episode may run once the given number of rollout steps have completed.</summary>
     public bool AllowsAfter(Episode episode, int stepsDone) => episode.Parts.All(part => AllowsAfter(part.Fault, stepsDone));
 
     /// <summary>Whether an episode may overlap the step at this position.</summary>
@@ -32,8 +36,8 @@ internal sealed class AllowedMoments(PlanSettings settings)
         episode.Parts.All(part => !_rules.Exists(rule => rule.Selects(part.Fault) && rule.AppliesDuring(position)));
 
     /// <summary>
-    /// The episode as it can be planned: one that is avoided at the end of the rollout is tied to the last step that it
-    /// may follow. Null if it has no place.
+    /// Pins an episode that is excluded after the rollout to the last step that it may follow, and returns others
+    /// unchanged. Returns null if no position is allowed.
     /// </summary>
     public Episode? Place(Episode episode)
     {
@@ -49,7 +53,9 @@ internal sealed class AllowedMoments(PlanSettings settings)
     private bool AllowsAfter(Fault fault, int stepsDone) =>
         !_rules.Exists(rule => rule.Selects(fault) && rule.AppliesAfter(stepsDone));
 
-    /// <summary>The numbers of completed steps at which a fault that must follow a step can stand.</summary>
+    /// <summary>
+    /// Returns the counts of completed rollout steps at which a fault with this prerequisite step may run.
+    /// </summary>
     private IEnumerable<int> Positions(string? after)
     {
         var first = Math.Min(Steps.Length, after is null ? 1 : Steps.IndexOf(after) + 1);

@@ -5,16 +5,19 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// What a plan has behind a step of the rollout and before the next one, and not only somewhere: the faults that say so by <see cref="Fault.PlanBehindStep"/>, once each. Where there is no time
-/// for that behind every step, there is for the last step of each phase, or at least of the last phases.
+/// Plans the faults that directly follow each rollout step (see <see cref="Fault.PlanBehindStep"/>). If time is short,
+/// prefers the last step of each phase, latest phase first.
 /// </summary>
 internal static class BehindSteps
 {
-    /// <summary>From the one that matters most. Before the bootstrap there is nothing that a step could have spoilt.</summary>
+    /// <summary>
+    /// The rollout steps that are followed by faults, in priority order. Steps before the bootstrap cannot corrupt
+    /// anything.
+    /// </summary>
     public static ImmutableArray<string> Steps { get; } =
         [RolloutAction.RotateRaft, RolloutAction.RotateStorage, RolloutAction.Bootstrap, RolloutAction.EnableRaftEnvelope, RolloutAction.EnableStorageEnvelope];
 
-    /// <summary>The episodes for as many steps as there is time for.</summary>
+    /// <summary>Plans follow-up episodes for as many rollout steps as fit in the time.</summary>
     public static List<Episode> Plan(ImmutableArray<Fault> faults, Chance chance, TimeSpan time, PlanSettings settings)
     {
         var moments = new AllowedMoments(settings);

@@ -5,17 +5,15 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Chooses the faults during which the disks of the nodes that they stop are captured: a follower before a snapshot replaces
-/// its disk, one in each phase from bootstrap on, then those of kinds that were not chosen
-/// yet, then any. The times of the plan stay as they are.
+/// Chooses the faults during which disks are captured: a lagging follower before its snapshot install, one per phase
+/// from bootstrap on, then the least-captured fault kinds. Step times do not change.
 /// </summary>
 internal static class CapturePlacement
 {
     private static readonly int Bootstrapped = RolloutAction.InOrder.IndexOf(RolloutAction.Bootstrap) + 1;
 
-    /// <summary>Adds a capture behind the begin of each chosen fault.</summary>
-    /// <param name="steps">The plan.</param>
-    /// <param name="captures">How many at most.</param>
+    /// <summary>Inserts a capture step after the injection of each chosen fault.</summary>
+    /// <param name="captures">The maximum number of captures.</param>
     /// <param name="wanted">The faults that are chosen first.</param>
     public static ImmutableArray<Step> Add(
         ImmutableArray<Step> steps, int captures, params IEnumerable<string?> wanted)
@@ -72,7 +70,6 @@ internal static class CapturePlacement
 
     /// <summary>A fault that stops a node.</summary>
     /// <param name="Fault">Its id.</param>
-    /// <param name="Name">Its name.</param>
-    /// <param name="Phase">How many steps of the rollout are over when it begins; one that it meets is not.</param>
+    /// <param name="Phase">The number of rollout steps completed before it, excluding one that it overlaps.</param>
     private sealed record Candidate(string Fault, string Name, int Phase);
 }

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
-/// <summary>What several Raft groups and an upgrade add to the episodes of a random plan.</summary>
+/// <summary>Adapts a random plan's episodes to multiple Raft groups and rolling upgrades.</summary>
 internal static class ClusterEpisodes
 {
-    /// <summary>Aims each fault that takes out the leader at the leader of a random group.</summary>
+    /// <summary>Retargets faults that disable the leader at the leader of a random Raft group.</summary>
     public static void AimAtGroups(List<Episode> episodes, PlanSettings settings, SeededRandom random)
     {
         for (var index = 0; settings.GroupCount > 1 && index < episodes.Count; index++)

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Brings episodes into an order, as far as it may be the given one, and spreads the rollout's steps over them. There is nothing to wipe before bootstrap, and no older
-/// sidecar to put back before there are two; what belongs behind a step stands between it and the next one. Where no episode may stand yet, the rollout goes on without one.
+/// Interleaves fault episodes with the rollout steps, keeping the given order where possible. Each episode follows its
+/// prerequisite step, and a pinned one also precedes the next. A step runs alone if no episode may overlap it.
 /// </summary>
 internal static class EpisodeOrder
 {
@@ -33,7 +33,7 @@ internal static class EpisodeOrder
 
         return slots;
 
-        // One is left to meet each step that is to come.
+        // Keep one episode to overlap each remaining step.
         bool MayStandAlone() => !waiting.Exists(episode => episode.Behind is not null) || waiting.Count(episode => episode.Behind is null) > actions.Count;
 
         Episode? Take(int index)
@@ -46,7 +46,10 @@ internal static class EpisodeOrder
         }
     }
 
-    /// <summary>Which episode comes next without a step of the rollout; none, if that is due and nothing belongs before it.</summary>
+    /// <summary>
+    /// Returns the index of the next standalone episode, or -1 if a rollout step comes next. A pinned episode precedes
+    /// a due step.
+    /// </summary>
     private static int Choose(int bound, int free, bool isDue)
     {
         if (isDue || free < 0)
@@ -56,7 +59,7 @@ internal static class EpisodeOrder
 
     private static bool IsFree(Episode episode, int taken) => episode.Behind is null && taken >= StepsBefore(episode);
 
-    /// <summary>How many steps of the rollout must have been taken before the episode makes sense.</summary>
+    /// <summary>Returns the number of rollout steps that must precede the episode.</summary>
     private static int StepsBefore(Episode episode) =>
         episode.Parts.Select(part => part.Fault.After).Append(episode.NotBefore)
             .Max(step => step is null ? 0 : RolloutAction.InOrder.IndexOf(step) + 1);

@@ -5,10 +5,13 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
-/// <summary>Chooses the episodes that fit into a time limit: every requested fault once, then what belongs behind each step of the rollout, then those that find most, then any.</summary>
+/// <summary>
+/// Chooses the fault episodes that fit the time limit: each requested fault once, then those that follow rollout steps,
+/// then combinations, then random repeats.
+/// </summary>
 internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fault> faults, SeededRandom random)
 {
-    /// <summary>Quiet between two episodes, on average: long enough to serve, short enough to keep the pressure up.</summary>
+    /// <summary>The mean fault-free gap between episodes, just long enough for the cluster to serve requests.</summary>
     public static readonly TimeSpan MeanGap = TimeSpan.FromSeconds(0.8);
 
     /// <summary>How much a rollout step delays what follows it, on average.</summary>
@@ -17,16 +20,18 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     /// <summary>The part of the time limit that is planned for; the rest is for elections that take longer than usual.</summary>
     public const double PlannedShare = 0.92;
 
-    /// <summary>The shortest that episodes are made to fit, as a share of their usual length.</summary>
+    /// <summary>The smallest factor by which episodes may be scaled to fit the time limit.</summary>
     private const double LeastScale = 0.4;
 
     private readonly Chance _chance = new(settings.Nodes, random) { Groups = settings.GroupCount };
 
-    /// <summary>What of a time limit there is for episodes.</summary>
+    /// <summary>Returns the part of the time limit that is available for episodes.</summary>
     public static TimeSpan Budget(PlanSettings settings) =>
         (settings.TimeLimit * PlannedShare) - StepWriter.WarmUp - (MeanRolloutDelay * RolloutAction.InOrder.Length);
 
-    /// <summary>In the order of their worth: a run that falls behind its times cuts off the last.</summary>
+    /// <summary>
+    /// Returns the episodes with the required ones first, since a run that falls behind schedule drops the last.
+    /// </summary>
     public List<Episode> Select()
     {
         var budget = Budget(settings);
@@ -45,13 +50,17 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         return selected;
     }
 
-    /// <summary>How long episodes take, each with the quiet before it.</summary>
+    /// <summary>Returns the total duration of the episodes, including the gap before each.</summary>
     public static TimeSpan Cost(IEnumerable<Episode> episodes) => episodes.Aggregate(TimeSpan.Zero, (sum, episode) => sum + episode.Length + GapBefore(episode));
 
-    /// <summary>The quiet before an episode, on average. What stands behind each step hurts followers only, and nobody must wait until the others serve again.</summary>
+    /// <summary>
+    /// Returns the mean gap before an episode. It is halved for episodes pinned to a step, which affect only followers.
+    /// </summary>
     public static TimeSpan GapBefore(Episode episode) => episode.Behind is null ? MeanGap : MeanGap / 2;
 
-    /// <summary>Null if there is no time for more than every fault once.</summary>
+    /// <summary>
+    /// Selects each fault once, plus the episodes that follow rollout steps. Returns null if none of the latter fit.
+    /// </summary>
     private List<Episode>? SelectForEveryPhase(TimeSpan budget)
     {
         var anywhere = faults.Where(fault => fault.PlanBehindStep(_chance) is null).Select(PlanOnce).ToList();
@@ -61,7 +70,9 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
 
     private Episode PlanOnce(Fault fault) => fault.PlanTogether(_chance, faults) ?? PlanAlone(fault);
 
-    /// <summary>However much a plan avoids, its essential faults hit the leader.</summary>
+    /// <summary>
+    /// Plans one fault's episode. If the plan avoids known issues, an essential fault always targets the leader.
+    /// </summary>
     private Episode PlanAlone(Fault fault)
     {
         var episode = Draw(fault);
@@ -70,7 +81,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
             : episode;
     }
 
-    /// <summary>Draws again if a known issue avoids the variant that was drawn.</summary>
+    /// <summary>Generates a random episode, retrying if a known issue excludes the chosen variant.</summary>
     private Episode Draw(Fault fault)
     {
         const int MaxDraws = 50;
@@ -90,7 +101,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         return true;
     }
 
-    /// <summary>Any faults, until one no longer fits.</summary>
+    /// <summary>Adds random episodes until one no longer fits.</summary>
     private void Fill(List<Episode> selected, TimeSpan budget)
     {
         const int MaxEpisodes = 2_000;
@@ -99,7 +110,9 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         }
     }
 
-    /// <summary>The same episodes in less time; null if that would leave too little of them.</summary>
+    /// <summary>
+    /// Scales episodes down to the budget. Returns null if that needs a factor below <c>LeastScale</c>.
+    /// </summary>
     private static List<Episode>? Shorten(List<Episode> episodes, TimeSpan budget)
     {
         var fixedPart = FixedPart(episodes);

@@ -5,25 +5,26 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Chooses, where the user leaves that open, as many kinds of faults as a time limit has room for: those that belong behind each step of the rollout, those that no run should miss, and
-/// each seed others besides, so that a few seeds have them all.
+/// Chooses fault kinds automatically to fit the time limit: those that follow rollout steps, the mandatory ones, and a
+/// set that rotates with the seed so that a few seeds cover all kinds.
 /// </summary>
 public static class FaultChoice
 {
-    /// <summary>What is kept free for repetitions and for episodes that are drawn longer than here.</summary>
+    /// <summary>
+    /// The fraction of the remaining time to allocate. The rest is reserved for repeats and longer episodes.
+    /// </summary>
     private const double Share = 0.8;
 
-    /// <summary>What of the time there may be, at most, for what happens behind each step.</summary>
+    /// <summary>The maximum fraction of the time for episodes that follow rollout steps.</summary>
     private const double BehindShare = 0.5;
 
-    /// <summary>So many kinds have their turn with each seed, and the next ones with the next.</summary>
+    /// <summary>The number of fault kinds that each seed prioritizes in the rotation.</summary>
     private const int Turn = 4;
 
-    /// <param name="seed">The seed of the plan.</param>
-    /// <param name="settings">The run, with every kind that may be chosen.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="settings">The settings, with every candidate fault.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">A setting is out of its range.</exception>
-    /// <returns>The same with the names that were chosen, in the order in which they were given, and with what belongs behind each step of the rollout.</returns>
+    /// <returns>The settings with only the chosen faults, in their original order, and <c>EveryPhase</c> set.</returns>
     public static PlanSettings Choose(ulong seed, PlanSettings settings, ImmutableArray<Fault> faults)
     {
         PlanLimits.Check(settings);
@@ -72,10 +73,14 @@ public static class FaultChoice
             : isMarked || !MarksWholeRun(fault) ? 2 : 3;
     }
 
-    /// <summary>Whether one such fault slows down the whole run: it comes last, unless such a one has its turn.</summary>
+    /// <summary>
+    /// Checks whether a fault slows down the whole run. Such faults rank last unless the seed's rotation includes one.
+    /// </summary>
     private static bool MarksWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
 
-    /// <summary>The names of those that make an episode with another which must outlast an election, and finds most.</summary>
+    /// <summary>
+    /// Returns the names of the faults in combined episodes that must outlast an election, which find the most bugs.
+    /// </summary>
     private static HashSet<string> Together(ImmutableArray<Fault> faults, Chance chance) =>
         [.. faults.Select(fault => fault.PlanTogether(chance, faults)).OfType<Episode>().Where(episode => episode.IsWhole).SelectMany(episode => episode.Parts).Select(part => part.Fault.Name)];
 }

@@ -6,15 +6,17 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Makes a plan from a seed: the rollout's steps in order, each met by a fault that begins a few milliseconds before or into the call, every requested kind
-/// of fault at least once, and one episode of trouble at a time, so that no more than a minority is ever hurt. Disks are captured where a fault
-/// keeps a node from them anyway; that draws nothing from the seed, so a seed's faults are the same with and without captures.
+/// Generates a plan from a seed. Faults overlap the rollout steps, every requested kind occurs at least once, and
+/// episodes run one at a time. Disk captures use no randomness, so they do not change a seed's faults.
 /// </summary>
+/// <remarks>
+/// <see cref="EpisodeSelection"/> chooses episodes to fit the time limit, <see cref="EpisodeOrder"/> interleaves them
+/// with the rollout, <see cref="StepWriter"/> turns the result into timed steps, and <see cref="CapturePlacement"/>
+/// adds the captures.
+/// </remarks>
 public static class PlanGenerator
 {
-    /// <param name="seed">What chance comes from.</param>
-    /// <param name="settings">How large the run is, and what goes wrong.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="PlanException">A setting is out of its range, or the time limit is too short for the faults.</exception>
     public static Plan Generate(ulong seed, PlanSettings settings, ImmutableArray<Fault> faults)
     {
@@ -47,7 +49,10 @@ public static class PlanGenerator
         return plan;
     }
 
-    /// <summary>Saves one episode of each fault that asks for it until encryption is on. An essential one hits the leader.</summary>
+    /// <summary>
+    /// Defers one episode of each <c>Fault.IsDueAfterCutover</c> fault until after the Raft cutover. An essential fault
+    /// then targets the leader.
+    /// </summary>
     private static void MoveAfterCutover(List<Episode> episodes)
     {
         var moved = new HashSet<string>(StringComparer.Ordinal);

@@ -4,21 +4,23 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Where a classic plan leaves the cluster alone for long enough to tell an outage from an election. The next fault
-/// would often end the outage. Nothing is drawn for it, so a seed keeps its faults.
+/// Adds fault-free periods to a classic plan, long enough to distinguish an outage from an election before the next
+/// fault masks it. Uses no randomness, so a seed keeps its faults.
 /// </summary>
 internal static class QuietTimes
 {
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(8);
 
-    /// <summary>A shorter plan would be mostly quiet.</summary>
+    /// <summary>The minimum time limit for adding quiet periods, which would dominate a shorter plan.</summary>
     private static readonly TimeSpan LeastTimeLimit = TimeSpan.FromSeconds(40);
 
     public static bool Fit(PlanSettings settings) => settings.TimeLimit >= LeastTimeLimit;
 
     public static TimeSpan Total(PlanSettings settings) => settings.EveryPhase && Fit(settings) ? 2 * Length : default;
 
-    /// <summary>The positions of the slots that quiet follows: the raft cutover, and the last leader change.</summary>
+    /// <summary>
+    /// Returns the indexes of the slots followed by a quiet period: the Raft cutover and the last leader change.
+    /// </summary>
     public static int[] Place(List<Slot> slots, PlanSettings settings)
     {
         if (!settings.EveryPhase || !Fit(settings))
@@ -31,8 +33,8 @@ internal static class QuietTimes
     }
 
     /// <summary>
-    /// Workarounds make a plan overrun, so a follower's lag takes the place of the quiet after the leader change. It
-    /// lasts until the new leader has committed hundreds of entries, and the majority owes service meanwhile.
+    /// Moves a follower-lag episode after the last leader change, replacing that quiet period in plans that workarounds
+    /// lengthen. The majority must commit hundreds of entries during the lag, so outages still show.
     /// </summary>
     public static void MoveLagAfterLeaderChange(List<Slot> slots, PlanSettings settings)
     {

@@ -6,15 +6,15 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Generation;
 
 /// <summary>
-/// Writes slots down as steps. A slot begins at its time, but not before everything in the slot before it is over: a slow election shifts
-/// what follows and never lets two episodes overlap.
+/// Converts scheduled slots to plan steps. Each slot waits for its start time and for the previous slot to end, so
+/// delays never make episodes overlap.
 /// </summary>
 internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
 {
-    /// <summary>Clients work undisturbed for this long, so that there are values of phase 0.</summary>
+    /// <summary>The initial fault-free period, in which clients write unencrypted (phase 0) values.</summary>
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>How close a fault and the rollout call that it meets begin.</summary>
+    /// <summary>The minimum offset between the starts of a fault and the rollout call that it overlaps.</summary>
     private static readonly TimeSpan Closest = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan Farthest = TimeSpan.FromMilliseconds(30);
 
@@ -84,7 +84,9 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
         _before = [_plan.Wait(when, id: $"{subject}-quiet")];
     }
 
-    /// <summary>Adds every fault of an episode. Returns the id of the first, and those of all their ends.</summary>
+    /// <summary>
+    /// Adds an episode's inject and heal steps. Returns the first injection's id and all the heal ids.
+    /// </summary>
     private (string First, ImmutableArray<string> Ends) AddEpisode(Episode episode, Trigger opening)
     {
         var first = _plan.Inject(episode.Parts[0].Fault, opening);

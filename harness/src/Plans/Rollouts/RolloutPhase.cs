@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Harness.Plans.Rollouts;
 
-/// <summary>Which phase each step of the rollout leads to, and the number that a phase has in canaries.</summary>
+/// <summary>
+/// Maps rollout steps to the phases that they start, and defines the phase numbers embedded in canary values.
+/// </summary>
 public static class RolloutPhase
 {
-    /// <summary>By number; the number of a phase is also that of the step that leads to it.</summary>
+    /// <summary>The phases in order. Each has the same index as the rollout step that starts it.</summary>
     public static ImmutableArray<string> InOrder { get; } =
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.RotatedStorage, Phase.Phase2, Phase.RotatedRaft];
 

@@ -7,36 +7,40 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 /// <summary>
-/// A named sequence of what is done to a cluster, made to show one kind of mistake as fast as it can be shown. One file holds everything about it, and a line in a catalogue makes it
-/// known everywhere.
+/// A named, scripted test that exposes one kind of bug quickly. Each scenario is defined in one file and registered in
+/// a catalogue.
 /// </summary>
 public abstract class Scenario
 {
-    /// <summary>As the command line spells it.</summary>
+    /// <summary>The name used on the command line.</summary>
     public abstract string Name { get; }
 
-    /// <summary>One line: what happens.</summary>
+    /// <summary>A one-line description of the scenario.</summary>
     public abstract string Summary { get; }
 
-    /// <summary>The hazards and defects that it can show, as the specification numbers them (§14).</summary>
+    /// <summary>The ids of the hazards and defects that the scenario can expose (spec §14).</summary>
     public abstract ImmutableArray<string> Ids { get; }
 
-    /// <summary>What a sound node does here in particular; <see cref="Expectation.Always"/> holds besides.</summary>
+    /// <summary>The scenario's own expectations, in addition to <see cref="Expectation.Always"/>.</summary>
     public virtual ImmutableArray<Expectation> Expects => [];
 
-    /// <summary>Whether it tests nothing without the rollout. If not, an unencrypted plan leaves the rollout out.</summary>
+    /// <summary>
+    /// Whether the scenario requires encryption. If not, an unencrypted plan skips its rollout steps.
+    /// </summary>
     public virtual bool NeedsEncryption => true;
 
-    /// <summary>How many consecutive seeds it takes to try everything in it. The gate runs that many.</summary>
+    /// <summary>
+    /// The number of consecutive seeds needed to cover all variants. The <c>gate</c> command runs that many.
+    /// </summary>
     public virtual int Variants => 1;
 
-    /// <summary>How large the cluster and its load are, where the usual does not do.</summary>
+    /// <summary>Adjusts the default cluster and load settings for this scenario.</summary>
     public virtual PlanSettings Settle(PlanSettings usual) => usual;
 
-    /// <summary>Writes down what happens.</summary>
+    /// <summary>Adds the scenario's steps to the script.</summary>
     public abstract void Write(Script script);
 
-    /// <summary>Whether all its faults and steps are possible in such a cluster.</summary>
+    /// <summary>Checks whether all the scenario's faults and steps are possible with the settings.</summary>
     public bool Fits(PlanSettings usual)
     {
         var settings = Settle(usual);
@@ -50,9 +54,9 @@ public abstract class Scenario
         });
     }
 
-    /// <summary>The plan that carries it out.</summary>
-    /// <param name="seed">What chance comes from: the clients' choices, and the script's.</param>
-    /// <param name="usual">The cluster and its load, if the scenario has no wishes.</param>
+    /// <summary>Builds and validates the scenario's plan.</summary>
+    /// <param name="seed">The seed for the clients and the script.</param>
+    /// <param name="usual">The default settings, which the scenario may override.</param>
     /// <exception cref="PlanException">The settings are out of their range, or lack the encryption that it needs.</exception>
     public Plan PlanOf(ulong seed, PlanSettings usual)
     {

@@ -7,19 +7,21 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans.Scenarios;
 
-/// <summary>Writes a plan in which one thing happens after the other: each step waits for the one before it, however that went.</summary>
-/// <param name="nodes">How many nodes the cluster has.</param>
-/// <param name="seed">What the script draws from.</param>
+/// <summary>
+/// Builds a sequential plan, in which each step waits for the previous one to finish, successfully or not.
+/// </summary>
 public sealed class Script(int nodes, ulong seed)
 {
-    /// <summary>Enough values for every later search to have found something in the clear.</summary>
+    /// <summary>
+    /// The log entries to wait for before the first step, so that later disk scans have cleartext to find.
+    /// </summary>
     private const int WarmUp = 60;
 
     private readonly PlanBuilder _plan = new();
     private Trigger _next = new() { Entries = WarmUp };
     private int _rolloutSteps;
 
-    /// <summary>Whether steps of the rollout only wait for their triggers.</summary>
+    /// <summary>Whether rollout steps are replaced by waits with the same triggers.</summary>
     internal bool SkipsRollout { get; init; }
 
     public SeededRandom Random { get; } = new(seed);
@@ -30,48 +32,49 @@ public sealed class Script(int nodes, ulong seed)
     /// <summary>The ids of all nodes.</summary>
     public ImmutableArray<string> Everyone { get; } = [.. Clusters.NodeIds.All(nodes)];
 
-    /// <summary>What was written so far.</summary>
     public ImmutableArray<Step> Steps => _plan.Steps;
 
-    /// <summary>The kinds of faults in it.</summary>
+    /// <summary>The distinct names of the faults added so far.</summary>
     public ImmutableArray<string> Faults => PlanBuilder.ListFaults(Steps);
 
-    /// <summary>What follows waits this much longer, in seconds.</summary>
+    /// <summary>Delays the next step by the given number of seconds.</summary>
     public Script Pause(double seconds)
     {
         _next = _next with { Delay = _next.Delay + TimeSpan.FromSeconds(seconds) };
         return this;
     }
 
-    /// <summary>What follows waits until the log has grown by so many entries more.</summary>
+    /// <summary>Makes the next step wait until the log has grown by this many entries.</summary>
     public Script Grow(int entries)
     {
         _next = _next with { Entries = _next.Entries + entries };
         return this;
     }
 
-    /// <summary>What follows waits until one of the nodes that run leads: after the leader was stopped, another one.</summary>
+    /// <summary>Makes the next step wait until a running node is leader.</summary>
     public Script Elect()
     {
         _next = _next with { Leader = true };
         return this;
     }
 
-    /// <summary>What follows waits until a leader that has lost its quorum has stepped down.</summary>
+    /// <summary>Makes the next step wait until no running node claims leadership.</summary>
     public Script WaitForStepDown()
     {
         _next = _next with { NoLeader = true };
         return this;
     }
 
-    /// <summary>What follows waits until every running node has a snapshot that covers all that came before.</summary>
+    /// <summary>
+    /// Makes the next step wait until every running node has a snapshot of all entries committed so far.
+    /// </summary>
     public Script WaitForSnapshot()
     {
         _next = _next with { Snapshot = true };
         return this;
     }
 
-    /// <summary>Clients work undisturbed for so many seconds, even if no step follows.</summary>
+    /// <summary>Adds a wait step during which the clients keep running, even at the end of the script.</summary>
     public Script Rest(double seconds)
     {
         var id = string.Create(CultureInfo.InvariantCulture, $"rest-{Steps.Length}");
@@ -79,7 +82,7 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>Takes steps of the rollout, one after the other, up to this one.</summary>
+    /// <summary>Adds the remaining rollout steps up to and including <c>upTo</c>.</summary>
     public Script RollOut(string upTo = RolloutAction.RotateRaft)
     {
         foreach (var action in RolloutAction.InOrder[_rolloutSteps..(RolloutAction.InOrder.IndexOf(upTo) + 1)])
@@ -87,7 +90,7 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>Takes a single step, such as one of <see cref="RolloutAction.Afterwards"/> behind the whole rollout.</summary>
+    /// <summary>Adds a single rollout or key lifecycle step.</summary>
     public Script Take(string action)
     {
         _rolloutSteps++;
@@ -96,7 +99,7 @@ public sealed class Script(int nodes, ulong seed)
     }
 
     /// <summary>
-    /// After the rollout, rotates to a key or retires it. A retirement makes the rewrites that it needs.
+    /// Adds a post-rollout step that rotates to a key or retires it. A retirement includes the necessary rewrites.
     /// </summary>
     public Script Take(string action, uint key)
     {
@@ -104,10 +107,10 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>A fault from its begin to its end; several targets are hurt at once.</summary>
+    /// <summary>Injects a fault into all targets at once, and heals it after the given time.</summary>
     public Script Do(Fault fault, double seconds, params ImmutableArray<string> targets) => End(Begin(fault, targets), seconds);
 
-    /// <summary>A fault begins and goes on while other things happen.</summary>
+    /// <summary>Injects a fault that stays active during the following steps.</summary>
     /// <returns>Its id, for <see cref="End"/>.</returns>
     public string Begin(Fault fault, params ImmutableArray<string> targets)
     {
@@ -116,7 +119,7 @@ public sealed class Script(int nodes, ulong seed)
         return id;
     }
 
-    /// <summary>Ends a fault after what came before it, and after so many seconds more.</summary>
+    /// <summary>Heals a fault the given number of seconds after the previous step.</summary>
     public Script End(string fault, double seconds = 0)
     {
         Pause(seconds);
@@ -124,7 +127,10 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>Takes the next step of the rollout with a fault that begins so many seconds after its first call; what follows waits for both.</summary>
+    /// <summary>
+    /// Adds the next rollout step, and a fault that starts <c>after</c> seconds into it. The following step waits for
+    /// both.
+    /// </summary>
     public Script RollOutAmid(Fault fault, double after, double seconds, params ImmutableArray<string> targets)
     {
         var action = RolloutAction.InOrder[_rolloutSteps];
@@ -136,7 +142,7 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>Gives a wait that no step follows a step of its own.</summary>
+    /// <summary>Adds a final wait step if the script ends with a pending wait condition.</summary>
     internal void Finish()
     {
         if (!_next.After.IsEmpty && (_next.WaitsForCluster || _next.Delay > TimeSpan.Zero))

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Plans.Seeds;
 
 /// <summary>
-/// The suite's only source of chance (SplitMix64). Written out here, so that a seed means the same plan on every version of the platform. Not for
-/// several threads at once: each takes its own <see cref="Fork"/>.
+/// A deterministic SplitMix64 generator, so that a seed gives the same plan on every .NET version. Not thread-safe:
+/// give each thread its own <see cref="Fork"/>.
 /// </summary>
 public sealed class SeededRandom(ulong seed)
 {
@@ -17,19 +17,19 @@ public sealed class SeededRandom(ulong seed)
         return mixed ^ (mixed >> 31);
     }
 
-    /// <summary>From 0 to <paramref name="bound"/> - 1.</summary>
+    /// <summary>Returns a random integer from 0 to <paramref name="bound"/> - 1.</summary>
     public int Next(int bound)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(bound);
         return (int)Math.BigMul(NextUInt64(), (ulong)bound, out _);
     }
 
-    /// <summary>From 0 up to, but not, 1.</summary>
+    /// <summary>Returns a random number in [0, 1).</summary>
     public double NextDouble() => (NextUInt64() >> 11) * (1.0 / (1UL << 53));
 
     public bool NextBoolean() => (NextUInt64() & 1) == 1;
 
-    /// <summary>Whole milliseconds between the two, both included.</summary>
+    /// <summary>Returns a random duration between the inclusive bounds, in millisecond steps.</summary>
     public TimeSpan Between(TimeSpan least, TimeSpan most)
     {
         var milliseconds = (int)(most - least).TotalMilliseconds;
@@ -47,6 +47,6 @@ public sealed class SeededRandom(ulong seed)
         }
     }
 
-    /// <summary>An independent source for one purpose.</summary>
+    /// <summary>Creates an independent generator seeded from this one.</summary>
     public SeededRandom Fork() => new(NextUInt64());
 }

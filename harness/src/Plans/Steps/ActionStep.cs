@@ -2,12 +2,15 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>Starts a feature that the suite does not know. If that fails, the run is inconclusive.</summary>
+/// <summary>
+/// A user-defined step that exercises a feature through a gRPC call or a program. An unexpected failure makes the run
+/// inconclusive.
+/// </summary>
 internal abstract record ActionStep : Step
 {
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(60);
 
-    /// <summary>A node, named as the target of a fault; null for the leader.</summary>
+    /// <summary>The node to act on, in fault target syntax; null for the leader.</summary>
     public string? Target { get; init; }
 
     public TimeSpan? Timeout { get; init; }
@@ -19,6 +22,6 @@ internal abstract record ActionStep : Step
 
     internal TimeSpan Limit => Timeout ?? DefaultTimeout;
 
-    /// <summary>What it does, for people.</summary>
+    /// <summary>A description of the step for messages.</summary>
     internal abstract string Title { get; }
 }

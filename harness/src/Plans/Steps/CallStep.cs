@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>Calls a gRPC method that the node describes by reflection.</summary>
+/// <summary>A step that calls a gRPC method discovered through server reflection.</summary>
 internal sealed partial record CallStep : ActionStep
 {
-    /// <summary>As <c>Service.Method</c>.</summary>
+    /// <summary>The method to call, as <c>Service.Method</c>.</summary>
     public required string Call { get; init; }
 
     public JsonObject? With { get; init; }

@@ -2,11 +2,11 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>A fault begins. The step's id names the fault.</summary>
+/// <summary>A step that injects a fault. Other steps refer to the fault by this step's id.</summary>
 public sealed record FaultBeginStep : Step
 {
     public required Fault Fault { get; init; }
 
-    /// <summary>In a plan whose faults overlap: whether it may disable one node more than the cluster can spare.</summary>
+    /// <summary>Whether, when faults overlap, this one may disable one node more than the quorum tolerates.</summary>
     public bool MayCostQuorum { get; init; }
 }

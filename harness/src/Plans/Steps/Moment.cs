@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>Something that happens in a cluster, and at which a step can be aimed.</summary>
+/// <summary>A cluster event that can trigger a step.</summary>
 public enum Moment
 {
-    /// <summary>No node leads any more. It is observed at a running node other than the last leader.</summary>
+    /// <summary>The cluster has lost its leader, as seen from a running node other than the former leader.</summary>
     Election,
 
     /// <summary>A node has won an election.</summary>

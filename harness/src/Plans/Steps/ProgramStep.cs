@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>Runs a program of the user's, whose folder is then searched like a disk.</summary>
+/// <summary>A step that runs a user's program, whose folder is then scanned like a node's disk.</summary>
 internal sealed record ProgramStep : ActionStep
 {
-    /// <summary>A file name without a folder. Only the command line or the project file says where it is.</summary>
+    /// <summary>The program's file name. Its location comes only from the command line or the project file.</summary>
     public required string Program { get; init; }
 
     public IReadOnlyList<string>? Args { get; init; }

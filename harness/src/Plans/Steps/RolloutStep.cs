@@ -2,16 +2,16 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>A step of the encryption rollout is taken. It begins only when the one before it has ended.</summary>
+/// <summary>A step of the encryption rollout. Rollout steps never overlap each other.</summary>
 public sealed record RolloutStep : Step
 {
     /// <summary>One of <see cref="RolloutAction"/>.</summary>
     public required string Action { get; init; }
 
-    /// <summary>After the rollout: the id of the key that a rotation brings, or that a retirement ends.</summary>
+    /// <summary>The id of the key to rotate to or retire, for steps after the rollout.</summary>
     public uint? Key { get; init; }
 
-    /// <summary>Null unless it is a retirement.</summary>
+    /// <summary>The id of the key that this step retires; null for other actions.</summary>
     internal uint? RetiredKey => Action switch
     {
         RolloutAction.RetireStorage => Key ?? KeyLifecycle.FirstStorageKey,

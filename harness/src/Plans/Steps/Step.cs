@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>One thing that is done to the cluster.</summary>
+/// <summary>One action in a plan, with the trigger that starts it.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "step")]
 [JsonDerivedType(typeof(FaultBeginStep), "fault-begin")]
 [JsonDerivedType(typeof(FaultEndStep), "fault-end")]
@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Steps;
 [JsonDerivedType(typeof(ProgramStep), "program")]
 public abstract record Step
 {
-    /// <summary>Unique in the plan.</summary>
+    /// <summary>The step's id, unique within the plan.</summary>
     [JsonPropertyOrder(-2)]
     public required string Id { get; init; }
 

@@ -2,51 +2,58 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>When a step begins: <see cref="Delay"/> after the first moment at which all that is given holds. All times are in seconds.</summary>
+/// <summary>
+/// The start conditions of a step, which begins <see cref="Delay"/> after all of them are met. Plan files give times in
+/// seconds.
+/// </summary>
 public sealed record Trigger
 {
     private readonly ImmutableArray<string> _after = [];
 
-    /// <summary>Not before this time, counted from the moment at which the cluster was up and the clients began.</summary>
+    /// <summary>The earliest start time, measured from the start of the workload.</summary>
     public TimeSpan? At { get; init; }
 
-    /// <summary>Not before all these steps are done, however they went.</summary>
+    /// <summary>The ids of the steps that must have finished, successfully or not.</summary>
     public ImmutableArray<string> After
     {
         get => _after;
         init => _after = value.IsDefault ? [] : value;
     }
 
-    /// <summary>Not before this step was begun; it may still go on. This is how one thing happens during another.</summary>
+    /// <summary>The id of a step that must have started, used to overlap two steps.</summary>
     public string? During { get; init; }
 
-    /// <summary>Not before the log has grown by so many entries since all that came before.</summary>
+    /// <summary>The number of entries by which the log must grow after the preceding steps.</summary>
     public int Entries { get; init; }
 
-    /// <summary>Not before one of the nodes that run leads, and has committed something since.</summary>
+    /// <summary>Whether to wait until a running node is leader and has committed a new entry.</summary>
     public bool Leader { get; init; }
 
-    /// <summary>Not before no running node claims to lead: a leader without a quorum has stepped down.</summary>
+    /// <summary>
+    /// Whether to wait until no running node claims leadership, as when a leader without a quorum steps down.
+    /// </summary>
     public bool NoLeader { get; init; }
 
-    /// <summary>Not before every running node has a snapshot of all that was committed when the wait began.</summary>
+    /// <summary>
+    /// Whether to wait until every running node has a snapshot of all entries committed when the wait began.
+    /// </summary>
     public bool Snapshot { get; init; }
 
-    /// <summary>Not before any node has logged a line that holds this text since all that came before.</summary>
+    /// <summary>Text that some node must log after the preceding steps.</summary>
     public string? Log { get; init; }
 
-    /// <summary>Not before this is observed, after all that came before.</summary>
+    /// <summary>A cluster event that must be observed after the preceding steps.</summary>
     public Moment? On { get; init; }
 
     public TimeSpan Delay { get; init; }
 
-    /// <summary>Whether it holds as soon as <paramref name="step"/> is done, and waits for nothing else.</summary>
+    /// <summary>Checks whether the trigger waits for nothing other than <paramref name="step"/>.</summary>
     internal bool IsAtOnceAfter(string step) =>
         Awaited.All(id => id == step) && At is null && !WaitsForCluster && Delay == TimeSpan.Zero;
 
-    /// <summary>Whether it waits for something that only the nodes can bring about.</summary>
+    /// <summary>Whether any condition depends on the cluster's state instead of time or other steps.</summary>
     internal bool WaitsForCluster => Entries > 0 || Leader || NoLeader || Snapshot || Log is not null || On is not null;
 
-    /// <summary>Every step that this one waits for.</summary>
+    /// <summary>The ids of all steps on which this trigger depends.</summary>
     internal IEnumerable<string> Awaited => During is null ? After : After.Append(During);
 }

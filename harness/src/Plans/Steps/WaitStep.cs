@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
-/// <summary>Nothing is done: the plan only waits for the step's trigger while clients go on.</summary>
+/// <summary>A step that only waits for its trigger while the clients keep running.</summary>
 public sealed record WaitStep : Step
 {
     /// <summary>

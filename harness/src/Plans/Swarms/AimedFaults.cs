@@ -4,19 +4,18 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Adds short faults at the moments that other steps bring about: an election, a snapshot transfer, a membership change
-/// and an admin call. These last milliseconds, so faults that go by the clock hardly ever meet them.
+/// Adds short faults triggered by elections, snapshot transfers, membership changes and admin calls. These windows last
+/// milliseconds, so timed faults rarely hit them.
 /// </summary>
-/// <param name="draft">The plan.</param>
-/// <param name="faults">What may be aimed.</param>
+/// <param name="faults">The candidate faults.</param>
 internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
 {
     private const int MostKinds = 3;
 
-    /// <summary>How many of the moments of one kind are aimed at.</summary>
+    /// <summary>The possible probabilities of targeting an event. One is chosen for each event kind.</summary>
     private static readonly double[] Shares = [0, 0.3, 0.6];
 
-    /// <summary>So long before an admin call a fault begins that is to be in force by then.</summary>
+    /// <summary>How long before an admin call to inject a fault that should be active during it.</summary>
     private static readonly TimeSpan Lead = TimeSpan.FromSeconds(0.2);
     private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(0.6);
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
@@ -24,10 +23,10 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
     private readonly List<Fault> _kinds = SwarmSettings.Some(faults.Where(IsQuick), MostKinds, draft.Random);
     private readonly Dictionary<Moment, double> _shares = Enum.GetValues<Moment>().ToDictionary(moment => moment, _ => draft.Random.Pick(Shares));
 
-    /// <summary>The ends of the faults that were added.</summary>
+    /// <summary>The ids of the heal steps of the added faults.</summary>
     public List<string> Ends { get; } = [];
 
-    /// <summary>Aims faults at some of the key operations, which must all be written.</summary>
+    /// <summary>Adds faults that overlap some of the key operations. Call this after adding all key steps.</summary>
     public void MeetKeySteps()
     {
         var share = draft.Random.Pick(Shares);
@@ -35,7 +34,7 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
             AimAt(step, at, draft.Random.Pick(_kinds));
     }
 
-    /// <summary>May aim a fault at a moment that another one brings about.</summary>
+    /// <summary>Randomly adds a fault triggered by an event that <c>cause</c> provokes, such as an election.</summary>
     public void Follow(DraftFault cause)
     {
         if (_kinds.Count > 0 && ListMoments(cause.Fault) is { Count: > 0 } moments
@@ -43,7 +42,7 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
             AimAt(moment, cause, draft.Random.Pick(_kinds));
     }
 
-    /// <summary>Whether a fault takes effect at once, and heals without help.</summary>
+    /// <summary>Checks whether a fault takes effect immediately and can heal without a working cluster.</summary>
     private static bool IsQuick(Fault fault) =>
         fault is { NeedsCluster: false, NeedsEncryption: false, ForcesSnapshot: false }
             and { Group: FaultGroup.Process or FaultGroup.Network or FaultGroup.Disk };

@@ -2,14 +2,17 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
-/// <summary>Draws the cluster of a swarm plan: its size, Raft groups, key service and the node's own modes.</summary>
+/// <summary>Randomizes a swarm plan's cluster: its size, Raft groups, key service and storage modes.</summary>
 internal static class ClusterShape
 {
     public const string SstSnapshots = "ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT";
     private const string SyncMode = "ELASTICKV_FSM_SYNC_MODE";
     private const int FiveNodesOneIn = 8, GroupsOneIn = 5, ServiceOneIn = 8, ModeOneIn = 4;
 
-    /// <summary>What the user or a known issue has set stays as it is.</summary>
+    /// <summary>
+    /// Chooses a random cluster configuration. Keeps the groups, key service and variables that the user or a known
+    /// issue has set.
+    /// </summary>
     public static PlanSettings Draw(PlanSettings given, SwarmOffer offer, SeededRandom random)
     {
         var drawn = given with { Nodes = random.Next(FiveNodesOneIn) == 0 ? 5 : 3 };

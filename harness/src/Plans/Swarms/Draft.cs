@@ -6,16 +6,16 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
-/// <summary>The steps of a swarm plan while its streams write them, each with the time at which it is expected.</summary>
+/// <summary>A swarm plan under construction, with the expected start time of each step.</summary>
 internal sealed class Draft(PlanSettings settings, SeededRandom random)
 {
-    /// <summary>Faults state the recovery times of a node with slow elections.</summary>
+    /// <summary>The factor that shortens the faults' recovery estimates, which assume slow elections.</summary>
     private const double RecoveryShare = 0.6;
 
-    /// <summary>A leader must compact this far past the follower's log, beside one interval between snapshots.</summary>
+    /// <summary>The entries, beyond one snapshot interval, by which a follower must lag to need a snapshot.</summary>
     private const int LagEntries = 130;
 
-    /// <summary>The lengths of faults, as shares of what they plan for a node with slow elections.</summary>
+    /// <summary>The possible scale factors for the faults' default durations, which assume slow elections.</summary>
     private static readonly double[] Scales = [0.1, 0.2, 0.3, 0.5, 1];
 
     private readonly PlanBuilder _plan = new();
@@ -33,25 +33,27 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
 
     public List<(TimeSpan At, RolloutStep Step)> KeySteps { get; } = [];
 
-    /// <summary>That of the plan, or else elastickv's default.</summary>
+    /// <summary>The plan's election timeout, or elastickv's default.</summary>
     public TimeSpan ElectionTimeout => settings.ElectionTimeout ?? TimeSpan.FromSeconds(2);
 
-    /// <summary>No stream begins anything later.</summary>
+    /// <summary>The latest time at which a step may be scheduled to start.</summary>
     public TimeSpan End => PlanBuilder.Round(settings.TimeLimit * EpisodeSelection.PlannedShare);
 
-    /// <summary>In the order of their times. A step is never expected before one that it waits for.</summary>
+    /// <summary>The steps sorted by expected time, which also puts each after its dependencies.</summary>
     public ImmutableArray<Step> Steps => [.. _plan.Steps.OrderBy(step => _times[step.Id])];
 
     public bool Draw(double probability) => random.NextDouble() < probability;
 
-    /// <summary>How long clients take to write so many log entries, if every other operation is a write.</summary>
+    /// <summary>
+    /// Estimates how long clients take to write this many log entries, assuming that half of the operations are writes.
+    /// </summary>
     public TimeSpan TimeOfEntries(double entries) =>
         TimeSpan.FromSeconds(2 * entries * settings.GroupCount / settings.Rate);
 
     /// <summary>How many steps of the rollout are expected to be done at a time.</summary>
     public int StepsDoneAt(TimeSpan time) => Math.Min(KeySteps.Count(step => step.At <= time), Moments.Steps.Length);
 
-    /// <summary>Draws the parameters, the target and the length of a fault.</summary>
+    /// <summary>Chooses random parameters, targets and a duration for a fault.</summary>
     public Episode PlanEpisode(Fault fault)
     {
         var episode = fault.PlanEpisode(Chance).Scale(random.Pick(Scales));
@@ -77,10 +79,8 @@ internal sealed class Draft(PlanSettings settings, SeededRandom random)
         return id;
     }
 
-    /// <summary>Adds the first fault of an episode, with its end.</summary>
+    /// <summary>Adds the inject and heal steps for an episode's first fault.</summary>
     /// <param name="at">When it is expected.</param>
-    /// <param name="episode">The fault and its length.</param>
-    /// <param name="when">Its trigger.</param>
     /// <param name="mayCostQuorum">See <see cref="FaultBeginStep.MayCostQuorum"/>.</param>
     public DraftFault AddFault(TimeSpan at, Episode episode, Trigger when, bool mayCostQuorum = false)
     {

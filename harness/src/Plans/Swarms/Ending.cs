@@ -7,15 +7,17 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Writes what follows the streams, one step after the other: the faults that run alone, a start with only the new KEK
-/// and a restart of every node. The final reads must then decrypt every value from disk.
+/// Adds a swarm plan's final sequential steps: exclusive faults, a start with only the new KEK, and a restart of every
+/// node. The final reads must then decrypt every value from disk.
 /// </summary>
 internal sealed class Ending(Draft draft, SwarmOffer offer)
 {
-    /// <summary>So many entries follow each fault, so that its node encrypts and serves something.</summary>
+    /// <summary>
+    /// The log entries to wait for after making a recovered node leader, so that it encrypts and serves data.
+    /// </summary>
     private const int Entries = 30;
 
-    /// <summary>Sorts these steps after all others.</summary>
+    /// <summary>A sentinel time that sorts the final steps after all others.</summary>
     private static readonly TimeSpan Last = TimeSpan.FromDays(365);
 
     private string _previous = "";
@@ -46,7 +48,10 @@ internal sealed class Ending(Draft draft, SwarmOffer offer)
 
     private bool IsAllowed(Episode episode) => draft.Moments.AllowsAfter(episode, draft.Moments.Steps.Length);
 
-    /// <summary>The node must first catch up by itself, because a new leader would start it afresh.</summary>
+    /// <summary>
+    /// Adds steps that expose a fault's damage: a quiet period, captures, and a leadership transfer to the target. The
+    /// target must catch up first, since a new leader would restart its replication.
+    /// </summary>
     private void Expose(DraftFault fault)
     {
         _previous = draft.AddWait(Last, $"{fault.Id}-quiet", new Trigger { After = [fault.EndId] }, isQuiet: true);

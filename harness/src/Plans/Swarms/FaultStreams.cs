@@ -7,24 +7,28 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Writes the streams of faults. Each has its own pace and injects one fault at a time. They wait for each other only
-/// where more nodes would be disabled than the cluster can spare; now and then one more is, for a moment.
+/// Schedules a swarm plan's concurrent fault streams, each injecting one fault at a time at its own pace. A fault that
+/// would cost the quorum usually waits, but is occasionally allowed.
 /// </summary>
 internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults stacked)
 {
-    /// <summary>The longest pauses of a stream, in seconds.</summary>
+    /// <summary>The choices for a stream's maximum pause between faults, in seconds.</summary>
     private static readonly double[] Paces = [2, 4, 8];
 
-    /// <summary>How often a fault that finds no room goes ahead all the same.</summary>
+    /// <summary>The choices for the probability that a fault proceeds although it costs the quorum.</summary>
     private static readonly double[] QuorumLossShares = [0, 0.1, 0.3];
 
-    /// <summary>A fault that would take longer to force a snapshot is left out.</summary>
+    /// <summary>
+    /// The maximum episode length. Longer ones, such as a lag that is slow to force a snapshot, are skipped.
+    /// </summary>
     private static readonly TimeSpan LongestFault = TimeSpan.FromSeconds(8);
 
-    /// <summary>What is left of the pause when a stream has fallen behind its times.</summary>
+    /// <summary>The minimum pause between a stream's faults, even when it is behind schedule.</summary>
     private static readonly TimeSpan LeastPause = TimeSpan.FromSeconds(0.2);
 
-    /// <summary>A stream waits for key operations that are further behind, or its faults would be spent before them.</summary>
+    /// <summary>
+    /// How far a stream may run ahead of delayed key operations, so that its faults still overlap them.
+    /// </summary>
     private static readonly TimeSpan MostLead = TimeSpan.FromSeconds(1.5);
 
     private readonly double _quorumLossShare = draft.Random.Pick(QuorumLossShares);
@@ -80,11 +84,14 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         Rest(stream, added.To);
     }
 
-    /// <summary>The faults that are expected to disable a node during some of that time.</summary>
+    /// <summary>Lists the faults expected to disable a node during the given interval.</summary>
     private List<DraftFault> ListDisabling(TimeSpan at, TimeSpan length) =>
         draft.Faults.FindAll(other => other.Fault.DisablesNodes && other.From < at + length && at < other.To);
 
-    /// <summary>Whom a fault hits beside the others that disable nodes; null if it must wait for them.</summary>
+    /// <summary>
+    /// Chooses a fault's targets, given the concurrent faults that disable nodes. Returns null if it must wait for
+    /// them.
+    /// </summary>
     private (ImmutableArray<string> Targets, bool MayCostQuorum)? Place(Fault fault, List<DraftFault> rivals, TimeSpan at)
     {
         const double SameNodeShare = 0.25, AnyNodeShare = 0.3;

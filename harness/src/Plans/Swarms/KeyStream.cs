@@ -10,30 +10,32 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Writes what the operator does, one thing after the other: the rollout with the faults that are tied to its steps,
-/// and then a random legal sequence of rotations, rewrites, retirements and a rewrap.
+/// Schedules a swarm plan's key operations: the rollout with its associated faults, then a random legal sequence of
+/// rotations, rewrites, retirements and a rewrap.
 /// </summary>
 internal sealed class KeyStream(Draft draft, SwarmOffer offer)
 {
-    /// <summary>So many entries precede a rotation, so that every key seals something.</summary>
+    /// <summary>The log entries to wait for before a rotation, so that every key encrypts some data.</summary>
     private const int EntriesPerKey = 10;
 
-    /// <summary>A key can be retired once this many snapshots have replaced the ones that a node keeps.</summary>
+    /// <summary>
+    /// The number of snapshots needed before no retained snapshot uses an old key, so that it can be retired.
+    /// </summary>
     private const int SnapshotsToForget = 4;
 
     private const int MostSteps = 20;
 
-    /// <summary>The shares of the plan that the rollout may take.</summary>
+    /// <summary>The choices for the fraction of the plan that the rollout takes.</summary>
     private static readonly double[] RolloutShares = [0.1, 0.2, 0.3, 0.5];
 
-    /// <summary>The longest pauses between two key operations, in seconds.</summary>
+    /// <summary>The choices for the maximum pause between key operations, in seconds.</summary>
     private static readonly double[] Paces = [0.5, 1.5, 3];
     private static readonly TimeSpan LongestRetirement = TimeSpan.FromSeconds(6);
 
     private readonly KeyLifecycle _keys = new();
     private TimeSpan _clock = StepWriter.WarmUp;
 
-    /// <summary>The last step, if there is one.</summary>
+    /// <summary>The id of the stream's last step; empty if it has none.</summary>
     public ImmutableArray<string> Last { get; private set; } = [];
 
     /// <summary>The fault that stops a node for a capture before old values are rewritten; null if there is none.</summary>
@@ -41,7 +43,10 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
 
     private TimeSpan RetirementTime => draft.TimeOfEntries(SnapshotsToForget * (double)draft.Settings.Tuning.EntriesPerSnapshot);
 
-    /// <summary>Whether a fault makes sense only between two particular steps, or may take a step itself.</summary>
+    /// <summary>
+    /// Checks whether a fault must be sequenced with the rollout: it is an admin fault, is pinned to a step, or may
+    /// perform one.
+    /// </summary>
     public static bool IsTiedToRollout(Fault fault) =>
         fault.MayTakeStep || fault.Group == FaultGroup.Admin || fault.PlanEpisode(new Chance(3, new SeededRandom(0))).Behind is not null;
 
@@ -106,7 +111,10 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
         }
     }
 
-    /// <summary>A rewrite has work to do only if none has followed the last rotation.</summary>
+    /// <summary>
+    /// Randomly adds a slow background rewrite, provided that none has followed the last storage key rotation. Returns
+    /// whether it did.
+    /// </summary>
     private bool TryBeginRewrite()
     {
         const double Share = 0.5;
@@ -129,7 +137,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
             : TimeSpan.FromSeconds(0.5);
     }
 
-    /// <summary>For each of the actions that is legal now, the keys that it may name.</summary>
+    /// <summary>Lists the legal next key operations, grouped by action.</summary>
     private List<List<(string Action, uint? Key)>> ListNext(List<string> actions) =>
     [
         .. _keys.Next.Select(next => (next.Action, Key: (uint?)next.Key))
@@ -158,7 +166,9 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
             AddFault(Episode.Of(offer.SecondKek! with { Targets = [node] }, TimeSpan.Zero, TimeSpan.FromSeconds(1.5)));
     }
 
-    /// <summary>A rewrite, and the compactions that a retirement waits for, destroy what the old keys sealed.</summary>
+    /// <summary>
+    /// Adds one pause for a disk capture, before rewrites and compactions destroy the data encrypted under old keys.
+    /// </summary>
     private void CaptureOnce()
     {
         if (CaptureFault is null && offer.Pause is { } pause && draft.Settings.Captures > 0)

@@ -4,29 +4,29 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Pauses or partitions a node that already suffers from a fault of another stream. Independent streams seldom choose
-/// one node at one time, and a wrong clock or a slow disk often does no harm while the node still hears from its peers.
+/// Adds a pause or partition to a node that already has another fault. Independent streams rarely coincide on one node,
+/// and clock skew or a slow disk is often harmless while the node stays connected.
 /// </summary>
-/// <param name="draft">The plan.</param>
-/// <param name="offer">What may be stacked.</param>
 internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
 {
     /// <summary>
-    /// The other nodes commit so many entries before the node is back. A fault that ends by the clock is often over
-    /// before any client has reached the new leader, and then the node has missed nothing.
+    /// The entries that the other nodes must commit before healing. A timed fault often ends before the isolated node
+    /// has missed any write.
     /// </summary>
     private const int Entries = 20;
 
-    /// <summary>How often a stack has each of the streams that its first fault is not of.</summary>
+    /// <summary>The probability of adding a fault from each other stream.</summary>
     private const double StreamShare = 0.75;
 
-    /// <summary>How often a partition loses the messages that it held back, which TCP would deliver late.</summary>
+    /// <summary>
+    /// The probability of resetting connections during a partition, which discards data that TCP would deliver late.
+    /// </summary>
     private const double ResetShare = 0.75;
 
     /// <summary>About how long clients wait for a request that was forwarded to a lost leader.</summary>
     private static readonly TimeSpan ClientTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>How many of the faults that can carry others do so.</summary>
+    /// <summary>The choices for the probability that an eligible fault is combined with others.</summary>
     private static readonly double[] Shares = [0, 0.5, 1, 1];
 
     private readonly ILookup<string, Fault> _kinds =
@@ -34,7 +34,7 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
 
     private readonly double _share = draft.Random.Pick(Shares);
 
-    /// <summary>May add parts to an episode of one fault, which is then long enough for them.</summary>
+    /// <summary>Randomly adds overlapping faults to a single-fault episode, and lengthens it to cover them.</summary>
     public Episode Extend(Episode episode, int stepsDone)
     {
         var first = episode.Parts[0];
@@ -65,16 +65,19 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
     }
 
     /// <summary>Adds the parts that <see cref="Extend"/> gave an episode, on the node of its first fault.</summary>
-    /// <returns>Their ends.</returns>
+    /// <returns>The ids of their heal steps.</returns>
     public List<string> Add(Episode episode, DraftFault first) =>
         [.. episode.Parts.Skip(1).Select(part => Add(part, first).EndId)];
 
-    /// <summary>Whether a fault takes a node out of the group and leaves it its memory.</summary>
+    /// <summary>Checks whether a fault disconnects or pauses a node without losing its in-memory state.</summary>
     private static bool Isolates(Fault fault) =>
         fault is { DisablesNodes: true, RestartsNodes: false, ForcesSnapshot: false, NeedsEncryption: false }
             and { RunsAlone: false };
 
-    /// <summary>Whether a fault is a lasting state of one node's process, clock, disk or links.</summary>
+    /// <summary>
+    /// Checks whether other faults can be stacked on this one: it must be a lasting pause, or clock, disk or link
+    /// fault, on one node.
+    /// </summary>
     private static bool CanCarry(EpisodePart part) =>
         part.Lasts > TimeSpan.Zero && part.Fault.Targets.Length == 1
         && (Isolates(part.Fault)

@@ -6,18 +6,21 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Makes a plan whose faults run in independent streams beside the life of the keys. See also
-/// <see cref="Ending"/>.
+/// Generates swarm-testing plans, in which independent fault streams run concurrently with key operations.
 /// </summary>
+/// <remarks>
+/// <see cref="KeyStream"/> schedules the key operations in a <see cref="Draft"/>. <see cref="FaultStreams"/> adds timed
+/// faults, <see cref="AimedFaults"/> event-triggered ones, and <see cref="StackedFaults"/> overlapping ones on a single
+/// node. <see cref="Ending"/> closes the plan.
+/// </remarks>
 public static class SwarmGenerator
 {
-    /// <summary>What such plans are called in a store and in a campaign.</summary>
+    /// <summary>The name of swarm runs in stores and campaigns.</summary>
     public const string Name = "swarm";
 
     private static readonly TimeSpan QuietInterval = TimeSpan.FromSeconds(5);
 
-    /// <param name="seed">What chance comes from.</param>
-    /// <param name="settings">As <see cref="SwarmSettings.Draw"/> gives them, or changed.</param>
+    /// <param name="settings">Usually the result of <see cref="SwarmSettings.Draw"/>.</param>
     /// <param name="offer">What the node and the machine allow.</param>
     /// <exception cref="PlanException">A setting is out of its range.</exception>
     public static Plan Generate(ulong seed, PlanSettings settings, SwarmOffer offer)

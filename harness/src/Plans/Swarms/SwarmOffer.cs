@@ -4,9 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
-/// <summary>What a swarm plan may be made of on one node and machine.</summary>
-/// <param name="Faults">The faults that can be injected.</param>
-/// <param name="Workloads">The workloads that may be drawn.</param>
+/// <summary>The faults, workloads and features available to swarm plans for a given build and machine.</summary>
 public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<string> Workloads)
 {
     /// <summary>The workloads that every plan has.</summary>
@@ -18,7 +16,7 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The flags that the node has, without dashes.</summary>
     public ImmutableSortedSet<string> Flags { get; init; } = [];
 
-    /// <summary>The fault that gives a node the next KEK beside its own; null if the node knows only one.</summary>
+    /// <summary>The fault that adds the replacement KEK to a node; null if the build supports only one KEK.</summary>
     public Fault? SecondKek { get; init; }
 
     /// <summary>The workloads whose final reads cannot finish after a node's clock was far ahead. They get no clock faults.</summary>
@@ -36,25 +34,25 @@ public sealed record SwarmOffer(ImmutableArray<Fault> Faults, ImmutableArray<str
     /// <summary>The faults that upgrade a node and roll it back.</summary>
     public ImmutableArray<Fault> Builds { get; init; } = [];
 
-    /// <summary>The key services that the node takes and this machine can start.</summary>
+    /// <summary>The key services that the build supports and this machine can start.</summary>
     public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
 
     /// <summary>The workloads that write to every Raft group, and across groups.</summary>
     public ImmutableArray<string> GroupWorkloads { get; init; } = [];
 
-    /// <summary>The fault that only pauses a node, if it is on offer.</summary>
+    /// <summary>The plain pause fault; null if unavailable.</summary>
     internal Fault? Pause =>
         Faults.FirstOrDefault(fault => fault is { StopsNodes: true, RestartsNodes: false, RunsAlone: false });
 
-    /// <summary>The fault that only breaks a node's connections, if it is on offer.</summary>
+    /// <summary>The connection reset fault; null if unavailable.</summary>
     internal Fault? Reset => Faults.FirstOrDefault(fault => fault.Name == "reset");
 
-    /// <summary>The fault that only kills a node, if it is on offer.</summary>
+    /// <summary>The plain kill fault; null if unavailable.</summary>
     internal Fault? Kill => Faults.FirstOrDefault(fault => fault.Name == "kill");
 
     /// <summary>
-    /// Makes a node lead that has rebuilt its state, from its disk or a snapshot; null for other faults. A follower
-    /// forwards reads, so clients see its state only then.
+    /// Plans a leadership transfer to a node that restarted or installed a snapshot; null for other faults. Followers
+    /// forward reads, so clients see the node's state only when it leads.
     /// </summary>
     internal Episode? PlanLead(DraftFault victim) =>
         MakeLeader is not null

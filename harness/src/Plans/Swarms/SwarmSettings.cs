@@ -6,41 +6,45 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
 /// <summary>
-/// Draws the settings of a swarm plan: a subset of the faults and workloads, a load and a tuning. A run that lacks most
-/// features uses the others often enough to reach states that an even mix of all of them does not.
+/// Chooses a swarm plan's random subset of faults and workloads, load and tuning. Omitting most features exercises the
+/// rest enough to reach states that a uniform mix misses.
 /// </summary>
 public static class SwarmSettings
 {
     private const int MostWorkloads = 4, MostKindsPerStream = 3, MostAlone = 2, Captures = 5, ClientsPerNode = 3;
 
-    /// <summary>elastickv sends snapshots in chunks of 16 MiB. This load writes more than that in the shortest plan.</summary>
+    /// <summary>
+    /// The rate and value size that make snapshots exceed elastickv's 16 MiB chunk even in the shortest plan.
+    /// </summary>
     private const int BulkyRate = 60, BulkySize = 40_000;
 
-    /// <summary>The seeds of nights begin here. Smaller ones, such as the gate's, keep their released plans.</summary>
+    /// <summary>
+    /// The first seed of nightly runs, which get newer faults and settings. Lower seeds keep their released plans.
+    /// </summary>
     private const ulong FirstExtendedSeed = 10_000;
 
     private const string CompressFlag = "encryption-compress";
 
-    /// <summary>Larger values come at a lower rate, so that snapshots and captures stay small.</summary>
+    /// <summary>The choices of load. Larger values use a lower rate, to keep snapshots and captures small.</summary>
     private static readonly (int Rate, int ValueSize)[] Loads = [(250, 0), (150, 0), (150, 0), (150, 300), (100, 1_000), (40, 5_000)];
 
     /// <summary>
-    /// With a short log, a node that was away gets a snapshot, which replaces whatever it had got wrong. With the last
-    /// two no log is compacted: the node must repair its own log, and the disks keep all evidence.
+    /// The choices of snapshot interval and log retention. With a short log, a snapshot can mask a lagging node's
+    /// errors. The last two disable compaction, so nodes must repair their logs and the disks keep all evidence.
     /// </summary>
     private static readonly (int SnapshotCount, int CatchUp)[] Logs =
         [(64, 16), (64, 16), (100, 16), (200, 50), (500, 100), (100_000, 100), (100_000, 100)];
 
-    /// <summary>A lease is somewhat shorter than the election timeout, so the first may leave a leader none.</summary>
+    /// <summary>
+    /// The choices of election timeout. Leases are somewhat shorter, so the smallest may leave a leader without one.
+    /// </summary>
     private static readonly double[] ElectionSeconds = [0.3, 0.5, 0.7];
     private static readonly double[] StreamShares = [0.3, 0.5, 0.7];
 
     private static readonly ValueShape[] Shapes =
         [ValueShape.Random, ValueShape.Random, ValueShape.Text, ValueShape.Compressible, ValueShape.EnvelopeFirst, ValueShape.Empty];
 
-    /// <param name="seed">The seed of the plan.</param>
-    /// <param name="given">What is not drawn: node options, the defect, what is avoided, and the faults that were named.</param>
-    /// <param name="offer">What can be drawn from.</param>
+    /// <param name="given">The fixed settings: node options, defect, exclusions and named faults.</param>
     public static PlanSettings Draw(ulong seed, PlanSettings given, SwarmOffer offer)
     {
         const int MaxDraws = 200;
@@ -59,12 +63,14 @@ public static class SwarmSettings
         return settings with { Faults = [.. faults.Union(given.NamedFaults, StringComparer.Ordinal)] };
     }
 
-    /// <summary>Whether its snapshots span several chunks. Such a plan does little else, to keep its disks small.</summary>
+    /// <summary>
+    /// Checks whether values are large enough for multi-chunk snapshots. Such plans do little else, to limit disk use.
+    /// </summary>
     internal static bool IsBulky(PlanSettings settings) => settings.ValueSize >= BulkySize;
 
     /// <summary>
-    /// Values that can be compressed are, where the node has to be asked. A workload that runs alone with small values
-    /// gets twice the clients and rate, because conflicts grow with the square of the requests in flight.
+    /// Enables compression for compressible values, or doubles the clients and rate of a single small-value workload,
+    /// since conflicts grow quadratically with concurrency.
     /// </summary>
     private static PlanSettings Emphasize(PlanSettings drawn, SwarmOffer offer)
     {
@@ -146,7 +152,10 @@ public static class SwarmSettings
             .Select(fault => fault.Name);
     }
 
-    /// <summary>Groups and five nodes are rare, so what needs them is always taken.</summary>
+    /// <summary>
+    /// Chooses among the <c>FaultTraits.DrawnLast</c> faults. Always includes those that need several groups or five
+    /// nodes, since such clusters are rare.
+    /// </summary>
     private static IEnumerable<string> DrawLastFaults(PlanSettings settings, SwarmOffer offer, SeededRandom random)
     {
         const int OneIn = 4;
@@ -158,7 +167,7 @@ public static class SwarmSettings
             .Select(fault => fault.Name);
     }
 
-    /// <summary>From one to so many items.</summary>
+    /// <summary>Returns a random subset of 1 to <c>most</c> items.</summary>
     internal static List<T> Some<T>(IEnumerable<T> items, int most, SeededRandom random)
     {
         var all = items.ToList();

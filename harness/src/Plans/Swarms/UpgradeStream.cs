@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 
-/// <summary>Upgrades the nodes one after the other beside the other streams, and rolls the first one back.</summary>
+/// <summary>Schedules a swarm plan's rolling upgrade, including a rollback of the first node.</summary>
 internal static class UpgradeStream
 {
     /// <returns>Its last step, if it has one.</returns>

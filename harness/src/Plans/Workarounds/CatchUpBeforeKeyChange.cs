@@ -10,7 +10,7 @@ internal sealed class CatchUpBeforeKeyChange() : WorkaroundHooks(Workaround.Catc
 {
     private const string Awaited = "every node to catch up";
 
-    /// <summary>With so many entries between snapshots, a run takes none by itself.</summary>
+    /// <summary>A snapshot interval so large that a run takes no automatic snapshot.</summary>
     private const int NoSnapshots = 1_000_000;
 
     /// <summary>The rollout steps that change every node's sidecar.</summary>
@@ -22,7 +22,10 @@ internal sealed class CatchUpBeforeKeyChange() : WorkaroundHooks(Workaround.Catc
     public override IEnumerable<AvoidedSubject> ListUntested(Avoidance avoidance, PlanSettings settings) =>
         settings.Unencrypted ? [] : [new AvoidedSubject(SelectLag(settings), "not during a key change")];
 
-    /// <summary>A scenario about a fault during a key change gives up snapshots, unless it asks for them.</summary>
+    /// <summary>
+    /// Disables snapshots in a scenario that makes a node lag during a key change, unless it sets its own snapshot
+    /// interval.
+    /// </summary>
     public override PlanSettings AdaptScenario(PlanSettings settings, PlanSettings usual, ImmutableArray<Step> steps) =>
         settings.SnapshotCount == usual.SnapshotCount && LagsDuringKeyChange(steps)
             ? settings with { SnapshotCount = NoSnapshots }

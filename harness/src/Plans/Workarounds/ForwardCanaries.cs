@@ -6,12 +6,12 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.ForwardCanaries"/>: the time between faults, in which followers get writes. Each stretch with
-/// an acknowledged write is recorded as one use. Thread-safe.
+/// Implements <see cref="Workaround.ForwardCanaries"/> by allowing writes through followers only between faults. Each
+/// interval with an acknowledged write is recorded as one use. Thread-safe.
 /// </summary>
 internal sealed class ForwardCanaries() : WorkaroundHooks(Workaround.ForwardCanaries), IForwardingWindow
 {
-    /// <summary>After a fault, followers need a moment to learn which node leads.</summary>
+    /// <summary>The time allowed after a fault for followers to learn the current leader.</summary>
     private static readonly TimeSpan CoolDown = TimeSpan.FromSeconds(0.5);
 
     private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(1);

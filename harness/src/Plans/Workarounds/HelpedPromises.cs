@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
-/// <summary>The promises that a workaround can make hold. A run that used it is no evidence for them.</summary>
+/// <summary>
+/// Lists the guarantees whose violation each workaround can mask. A run that used the workaround is no evidence for
+/// them.
+/// </summary>
 internal static class HelpedPromises
 {
     private static readonly ImmutableArray<string> Restarts = ["survives-crash", "survives-power-loss"];

@@ -1,9 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
-/// <summary>A workaround under which writes go to the leader, except canary writes at times. Thread-safe.</summary>
+/// <summary>
+/// Controls when canary writes may go through followers, while all other writes go to the leader. Thread-safe.
+/// </summary>
 internal interface IForwardingWindow
 {
-    /// <summary>Whether a follower may get such a write now.</summary>
+    /// <summary>Whether canary writes may currently be sent to a follower.</summary>
     bool IsOpen { get; }
 
     void BeginWrite();

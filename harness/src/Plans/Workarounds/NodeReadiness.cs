@@ -7,14 +7,16 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>Bounded waits for the nodes to be ready for a restart or a key change.</summary>
-/// <param name="scene">The cluster.</param>
 /// <param name="isHurt">Whether an active fault keeps a node from following the leader.</param>
 internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
 {
-    /// <summary>Time for an election, and for the 5 s between two attempts of a node to register.</summary>
+    /// <summary>The minimum wait, which covers an election and a node's 5 s registration backoff.</summary>
     private static readonly TimeSpan LeastTimeout = TimeSpan.FromSeconds(12);
 
-    /// <summary>It is all the time there is during another fault, which may rule out what is waited for.</summary>
+    /// <summary>
+    /// How long to wait with clients running. During another fault this is the whole wait, since the condition may be
+    /// unreachable.
+    /// </summary>
     private static readonly TimeSpan TimeoutUnderLoad = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
@@ -25,12 +27,13 @@ internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
     /// <summary>The nodes that no active fault disables.</summary>
     public List<INode> Healthy => [.. scene.Cluster.Nodes.Where(node => !isHurt(node.Id))];
 
-    /// <summary>The healthy nodes that run.</summary>
     public List<INode> Running => Healthy.FindAll(node => node.State == NodeState.Running);
 
-    /// <summary>Returns nothing on success, and otherwise every node that is not known to be ready.</summary>
+    /// <summary>
+    /// Polls until the nodes are ready, pausing clients if needed. Returns the nodes not known to be ready; empty on
+    /// success.
+    /// </summary>
     /// <param name="findUnready">Checks the nodes once, given their leader.</param>
-    /// <param name="stop">Gives up.</param>
     public async Task<ImmutableArray<string>> WaitAsync(
         Func<INode, CancellationToken, Task<ImmutableArray<string>>> findUnready, CancellationToken stop)
     {
@@ -73,13 +76,15 @@ internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
     public Task<bool> TryWriteAsync(INode leader, CancellationToken stop) =>
         scene.Control.TryWriteAsync(leader, 1, scene.Profile.ScaleTimeout(AskTimeout), stop);
 
-    /// <summary>A node need not register while the storage envelope is off.</summary>
+    /// <summary>
+    /// Returns the running nodes that are missing from the writer registry. Empty while storage encryption is off.
+    /// </summary>
     public async Task<ImmutableArray<string>> FindUnregisteredAsync(INode leader, CancellationToken stop) =>
         SidecarContent.Parse(await leader.ReadSidecarAsync(stop)) is { StorageEnvelopeActive: true }
             ? await FindFailingAsync(Running, node => scene.Control.IsRegisteredAsync(leader, node, AskTimeout, stop))
             : [];
 
-    /// <summary>The nodes that do not soon apply what the leader has logged by now.</summary>
+    /// <summary>Returns the nodes that do not apply the leader's current log within a second.</summary>
     public async Task<ImmutableArray<string>> FindLaggingAsync(INode leader, List<INode> nodes, CancellationToken stop)
     {
         var position = await scene.Control.GetPositionAsync(leader, AskTimeout, stop);

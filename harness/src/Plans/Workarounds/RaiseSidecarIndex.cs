@@ -9,13 +9,12 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.RaiseSidecarIndex"/>. It needs no leader, so it also works while all nodes are down.
+/// Raises a stopped node's sidecar index to that of its newest snapshot. Needs no leader, so it works while all nodes
+/// are down.
 /// </summary>
 internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSidecarIndex)
 {
-    /// <summary>
-    /// For each state of the keys, the lowest index that a sidecar had in it: that of the key change.
-    /// </summary>
+    /// <summary>The lowest sidecar index seen for each key state, which is the index of that key change.</summary>
     private readonly ConcurrentDictionary<KeyState, ulong> _changes = new();
 
     /// <summary>For each node, the newest snapshot that its last start was prepared for.</summary>
@@ -44,7 +43,9 @@ internal sealed class RaiseSidecarIndex() : WorkaroundHooks(Workaround.RaiseSide
         Record(Used with { SidecarIndex = snapshot }, node.Id);
     }
 
-    /// <summary>A node that is due for a snapshot can take it before its start guard runs.</summary>
+    /// <summary>
+    /// Records a workaround failure if the refusing node took a new snapshot before its startup check ran.
+    /// </summary>
     public override async Task AfterRefusalAsync(INode node, CancellationToken stop)
     {
         if (_snapshots.TryRemove(node.Id, out var known) && await DataFile.FindSnapshotIndexAsync(node, stop) > known)

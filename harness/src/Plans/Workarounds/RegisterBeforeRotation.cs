@@ -6,15 +6,18 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.RegisterBeforeRotation"/>. It happens once, before the first call of the rotation is handed
-/// out: epoch 0 after a node's own registration would halt every replica.
+/// Registers all members under a new storage key before the rotation. Runs once per key, because registering epoch 0
+/// after a node's own registration would halt every replica.
 /// </summary>
 internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.RegisterBeforeRotation)
 {
     private readonly Turn _turn = new();
     private readonly HashSet<uint> _done = [];
 
-    /// <summary>A node must also have applied its registration, because its start reads its own store.</summary>
+    /// <summary>
+    /// Excludes restarts from the rotation until every node has applied its registration, since startup reads the local
+    /// store.
+    /// </summary>
     public override AvoidedFault Fallback => new(AvoidedFault.Restarts)
     {
         From = RolloutAction.RotateStorage,
@@ -23,7 +26,9 @@ internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.Regi
         Entries = 1,
     };
 
-    /// <summary>The suite cannot register the nodes ahead of a rotation that a node makes by itself.</summary>
+    /// <summary>
+    /// Rejects faults in which a node rotates keys itself, since writers cannot be registered in advance.
+    /// </summary>
     public override bool Allows(Fault fault) => !fault.Traits.HasFlag(FaultTraits.RotatesKeys);
 
     public override async Task BeforeStorageKeyAsync(uint key, INode leader, TimeSpan timeout, CancellationToken stop)

@@ -12,15 +12,14 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// The store of <see cref="Workaround.SeedStore"/>: no user data and no keys, but a writer registry row for every id
-/// and key of the run. It gets a newcomer past its start guard, and the first snapshot replaces it. The build under
-/// test makes it, on the first node's disk, before the cluster starts.
+/// Gives joining nodes a store with only writer registry rows, for every id and key of the run, so that they pass the
+/// startup check. The build under test creates it before the cluster starts; the first snapshot replaces it.
 /// </summary>
 internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
 {
     private const string Label = "seed-store";
 
-    /// <summary>The rollout's four keys, and those that nodes may add by themselves.</summary>
+    /// <summary>The number of key ids to pre-register: the rollout's four, plus those that nodes may create.</summary>
     private const int FirstKeys = 12;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -28,10 +27,10 @@ internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
 
     private ImmutableArray<uint> _keys = [];
 
-    /// <summary>Their paths are relative to the folder that bears a node's Raft id.</summary>
+    /// <summary>The seed store's files, with paths relative to <c>data/RAFT-ID</c>.</summary>
     private ImmutableArray<DiskFile> _files;
 
-    /// <summary>Without a seed, a newcomer joins with an empty disk, as it should be able to.</summary>
+    /// <summary>Whether a seed store was created. Otherwise nodes join with an empty disk.</summary>
     public override bool PreparesNewcomers => !_files.IsDefault;
 
     public override AvoidedFault Fallback => new(AvoidedFault.Joins) { From = RolloutAction.Bootstrap };
@@ -60,7 +59,10 @@ internal sealed class SeedStore() : WorkaroundHooks(Workaround.SeedStore)
         await node.ChangeStartAsync(new StartChange(), stop);
     }
 
-    /// <summary>The seed defeats the node's own epoch guard, so the sidecar always gets a margin.</summary>
+    /// <summary>
+    /// Installs the seed store and sidecar on a joining node. Raises the epochs, because the seed bypasses the node's
+    /// own epoch check.
+    /// </summary>
     public override async Task BeforeJoinAsync(RebuiltSidecar sidecar)
     {
         var (node, raftId, content, lostEpoch) = sidecar;

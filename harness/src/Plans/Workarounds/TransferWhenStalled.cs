@@ -8,15 +8,18 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.TransferWhenStalled"/>. It cures only a follower that needs a snapshot and has either just
-/// installed one or got nothing since its start. Any other stall is left for the checkers.
+/// Transfers leadership when a follower is stuck waiting for a snapshot right after a snapshot install or restart.
+/// Other stalls are left for the checkers.
 /// </summary>
 internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.TransferWhenStalled)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Grows with each transfer that has not helped: a large snapshot may just be slow.</summary>
+    /// <summary>
+    /// How long a follower must stall before a transfer. The wait grows with each ineffective transfer, since a large
+    /// snapshot may just be slow.
+    /// </summary>
     private static readonly TimeSpan StallTime = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<(int Group, string Node), Progress> _progress = new();
@@ -26,8 +29,8 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
         Task.WhenAll(Enumerable.Range(1, Run.Cluster.Groups).Select(group => WatchGroupAsync(group, stop)));
 
     /// <summary>
-    /// A stall cannot be cured while the other follower is cut off, and the log would not grow. Scenarios and swarm
-    /// plans time their faults on purpose.
+    /// Waits for all nodes to catch up before a snapshot-forcing fault, during which a stall could not be fixed.
+    /// Skipped for scenarios and swarm plans, whose timing is deliberate.
     /// </summary>
     public override async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
     {
@@ -37,7 +40,9 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
         await nodes.WaitAsync((leader, token) => nodes.FindLaggingAsync(leader, nodes.Running, token), stop);
     }
 
-    /// <summary>A transfer during a rollout step is a fault of its own.</summary>
+    /// <summary>
+    /// Tracks whether a rollout step is running, since a transfer at that time would act as an extra fault.
+    /// </summary>
     public override void Observe(RunEvent recorded)
     {
         if (recorded.Kind is RunEventKind.RolloutBegin or RunEventKind.RolloutEnd)
@@ -97,6 +102,6 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
         }
     }
 
-    /// <summary>Where a node's log ends, in which process, and since when it has waited there for a snapshot.</summary>
+    /// <summary>A follower's last log index, its latest exit, and how long it has waited for a snapshot.</summary>
     private sealed record Progress(ulong Logged, NodeExit? Exit, bool IsAtStart, long Since, int Transfers);
 }

@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
-/// <summary>Every workaround. No code outside this folder names one.</summary>
+/// <summary>The registry of all workarounds. Code outside this folder refers to none directly.</summary>
 internal static class WorkaroundCatalogue
 {
-    /// <summary>New instances, in the order in which their hooks run.</summary>
+    /// <summary>Creates all workarounds, in the order in which their hooks run.</summary>
     public static ImmutableArray<WorkaroundHooks> CreateAll() =>
     [
         new RaiseSidecarIndex(),
@@ -19,7 +19,7 @@ internal static class WorkaroundCatalogue
         new ForwardCanaries(),
     ];
 
-    /// <summary>New instances of those that some known issues ask for.</summary>
+    /// <summary>Creates the workarounds that the given known issues require.</summary>
     public static IEnumerable<WorkaroundHooks> Create(params ImmutableArray<Avoidance> avoid) =>
         avoid.All(avoidance => avoidance.Workarounds.IsEmpty)
             ? []

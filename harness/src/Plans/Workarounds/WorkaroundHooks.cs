@@ -8,53 +8,51 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// A way to get a node past a known bug. A workaround overrides the hooks that it needs, and has a line in
-/// <see cref="WorkaroundCatalogue"/>. It must be harmless on a node without the bug. An instance serves one run.
+/// The base class of workarounds for known bugs, which are registered in <see cref="WorkaroundCatalogue"/>. A
+/// workaround must be harmless on a build without the bug. Each instance serves one run.
 /// </summary>
 internal abstract class WorkaroundHooks(string name)
 {
     private WorkaroundContext? _run;
 
-    /// <summary>As known issues, plans and timelines spell it.</summary>
+    /// <summary>The name used in known issues, plans and timelines.</summary>
     public string Name => name;
 
-    /// <summary>Whether it relies on an applied write surviving a kill.</summary>
+    /// <summary>Whether the workaround relies on applied writes surviving a kill.</summary>
     public virtual bool NeedsSyncedStore => false;
 
     /// <summary>Whether a node that joins a cluster with keys needs <see cref="BeforeJoinAsync"/>.</summary>
     public virtual bool PreparesNewcomers => false;
 
-    /// <summary>
-    /// The bug's trigger, which is avoided from the moment at which the build refuses the workaround.
-    /// </summary>
+    /// <summary>The fault exclusion that takes over if the build rejects the workaround.</summary>
     public virtual AvoidedFault? Fallback => null;
 
     public bool IsRefused { get; private set; }
 
     public string Issue { get; private set; } = "";
 
-    /// <summary>Not available to the hooks that constrain a plan.</summary>
+    /// <summary>The attached run. Unavailable in hooks called during plan generation.</summary>
     protected WorkaroundContext Run => _run ?? throw new InvalidOperationException($"{name} belongs to no run");
 
-    /// <summary>The event that records a use.</summary>
+    /// <summary>A timeline event that records one use of the workaround.</summary>
     protected WorkaroundUsed Used => new(name, Issue);
 
     public void Attach(WorkaroundContext run, string issue) => (_run, Issue) = (run, issue);
 
-    /// <summary>Plan constraint: the windows that must be free of some faults.</summary>
+    /// <summary>Returns the fault exclusion windows that plans must respect.</summary>
     public virtual IEnumerable<AvoidedFault> ListWindows(PlanSettings settings) => [];
 
-    /// <summary>Plan constraint: whether a swarm plan may draw a fault.</summary>
+    /// <summary>Checks whether a swarm plan may choose the fault.</summary>
     public virtual bool Allows(Fault fault) => true;
 
-    /// <summary>Plan constraint: the time that it usually adds to a fault.</summary>
+    /// <summary>Estimates the time that the workaround adds to a fault.</summary>
     public virtual TimeSpan EstimateDelay(Fault fault) => TimeSpan.Zero;
 
-    /// <summary>Plan constraint: the settings under which a scenario keeps its faults.</summary>
+    /// <summary>Adjusts a scenario's settings so that its faults need not be excluded.</summary>
     public virtual PlanSettings AdaptScenario(PlanSettings settings, PlanSettings usual, ImmutableArray<Step> steps) =>
         settings;
 
-    /// <summary>What a plan does not test because of it.</summary>
+    /// <summary>Lists the features that go untested because of the workaround.</summary>
     public virtual IEnumerable<AvoidedSubject> ListUntested(Avoidance avoidance, PlanSettings settings) => [];
 
     /// <summary>Runs while all nodes are stopped and empty, and must leave them so.</summary>
@@ -63,7 +61,7 @@ internal abstract class WorkaroundHooks(string name)
     /// <summary>A background task, from the start of the cluster until it is cancelled.</summary>
     public virtual Task WatchAsync(CancellationToken stop) => Task.CompletedTask;
 
-    /// <summary>Sees every event of the timeline. It must record none.</summary>
+    /// <summary>Called for every timeline event. Must not record events itself.</summary>
     public virtual void Observe(RunEvent recorded)
     {
     }
@@ -71,12 +69,12 @@ internal abstract class WorkaroundHooks(string name)
     public virtual Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop) =>
         Task.CompletedTask;
 
-    /// <summary>Also called for a fault that was left out.</summary>
+    /// <summary>Called after a fault is healed or skipped.</summary>
     public virtual void AfterFault(string id)
     {
     }
 
-    /// <summary>Returns false if the rollout step should be left out, where the plan allows that.</summary>
+    /// <summary>Called before a rollout step. Returns false to skip the step, if the plan allows that.</summary>
     public virtual Task<bool> BeforeStepAsync(string action, NodeReadiness nodes, CancellationToken stop) =>
         Task.FromResult(true);
 
@@ -88,7 +86,7 @@ internal abstract class WorkaroundHooks(string name)
     public virtual Task BeforeStartAsync(INode node, Func<INode, bool> hasOwnFiles, CancellationToken stop) =>
         Task.CompletedTask;
 
-    /// <summary>Runs when such a node has refused to start, before that is recorded.</summary>
+    /// <summary>Called when a node with untampered files refuses to start, before the refusal is recorded.</summary>
     public virtual Task AfterRefusalAsync(INode node, CancellationToken stop) => Task.CompletedTask;
 
     /// <summary>Returns the sidecar that a node is to be repaired with.</summary>

@@ -8,20 +8,20 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 
 /// <summary>
-/// <see cref="Workaround.WriteBeforeRestart"/>. If the restart comes during another fault, which may leave no leader
-/// to write to, the write comes before that fault.
+/// Makes every node register and apply a write before a restart. If the restart occurs during another fault, which may
+/// leave no leader, the write precedes that fault.
 /// </summary>
 internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBeforeRestart)
 {
     private const string Awaited = "every node to register and apply a write";
 
-    /// <summary>A restarted node cannot apply a write until the leader has dialled it again.</summary>
+    /// <summary>The typical time for the leader to reconnect to a restarted node.</summary>
     private static readonly TimeSpan RedialTime = TimeSpan.FromSeconds(3);
 
-    /// <summary>Counts the starts and key changes. Each brings entries that a write must follow.</summary>
+    /// <summary>The number of node starts and key changes so far, each of which requires a new write.</summary>
     private int _changes;
 
-    /// <summary>That count when every node last applied a write.</summary>
+    /// <summary>The change count at which every node last applied a write.</summary>
     private volatile int _covered = -1;
 
     public override bool NeedsSyncedStore => true;
@@ -30,7 +30,7 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
 
     public override TimeSpan EstimateDelay(Fault fault) => fault.RestartsNodes ? RedialTime : TimeSpan.Zero;
 
-    /// <summary>The raft cutover brings no new epoch.</summary>
+    /// <summary>Counts node starts and rollout steps, except the Raft cutover, which creates no new epoch.</summary>
     public override void Observe(RunEvent recorded)
     {
         if (recorded.Kind is RunEventKind.NodeStart or RunEventKind.RolloutBegin or RunEventKind.RolloutEnd
@@ -55,7 +55,7 @@ internal sealed class WriteBeforeRestart() : WorkaroundHooks(Workaround.WriteBef
             await WriteAsync(nodes, stop);
     }
 
-    /// <summary>Whether a restart follows the beginning of a fault without waiting for its end.</summary>
+    /// <summary>Checks whether the plan may restart a node while this fault is active.</summary>
     private bool EnclosesRestart(FaultBeginStep fault)
     {
         var (begun, ended) = (new List<string> { fault.Id }, new List<string>());

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>What a client knows about an operation once it is over.</summary>
+/// <summary>The outcome of an operation as seen by its client.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
 /// <param name="Value">The result; for a write, what was written.</param>
 /// <param name="Error">Why it is not ok.</param>
@@ -17,7 +17,7 @@ public sealed record Completion(OperationType Type, OperationValue Value, string
     /// <summary>How long the operation took. The harness sets it.</summary>
     public TimeSpan Latency { get; init; }
 
-    /// <summary>Why it has an error. For a client that does not say, the text decides.</summary>
+    /// <summary>The error's category. Inferred from the error text if the client does not set it.</summary>
     internal Failure? Failure { get => field ?? ReleasedFailures.Read(Error); init; }
 
     /// <summary>An operation that certainly had no effect.</summary>

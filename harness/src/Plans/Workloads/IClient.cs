@@ -6,6 +6,6 @@ public interface IClient : IAsyncDisposable
     /// <summary>False once the connection is lost: every further operation would fail.</summary>
     bool IsUsable { get; }
 
-    /// <summary>Does one operation and says what is known about it. Trouble with the node or the connection is an outcome and never an exception.</summary>
+    /// <summary>Performs one operation. Node and connection errors are returned as outcomes, never thrown.</summary>
     Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken);
 }

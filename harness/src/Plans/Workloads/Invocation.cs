@@ -2,12 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>What a process is about to do.</summary>
-/// <param name="Function">What is done, as in <see cref="Operation.Function"/>.</param>
-/// <param name="Key">The key it is done to.</param>
+/// <summary>An operation that a client process is about to perform.</summary>
+/// <param name="Function">The operation's name; see <see cref="Operation.Function"/>.</param>
 /// <param name="Value">The argument.</param>
 public sealed record Invocation(string Function, string? Key, OperationValue Value)
 {
-    /// <summary>Makes the operation that another process sends to the same node at once; null for none.</summary>
+    /// <summary>
+    /// Creates a competing operation that another process sends to the same node concurrently; null for none.
+    /// </summary>
     public Func<OperationSlot, Invocation>? Rival { get; init; }
 }

@@ -1,15 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>The place in the history that the next operation will have.</summary>
-/// <param name="Index">The index of its invocation.</param>
-/// <param name="Process">The process that invokes it.</param>
+/// <summary>The history index, process and rollout phase of the next operation.</summary>
 /// <param name="Phase">The last phase that was confirmed, as its number in the rollout; see <see cref="Rollouts.RolloutPhase"/>.</param>
 public readonly record struct OperationSlot(long Index, int Process, int Phase)
 {
-    /// <summary>Which of its node's clients asks: 0 for the first of each node, so that a workload can give the clients of a node different parts.</summary>
+    /// <summary>The client's zero-based index among its node's clients, which lets workloads assign roles.</summary>
     public int Lane { get; init; }
 
-    /// <summary>Whether the plan is done and the run only waits for missing witnesses.</summary>
+    /// <summary>
+    /// Whether the plan has finished and the run continues only until each required request has succeeded.
+    /// </summary>
     public bool IsCoolDown { get; init; }
 
     /// <summary>Whether a probe should avoid the workload's keys, which may be locked.</summary>

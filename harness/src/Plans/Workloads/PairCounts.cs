@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>The names under which a verdict counts the writes and pairs of each workload that overlapped.</summary>
+/// <summary>Names and reads the verdict's per-workload counters of overlapping writes and request pairs.</summary>
 internal static class PairCounts
 {
     public const string Checker = "collisions";
@@ -13,7 +13,7 @@ internal static class PairCounts
 
     public static string Overlapping(string workload) => $"{workload}.overlapping";
 
-    /// <summary>Also the name under which pairs that never overlapped are listed as not tested.</summary>
+    /// <summary>Returns the name of a workload's pair counter, which also labels pairs that never overlapped.</summary>
     public static string Pairs(string workload) => $"{workload}.pairs";
 
     public static string Met(string workload) => $"{workload}.pairs-met";

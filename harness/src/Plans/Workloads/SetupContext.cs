@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Harness.Plans.Workloads;
 
-/// <summary>What workloads are set up with.</summary>
+/// <summary>The node and restrictions with which workloads are set up.</summary>
 /// <param name="Node">The leader, or a running node if there is none.</param>
 public sealed record SetupContext(INode Node)
 {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>An archive cannot be reached or used: one line that says why.</summary>
+/// <summary>Thrown when the run archive cannot be reached or used. The message is one line.</summary>
 public sealed class ArchiveException : Exception
 {
     public ArchiveException()

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Everything that an archive keeps of a run.</summary>
 public sealed record ArchivedRun
 {
     public required RunIdentity Identity { get; init; }

@@ -4,19 +4,21 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>A cause in a line.</summary>
-/// <param name="Mechanism">Its stable short name.</param>
-/// <param name="What">The same as part of a sentence.</param>
+/// <summary>A short summary of a failure cause, as stored in the archive.</summary>
+/// <param name="Mechanism">The stable name of the failure mode.</param>
+/// <param name="What">A phrase that describes the failure mode.</param>
 /// <param name="Findings">How many findings it explains.</param>
 public sealed record CauseOutline(string Mechanism, string What, int Findings)
 {
-    /// <summary>Null if an earlier release archived the run.</summary>
+    /// <summary>
+    /// The signature that identifies the cause across runs; null if an earlier release archived the run.
+    /// </summary>
     public string? Signature { get; init; }
 
-    /// <summary>The id of the known issue that covers it, if one does.</summary>
+    /// <summary>The id of the matching known issue, if any.</summary>
     public string? KnownIssue { get; init; }
 
-    /// <summary>Where that issue is described, if its entry says so.</summary>
+    /// <summary>The link to the known issue's description, if any.</summary>
     public string? KnownIssueLink { get; init; }
 
     internal static CauseOutline Of(Cause cause)

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>The table <c>costs</c>.</summary>
+/// <summary>Stores and reads cost reports in the archive's <c>costs</c> table.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class CostTable
 {
@@ -17,7 +17,7 @@ public static class CostTable
                 ("report", report.ToJson())),
             cancellationToken);
 
-    /// <summary>The newest reports, in the order of time.</summary>
+    /// <summary>Returns the most recent reports, oldest first.</summary>
     /// <exception cref="ArchiveException">The archive cannot be used.</exception>
     public static async Task<ImmutableArray<CostReport>> ReadAsync(
         SqlArchive archive, int most, CancellationToken cancellationToken)

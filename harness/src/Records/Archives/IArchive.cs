@@ -3,28 +3,31 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Where runs are kept for longer than their folders, so that they can be compared over weeks. Every method throws <see cref="ArchiveException"/> when it cannot be used.</summary>
+/// <summary>
+/// Long-term storage of run results, for comparison after the run folders are deleted. Failures throw
+/// <see cref="ArchiveException"/>.
+/// </summary>
 public interface IArchive
 {
-    /// <summary>Where it is, without a password.</summary>
+    /// <summary>The archive's location, with any password removed.</summary>
     string Address { get; }
 
-    /// <summary>The runs that it has, each with its judgement.</summary>
+    /// <summary>Returns the identity of each archived run, including which check result is stored.</summary>
     Task<ImmutableHashSet<RunIdentity>> ReadIdentitiesAsync(CancellationToken cancellationToken);
 
-    /// <summary>Keeps a run, all of it or nothing. One that is there is never stored twice: a new judgement takes the place of the old one.</summary>
-    /// <returns>Whether there was anything new.</returns>
+    /// <summary>Stores a run atomically. If the run is already archived, a new verdict replaces the old one.</summary>
+    /// <returns>Whether the archive changed.</returns>
     Task<bool> AddAsync(ArchivedRun run, CancellationToken cancellationToken);
 
-    /// <summary>The newest runs, in the order of time.</summary>
-    /// <param name="most">How many, at most.</param>
+    /// <summary>Returns up to <c>most</c> of the most recent runs, oldest first.</summary>
     Task<ImmutableArray<RunOutline>> ReadRunsAsync(int most, CancellationToken cancellationToken);
 
-    /// <summary>How fast the operations of the newest runs were, in the order of time.</summary>
-    /// <param name="most">How many runs, at most.</param>
+    /// <summary>Returns the performance figures of up to <c>most</c> of the most recent runs, oldest first.</summary>
     Task<ImmutableArray<RunSpeed>> ReadSpeedsAsync(int most, CancellationToken cancellationToken);
 
-    /// <summary>How many of the newest runs with a name and a smaller seed reached each situation.</summary>
+    /// <summary>
+    /// Counts how many recent runs with the given name and a lower seed reached each coverage situation.
+    /// </summary>
     /// <param name="name">The name of their folder in the store.</param>
     /// <param name="belowSeed">Runs with this seed or a larger one do not count.</param>
     Task<IReadOnlyDictionary<Situation, int>> ReadSituationsAsync(string name, ulong belowSeed, CancellationToken cancellationToken) =>

@@ -1,8 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>How fast one kind of operation was in one phase of a run.</summary>
+/// <summary>The outcome counts and latencies of one operation type in one phase of a run.</summary>
 /// <param name="Phase">A phase of the rollout, <see cref="PhaseSpeeds.Before"/> or <see cref="PhaseSpeeds.After"/>.</param>
-/// <param name="Function">What the operations did.</param>
 /// <param name="Seconds">How long the phase took.</param>
 public sealed record PhaseSpeed(string Phase, string Function, double Seconds)
 {
@@ -12,7 +11,7 @@ public sealed record PhaseSpeed(string Phase, string Function, double Seconds)
 
     public required long Info { get; init; }
 
-    /// <summary>Of those that succeeded, in milliseconds; null if there are none.</summary>
+    /// <summary>The median latency of successful operations in milliseconds; null if there are none.</summary>
     public double? Median { get; init; }
 
     public double? Percentile95 { get; init; }

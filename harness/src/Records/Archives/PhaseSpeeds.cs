@@ -7,13 +7,13 @@ namespace Elastickv.Jepsen.Harness.Records.Archives;
 /// <summary>Measures a run by phase and kind of operation. An operation belongs to the phase in which it was invoked.</summary>
 internal static class PhaseSpeeds
 {
-    /// <summary>What was invoked before the first phase was reached.</summary>
+    /// <summary>The pseudo-phase of operations invoked before the first rollout phase.</summary>
     public const string Before = "start";
 
-    /// <summary>What was invoked once all faults were over: probes and final reads, which say nothing about the load before.</summary>
+    /// <summary>The pseudo-phase of probes and final reads, invoked after all faults are healed.</summary>
     public const string After = "healed";
 
-    /// <summary>A history that breaks the rule of one operation at a time for each process has no latencies.</summary>
+    /// <summary>Computes statistics for each phase and operation type. Returns none for a malformed history.</summary>
     public static ImmutableArray<PhaseSpeed> Of(ImmutableArray<RunEvent> timeline, History history)
     {
         var begins = Begins(timeline);
@@ -58,6 +58,6 @@ internal static class PhaseSpeeds
         };
     }
 
-    /// <summary>The smallest of the sorted numbers that so large a part of them does not exceed.</summary>
+    /// <summary>Returns the nearest-rank percentile of sorted values, or null if there are none.</summary>
     private static double? Percentile(double[] sorted, double part) => sorted.Length == 0 ? null : sorted[(int)Math.Ceiling(part * sorted.Length) - 1];
 }
