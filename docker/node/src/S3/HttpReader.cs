@@ -6,22 +6,22 @@ using Microsoft.Extensions.Primitives;
 
 namespace Elastickv.Node.S3;
 
-/// <summary>Finds out what an HTTP request asks for. Path style: <c>/bucket/key</c>.</summary>
+/// <summary>Parses path-style (<c>/bucket/key</c>) HTTP requests into S3 operations.</summary>
 internal static class HttpReader
 {
     private const string Digest = "x-amz-content-sha256", Checksums = "x-amz-checksum-";
     private const string CopySource = "x-amz-copy-source", IfNoneMatch = "if-none-match";
     private const int DigestLength = 2 * SHA256.HashSizeInBytes;
 
-    /// <summary>Headers that change nothing of what is done. Signatures are not looked at.</summary>
+    /// <summary>Headers accepted on any request. Signatures are not verified.</summary>
     private static readonly string[] Harmless =
         ["x-amz-date", Digest, "x-amz-api-version", "x-amz-security-token", "x-amz-user-agent", "x-amz-sdk-checksum-algorithm", "content-length", "content-type", "content-md5"];
 
-    /// <summary>Headers of which an operation could depend.</summary>
+    /// <summary>Prefixes of headers that may affect an operation, and so are rejected unless known.</summary>
     private static readonly string[] Telling = ["x-amz-", "content-", "if-"];
 
-    /// <summary>The operation's name, and its parameters.</summary>
-    /// <exception cref="S3Exception">This node does not know what is asked for.</exception>
+    /// <summary>Returns the request's S3 operation name and encoded parameters.</summary>
+    /// <exception cref="S3Exception">The operation or a header is unsupported.</exception>
     public static (string Operation, byte[] Parameters) Read(HttpContext context, S3Dialect dialect)
     {
         HttpRequest request = context.Request;
@@ -53,15 +53,15 @@ internal static class HttpReader
         ]));
     }
 
-    /// <summary>The bucket and, if there is a slash after it, the key.</summary>
+    /// <summary>Splits the request path into the bucket and optional object key.</summary>
     public static string[] ReadPath(HttpContext context)
     {
-        // As it came: the path of the request has lost what looks like a folder above.
+        // Use the raw target, since Request.Path has its dot segments removed.
         string path = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
         return [.. path.TrimStart('/').Split('/', 2).Select(Uri.UnescapeDataString)];
     }
 
-    /// <exception cref="S3Exception">The body is not the one that the client sent.</exception>
+    /// <exception cref="S3Exception">The body does not match its SHA-256 header.</exception>
     public static void Verify(HttpRequest request, byte[] body)
     {
         string digest = request.Headers[Digest].ToString();

@@ -11,8 +11,9 @@ using Microsoft.Extensions.Primitives;
 namespace Elastickv.Node.S3;
 
 /// <summary>
-/// The commands that requests travel in: an operation's name, its parameters and its body. Replicas carry out writes while they apply them; the leader answers reads. The reply is an
-/// <see cref="S3Answer"/>, or an error of the code <see cref="Refusal"/> with a line of <see cref="S3Exception"/>.
+/// The internal commands that carry an S3 operation, its parameters and body. Replicas execute writes at apply time;
+/// the leader serves reads. A reply is an <see cref="S3Answer"/>, or an <see cref="S3Exception"/> prefixed with
+/// <see cref="Refusal"/>.
 /// </summary>
 internal static class S3Commands
 {
@@ -27,7 +28,7 @@ internal static class S3Commands
         ConflictAttempts = 8,
     };
 
-    /// <summary>The words of a request.</summary>
+    /// <summary>Builds the internal command for an S3 request.</summary>
     public static (CommandSpec Command, Arguments Words) Of(string operation, byte[] parameters, byte[] body)
     {
         CommandSpec command = OperationTable.Reads.ContainsKey(operation) ? Read : Write;

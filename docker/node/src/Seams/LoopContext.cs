@@ -4,8 +4,8 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Seams;
 
-/// <summary>The parts of a node that the filters of its loop may use.</summary>
-/// <param name="Cipher">Null on a node that takes no part in encryption.</param>
+/// <summary>The node components available to <c>NodeSeams.Loop</c> filters.</summary>
+/// <param name="Cipher">Null if encryption is disabled.</param>
 internal sealed record LoopContext(RaftCore Core, RowStore Rows, NodeCipher? Cipher)
 {
     /// <summary>The group's data directory.</summary>

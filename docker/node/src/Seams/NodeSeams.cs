@@ -24,24 +24,24 @@ using Elastickv.Node.Wal;
 namespace Elastickv.Node.Seams;
 
 /// <summary>
-/// The places where the parts of a node are put together, so that another part can be put in before it starts. What stands here is what a sound node is made of; nothing else in the
-/// node asks whether it is sound.
+/// The factories, decorators and switches through which defects replace a node's components. The defaults build a
+/// correct node, and other code never checks for defects.
 /// </summary>
 internal sealed record NodeSeams
 {
-    /// <summary>A sound node.</summary>
+    /// <summary>The default components, which make a correct node.</summary>
     public static NodeSeams Sound { get; } = new();
 
-    /// <summary>The group as everything outside its loop meets it.</summary>
+    /// <summary>Wraps the Raft group for all callers outside its loop.</summary>
     public Func<IConsensus, IConsensus> Group { get; init; } = group => group;
 
-    /// <summary>Applies the payload of each entry.</summary>
+    /// <summary>Wraps the function that applies entry payloads.</summary>
     public Func<PayloadApplier, NodeCipher?, PayloadApplier> Payloads { get; init; } = (apply, _) => apply;
 
-    /// <summary>Makes what sees each message of a peer after the core has taken it.</summary>
+    /// <summary>Creates an observer that runs after the core steps each peer message.</summary>
     public Func<RaftCore, LeaderLease, TimeProvider, Action<Message>> Messages { get; init; } = (_, _, _) => _ => { };
 
-    /// <summary>Makes what the loop's inputs and batches pass through.</summary>
+    /// <summary>Creates the filters for the Raft loop's inputs and batches.</summary>
     public Func<LoopContext, LoopFilters> Loop { get; init; } = _ => new LoopFilters();
 
     /// <summary>Whether a node registers under a new key at once, and not at its next poll.</summary>
@@ -53,115 +53,114 @@ internal sealed record NodeSeams
     /// <summary>How long the process lives on with closed ports after its engine has failed with an error.</summary>
     public Func<Exception, TimeSpan> ExitDelay { get; init; } = _ => TimeSpan.Zero;
 
-    /// <summary>The parts of the client protocols.</summary>
+    /// <summary>The hooks of the Redis front end.</summary>
     public ClientSeams Protocols { get; init; } = new();
 
-    /// <summary>The guards and steps of a start, once store and log are open.</summary>
+    /// <summary>The replaceable startup guards and recovery steps.</summary>
     public StartSteps Start { get; init; } = new();
 
-    /// <summary>The group as Redis clients meet it.</summary>
+    /// <summary>Wraps the Raft group used for client requests.</summary>
     public Func<IConsensus, IConsensus> Clients { get; init; } = group => group;
 
-    /// <summary>Answers the requests of DynamoDB and of SQS.</summary>
+    /// <summary>Wraps the DynamoDB and SQS request handlers.</summary>
     internal Func<IJsonService, IJsonService> JsonServices { get; init; } = service => service;
 
-    /// <summary>Carries out the operations of S3.</summary>
+    /// <summary>Wraps the S3 operation handler.</summary>
     public Func<S3Call, NodeLog, S3Call> S3 { get; init; } = (call, _) => call;
 
-    /// <summary>Executes the commands of applied entries.</summary>
+    /// <summary>Wraps the executor of replicated commands.</summary>
     public Func<ICommandExecutor, ICommandExecutor> Commands { get; init; } = executor => executor;
 
-    /// <summary>The storage envelope.</summary>
+    /// <summary>Wraps the sealer that encrypts stored values.</summary>
     public Func<IValueSealer, IValueSealer> Values { get; init; } = sealer => sealer;
 
-    /// <summary>Keys, nonces and the raft envelope.</summary>
+    /// <summary>Creates the cipher that owns the keys, nonces and raft envelope.</summary>
     public Func<CipherParts, NodeCipher> Cipher { get; init; } = parts => new NodeCipher(parts);
 
-    /// <summary>Takes framed and sealed data into the leader's log.</summary>
+    /// <summary>Wraps the function that appends framed, sealed data to the leader's log.</summary>
     public Func<Func<ReadOnlyMemory<byte>, ProposalResult>, NodeCipher?, Func<ReadOnlyMemory<byte>, ProposalResult>> Append { get; init; } = (append, _) => append;
 
-    /// <summary>Decides when a proposal goes into the log.</summary>
+    /// <summary>Creates the proposer, which decides when proposals are appended.</summary>
     public Func<Func<ReadOnlyMemory<byte>, ProposalResult>, IProposalSealer, ulong, QuiescenceBarrier, Proposer> Proposer { get; init; } =
         (append, sealer, firstId, barrier) => new Proposer(append, sealer, firstId, barrier);
 
-    /// <summary>Keeps clear proposals from overtaking the raft cutover.</summary>
+    /// <summary>Creates the barrier that keeps cleartext proposals from following the raft cutover.</summary>
     public Func<QuiescenceBarrier> Barrier { get; init; } = () => new QuiescenceBarrier();
 
-    /// <summary>How the log is written.</summary>
+    /// <summary>The write-ahead log's options.</summary>
     public WalOptions Log { get; init; } = new();
 
-    /// <summary>The sidecar at a path.</summary>
+    /// <summary>Opens the sidecar file at a path.</summary>
     public Func<string, SidecarFile> Sidecar { get; init; } = path => new SidecarFile(path);
 
     /// <summary>Refuses a sidecar that lacks an applied entry.</summary>
     public Action<Sidecar?, Keystore, IRowReader, IEnumerable<Entry>> RequireNoLag { get; init; } = SidecarLag.Require;
 
-    /// <summary>Refuses an encrypted directory to a node without encryption.</summary>
+    /// <summary>Refuses to start on an encrypted data directory with encryption disabled.</summary>
     public Action<string> RequireClearDirectory { get; init; } = EncryptedDirectory.RequireNone;
 
-    /// <summary>How snapshots are written, judged and restored.</summary>
+    /// <summary>The steps that write, validate and restore snapshots.</summary>
     public SnapshotSteps Snapshots { get; init; } = new();
 
-    /// <summary>The same on a node that was started to join a group.</summary>
+    /// <summary>Adjusts <c>Snapshots</c> on a node started with <c>--raftJoinMembers</c>.</summary>
     public Func<SnapshotSteps, SnapshotSteps> JoinerSnapshots { get; init; } = steps => steps;
 
-    /// <summary>The pure core of Raft.</summary>
     public Func<RaftConfig, InitialState, Random, RaftCore> Core { get; init; } = (config, initial, random) => new RaftCore(config, initial, random);
 
-    /// <summary>A leader's lease of a length.</summary>
+    /// <summary>Creates the leader lease from its duration in timestamp units.</summary>
     public Func<long, LeaderLease> Lease { get; init; } = length => new LeaderLease(length);
 
-    /// <summary>Where the rewrite under a key goes on.</summary>
+    /// <summary>Reads the cursor from which re-encryption under a key resumes.</summary>
     public Func<IRowReader, uint, RewriteCursor> RewriteFrom { get; init; } = RewriteCursor.Read;
 
-    /// <summary>The rows in a directory.</summary>
+    /// <summary>Opens the row store in a directory.</summary>
     public Func<string, RowStore> OpenRows { get; init; } = RowStore.Open;
 
-    /// <summary>The group as the writes meet it that other nodes send on.</summary>
+    /// <summary>Wraps the Raft group used for writes forwarded by other nodes.</summary>
     public Func<IConsensus, IConsensus> Forwarded { get; init; } = group => group;
 
-    /// <summary>The sidecar at a path, as <c>resync-sidecar</c> rebuilds it.</summary>
+    /// <summary>Opens the sidecar file that <c>resync-sidecar</c> rebuilds.</summary>
     public Func<string, SidecarFile> RebuiltSidecar { get; init; } = path => new SidecarFile(path);
 
-    /// <summary>The group as it is asked whether a read may be served here.</summary>
+    /// <summary>Wraps the Raft group used to confirm leadership for reads.</summary>
     public Func<IConsensus, IConsensus> Readers { get; init; } = group => group;
 
-    /// <summary>The store as what clients read is taken from it.</summary>
+    /// <summary>Wraps the store that serves client reads.</summary>
     public Func<ISnapshotStore, ISnapshotStore> Reads { get; init; } = store => store;
 
-    /// <summary>What becomes of a forwarded request whose answer was lost, from the error that says so.</summary>
+    /// <summary>Maps the error of a lost reply to the forwarded request's outcome.</summary>
     public Func<string, RouteOutcome> AfterLostForward { get; init; } = RouteOutcome.Failed;
 
-    /// <summary>What the admin services look at before they answer or propose.</summary>
+    /// <summary>The replaceable validation steps of the admin services.</summary>
     public AdminSteps Admin { get; init; } = new();
 
-    /// <summary>Takes the KEK from where the command line says: file, key service, next file.</summary>
+    /// <summary>Loads the KEK, given <c>--kekFile</c>, <c>--kekUri</c> and <c>--kekNextFile</c>.</summary>
     public Func<string, string, string, KekWrapper?> LoadKek { get; init; } = KekSource.Load;
 
-    /// <summary>The refusals that need only flags, KEK and sidecar.</summary>
+    /// <summary>Runs the startup guards that need only the flags, KEK and sidecar.</summary>
     public Action<bool, KekWrapper?, SidecarFile?> CheckStart { get; init; } = (isEnabled, kek, file) => StartupGuards.Check(isEnabled, kek, file);
 
-    /// <summary>Loads the KEK of a node, given the function that takes file, key service and next file.</summary>
+    /// <summary>Obtains a node's KEK, by default by calling <c>LoadKek</c> with its options.</summary>
     public Func<Func<string, string, string, KekWrapper?>, NodeOptions, KekWrapper?> Kek { get; init; } =
         (load, options) => load(options.KekFile, options.KekUri, options.KekNextFile);
 
     /// <summary>Writes or checks the engine marker in a data directory, given the function that does so.</summary>
     public Action<string, Action<string>> MarkEngine { get; init; } = (directory, ensure) => ensure(directory);
 
-    /// <summary>The storage envelope of one group. All groups share the node's keys and nonces.</summary>
+    /// <summary>Selects a group's value sealer. All groups share the node's keys and nonces.</summary>
     public Func<NodeOptions, NodeCipher, IValueSealer> GroupValues { get; init; } = (_, cipher) => cipher.Values;
 
     /// <summary>Passes the peers' messages to a group other than the default one.</summary>
     public Func<KeyGate, IPeerReceiver, IPeerReceiver> GroupMessages { get; init; } =
         (keys, group) => keys.Guard(group);
 
-    /// <summary>A group as the coordinator of transactions uses it.</summary>
+    /// <summary>Wraps each shard that the transaction coordinator uses.</summary>
     public Func<IShard, IShard> Shard { get; init; } = shard => shard;
 
-    /// <summary>Makes what may carry out a write of the leader's own clients in another way.</summary>
+    /// <summary>Creates an optional interceptor for writes from the leader's own clients.</summary>
     public Func<LocalGroups, WriteInterceptor?> Writes { get; init; } = _ => null;
 
-    /// <summary>Makes what may commit a transaction over several groups in another way.</summary>
+    /// <summary>Creates an optional lock-based commit protocol for cross-group transactions.</summary>
     public Func<LocalGroups, ILockingCommit?> Locks { get; init; } = _ => null;
 
     /// <summary>Reads the row of a RawKV key, given the function that asks the leader for it.</summary>

@@ -6,11 +6,11 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Seams;
 
-/// <summary>What a node with a sidecar finds on its disk, before it has replayed anything.</summary>
+/// <summary>The sidecar, keys, store and log as found at startup, before replay.</summary>
 internal sealed record StartState(
     NodeIdentity Identity, string SidecarPath, Sidecar Sidecar, Keystore Keys, RowStore Rows, WalReplay Log)
 {
-    /// <summary>The newest snapshot; 0 for none.</summary>
+    /// <summary>The newest snapshot's index; 0 for none.</summary>
     public ulong SnapshotIndex => Log.Snapshots.Select(marker => marker.Index).DefaultIfEmpty().Max();
 
     /// <summary>The applied index after the replay.</summary>

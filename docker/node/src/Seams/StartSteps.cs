@@ -5,22 +5,22 @@ using Elastickv.Node.Wal;
 
 namespace Elastickv.Node.Seams;
 
-/// <summary>The steps of a start that follow the opening of store and log, in their order.</summary>
+/// <summary>Startup guards and recovery steps that planted defects can replace.</summary>
 internal sealed record StartSteps
 {
-    /// <summary>What of the log the node goes on from.</summary>
+    /// <summary>Transforms the WAL contents from which the node recovers.</summary>
     public Func<WalReplay, NodeOptions, WalReplay> Log { get; init; } = (replay, _) => replay;
 
-    /// <summary>Whether a founding member founds its group even if it finds an empty log.</summary>
+    /// <summary>Whether an initial member bootstraps its group even if an empty WAL exists.</summary>
     public bool FoundsOnEmptyLog { get; init; } = true;
 
     /// <summary>A guard on the folder of the store, before that is opened.</summary>
     public Action<string, NodeOptions> CheckStore { get; init; } = (_, _) => { };
 
-    /// <summary>Repairs what an interrupted <c>PrepareStore</c> has done to that folder.</summary>
+    /// <summary>Repairs the store directory after an interrupted snapshot install.</summary>
     public Action<string> RecoverStore { get; init; } = _ => { };
 
-    /// <summary>Replaces rows that are behind the newest snapshot by those of its file.</summary>
+    /// <summary>Restores a store that lags the newest snapshot.</summary>
     public Action<FsmSnapshot, RowStore> RestoreRows { get; init; } = FsmSnapshotReader.Restore;
 
     /// <summary>A further guard on the writer registry.</summary>
@@ -44,7 +44,7 @@ internal sealed record StartSteps
     /// <summary>Reads the header of the newest snapshot, before store and log are opened.</summary>
     public Func<string, SnapshotHeader> ReadSnapshotHeader { get; init; } = FsmSnapshotReader.ReadHeader;
 
-    /// <summary>Whether that header's cutover is compared with the sidecar's.</summary>
+    /// <summary>Whether the newest snapshot's raft cutover is compared with the sidecar's.</summary>
     public bool ChecksSnapshotCutover { get; init; } = true;
 
     /// <summary>Whether the members must have distinct 16-bit node ids.</summary>

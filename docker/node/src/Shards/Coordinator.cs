@@ -8,8 +8,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// Runs on the leader of the default group. It executes a request against the local replicas, then has the groups
-/// validate and apply its rows (see <see cref="ShardRules"/>). Safety does not depend on there being one coordinator.
+/// Coordinates transactions from the default group's leader. Executes each request against local replicas, then has the
+/// groups validate and apply it (see <see cref="ShardRules"/>). Concurrent coordinators are safe.
 /// </summary>
 /// <param name="shards">By id; the lowest is the default group.</param>
 internal sealed class Coordinator(
@@ -28,7 +28,7 @@ internal sealed class Coordinator(
     private readonly TransactionQueue _queue = new();
     private readonly IShard _default = shards[shards.Keys.Min()];
 
-    /// <summary>Null on a correct node.</summary>
+    /// <summary>A planted defect's lock-based commit protocol; null on a correct node.</summary>
     public ILockingCommit? Locks { get; init; }
 
     public async Task<ReadOnlyMemory<byte>> ExecuteAsync(Request request, CancellationToken cancellationToken)
@@ -60,7 +60,7 @@ internal sealed class Coordinator(
         }
     }
 
-    /// <summary>Ends the transactions that a coordinator has left prepared, until it is cancelled.</summary>
+    /// <summary>Periodically resolves abandoned prepared transactions, until cancelled.</summary>
     public async Task RecoverAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(RecoveryInterval, time);
@@ -117,7 +117,9 @@ internal sealed class Coordinator(
         return await (Writes(parts) ? CommitAsync(parts, cancellationToken) : ConfirmAsync(parts, cancellationToken));
     }
 
-    /// <summary>Reads that are still valid after the fences were all true when the fences began.</summary>
+    /// <summary>
+    /// Validates a read-only request by fencing each group and checking that its reads are unchanged.
+    /// </summary>
     private async Task<bool> ConfirmAsync(SortedDictionary<ulong, ShardPart> parts, CancellationToken cancellationToken)
     {
         await Task.WhenAll(parts.Keys.Select(group => shards[group].FenceAsync(cancellationToken)));

@@ -6,11 +6,11 @@ namespace Elastickv.Node.Shards;
 /// <summary>Another way for a <see cref="Coordinator"/> to commit, with a lock on each row.</summary>
 internal interface ILockingCommit
 {
-    /// <summary>Whether the parts have committed; null to have them committed as usual.</summary>
+    /// <summary>Commits with row locks. Returns whether it committed, or null to use the normal protocol.</summary>
     Task<bool?> TryCommitAsync(
         Request request, SortedDictionary<ulong, ShardPart> parts, CancellationToken cancellationToken);
 
-    /// <summary>Pauses a request that has met a locked row so many times, or fails it.</summary>
+    /// <summary>Delays a request that hit a locked row, or throws after too many attempts.</summary>
     Task BackOffAsync(ByteString row, int attempts, CancellationToken cancellationToken);
 
     /// <summary>Takes a step towards resolving the locks that a coordinator has left.</summary>

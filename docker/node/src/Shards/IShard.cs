@@ -4,7 +4,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Shards;
 
-/// <summary>One Raft group as a coordinator uses it, whichever node leads it.</summary>
+/// <summary>A transaction coordinator's handle to one Raft group, whichever node leads it.</summary>
 internal interface IShard
 {
     ulong Id { get; }

@@ -9,23 +9,23 @@ using Elastickv.Node.Transport.Rpc;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// Keys and cutovers travel in the default group only. A replica of another group takes no entry or snapshot that is
-/// ahead of this node's keys, since it would store new values in cleartext, or rows that it cannot decrypt. Raft sends
-/// again what was dropped.
+/// Makes non-default groups drop entries and snapshots until this node has applied the key changes they depend on,
+/// which only the default group replicates. Otherwise it would store cleartext or undecryptable rows. Raft resends
+/// them.
 /// </summary>
-/// <param name="cipher">Null on a node that takes no part in encryption.</param>
+/// <param name="cipher">Null if encryption is disabled.</param>
 internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcClient rpc)
 {
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>The last entry of the default group that changed this node's keys.</summary>
+    /// <summary>The default group's log index of this node's last key change.</summary>
     public ulong Index => cipher?.Sidecar.RaftAppliedIndex ?? 0;
 
     /// <summary>
-    /// Whether a step may be proposed here. It waits a little, since a follower of the default group applies a key
-    /// change only after that was acknowledged.
+    /// Waits briefly for this node to apply the key change that a step requires, since followers lag. Returns false on
+    /// timeout.
     /// </summary>
     public async Task<bool> AdmitsAsync(ShardStep step, CancellationToken cancellationToken)
     {
@@ -63,7 +63,10 @@ internal sealed class KeyGate(NodeCipher? cipher, IConsensus defaultGroup, RpcCl
 
     public IPeerReceiver Guard(IPeerReceiver group) => new GuardedReceiver(group, this);
 
-    /// <summary>A sidecar that was rebuilt by hand has an index at which no key changed.</summary>
+    /// <summary>
+    /// Checks whether key changes up to an index are applied. Also uses the applied index, since a hand-rebuilt sidecar
+    /// may name an index with no key change.
+    /// </summary>
     private bool HasKeysOf(ulong index) => index <= Math.Max(Index, defaultGroup.Status.AppliedIndex);
 
     private bool Admits(Entry entry) =>

@@ -7,7 +7,7 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.Shards;
 
-/// <summary>This node's Raft groups by id, for a part that uses their replicas and logs directly.</summary>
+/// <summary>Direct access to this node's replicas and logs by group id, for planted defects.</summary>
 internal sealed record LocalGroups(
     IReadOnlyDictionary<ulong, IShard> Shards,
     IReadOnlyDictionary<ulong, IConsensus> Logs,

@@ -22,7 +22,7 @@ internal sealed class Shard(ulong id, MvccStore store, IConsensus group, ShardLe
 
     public bool LeadsHere => group.Status.IsLeader;
 
-    /// <summary>Wakes whatever waits for the replica. Called on the group's thread.</summary>
+    /// <summary>Wakes tasks waiting for the applied index to advance. Called on the Raft loop's thread.</summary>
     public void Settled()
     {
         if (_announced == group.Status.AppliedIndex)
@@ -53,7 +53,7 @@ internal sealed class Shard(ulong id, MvccStore store, IConsensus group, ShardLe
         if (LeadsHere)
             return (await local.ProposeAsync(step, cancellationToken)).Succeeded;
 
-        // A read that fails tells the client more than a write that fails.
+        // Probe with a read first: its failure is definite, whereas a write's is indeterminate.
         if (_lastCallFailed)
             await FenceAsync(cancellationToken);
         var reply =
@@ -83,7 +83,7 @@ internal sealed class Shard(ulong id, MvccStore store, IConsensus group, ShardLe
         }
     }
 
-    /// <summary>Returns false if the replica does not get there in time.</summary>
+    /// <summary>Waits for the local replica to apply an index. Returns false on timeout.</summary>
     private async Task<bool> CatchUpAsync(ulong index, CancellationToken cancellationToken)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -8,8 +8,8 @@ using Google.Protobuf;
 namespace Elastickv.Node.Shards;
 
 /// <summary>
-/// What the leader of a group does for a coordinator on this node or another. The status FailedPrecondition means that
-/// nothing was proposed.
+/// Serves a coordinator's proposals and read fences at a group's leader. FailedPrecondition means that nothing was
+/// proposed.
 /// </summary>
 internal sealed class ShardLeaderCalls(IConsensus group, ITimestampSource clock, KeyGate keys) : ShardLeader.ShardLeaderBase
 {
@@ -29,7 +29,8 @@ internal sealed class ShardLeaderCalls(IConsensus group, ITimestampSource clock,
     }
 
     /// <summary>
-    /// Always asks a quorum: the published applied index may be behind a write that was just acknowledged.
+    /// Returns a quorum-confirmed read index. The lease is not used, since the published applied index may lag an
+    /// acknowledged write.
     /// </summary>
     public async Task<ShardReply> FenceAsync(CancellationToken cancellationToken) =>
         new() { Index = await group.ReadFenceAsync(cancellationToken) };

@@ -23,14 +23,14 @@ internal sealed class ShardMap(ImmutableArray<ShardRange> ranges)
 
     public ulong GroupOf(ReadOnlySpan<byte> row) => Find(RouteOf(row));
 
-    /// <summary>What places a row: for a Redis value, its user key.</summary>
+    /// <summary>Returns a row's routing key, such as a Redis value's user key.</summary>
     public static byte[] RouteOf(ReadOnlySpan<byte> row) => SharedRoute(row) ?? OwnRoute(row);
 
     /// <summary>The groups that may hold a row with this prefix.</summary>
     public IEnumerable<ulong> GroupsUnder(ReadOnlySpan<byte> prefix) =>
         SharedRoute(prefix) is { } route ? [Find(route)] : ranges.Select(range => range.Group).Distinct();
 
-    /// <summary>The route of every row that begins with these bytes; null if such rows may differ in it.</summary>
+    /// <summary>Returns the routing key shared by all rows with this prefix; null if they may differ.</summary>
     private static byte[]? SharedRoute(ReadOnlySpan<byte> prefix)
     {
         foreach (var family in Sized)

@@ -15,7 +15,7 @@ internal static class ShardRules
 {
     private static ReadOnlySpan<byte> PreparedKey => "!txn|prepared"u8;
 
-    /// <summary>Returns whether the step succeeded.</summary>
+    /// <summary>Applies a transaction step and returns whether it succeeded.</summary>
     public static bool Apply(ShardStep step, MvccTransaction store) => step.Kind switch
     {
         ShardStep.Types.Kind.Commit => Commit(step.Part, store),
@@ -24,7 +24,7 @@ internal static class ShardRules
         _ => Unlock(step.Part.Transaction, store, applies: step.Kind == ShardStep.Types.Kind.Apply),
     };
 
-    /// <summary>The parts whose rows are locked.</summary>
+    /// <summary>Reads this group's prepared transaction parts, which lock their rows.</summary>
     public static PreparedParts Prepared(IStoreReader store) =>
         PreparedParts.Parser.ParseFrom(store.Get(PreparedKey, 0) ?? []);
 
@@ -32,7 +32,10 @@ internal static class ShardRules
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>
         IsUndisturbed(part, store, rows) && RowLocks.Find(part, store, rows) is null;
 
-    /// <summary>The same without <see cref="RowLocks"/>, for the transaction that holds those.</summary>
+    /// <summary>
+    /// Checks that a part's reads are unchanged and no prepared part conflicts. Ignores <see cref="RowLocks"/>, for use
+    /// by their holder.
+    /// </summary>
     public static bool IsUndisturbed(ShardPart part, IStoreReader store, IRowReader rows) =>
         !Prepared(store).Parts.Any(other => Conflict(part, other))
         && !part.Reads.Any(read => RowChanges.Exist(rows, read.Key.Span, read.IsPrefix, part.ReadTimestamp));

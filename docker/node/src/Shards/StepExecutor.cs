@@ -4,7 +4,7 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Shards;
 
-/// <summary>Applies the steps of transactions, and passes commands on.</summary>
+/// <summary>Applies cross-group transaction steps, and delegates ordinary commands.</summary>
 internal sealed class StepExecutor(ICommandExecutor commands) : ICommandExecutor
 {
     public static bool Succeeded(object? reply) => reply is ReadOnlyMemory<byte> { Span: [1] };

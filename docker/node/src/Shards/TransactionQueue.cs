@@ -33,7 +33,8 @@ internal sealed class TransactionQueue
         public IReadOnlyDictionary<ulong, ShardPart> Parts { get; private set; } = new Dictionary<ulong, ShardPart>();
 
         /// <summary>
-        /// Claims the rows of these parts. Returns the end of an earlier conflicting transaction, if any.
+        /// Claims the parts' rows. Returns a task that completes when the preceding conflicting transaction ends, or
+        /// null.
         /// </summary>
         public Task? Claim(IReadOnlyDictionary<ulong, ShardPart> parts)
         {

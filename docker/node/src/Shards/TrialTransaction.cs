@@ -36,7 +36,7 @@ internal sealed class TrialTransaction(IReadOnlyDictionary<ulong, IShard> shards
     public void Delete(ReadOnlySpan<byte> userKey) =>
         Part(map.GroupOf(userKey)).Writes.Add(new RowWrite { Key = ByteString.CopyFrom(userKey) });
 
-    /// <summary>A row that it used and that was locked in its snapshot; null if there is none.</summary>
+    /// <summary>Returns a row that this transaction accessed and that is locked in its snapshot, or null.</summary>
     public ByteString? FindLock() => _views
         .Select(view => RowLocks.Find(Parts[view.Key], view.Value, view.Value.Rows))
         .FirstOrDefault(row => row is not null);

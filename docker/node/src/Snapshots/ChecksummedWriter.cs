@@ -3,14 +3,13 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Elastickv.Node.Snapshots;
 
-/// <summary>Collects writes into large blocks and the CRC-32C of everything written.</summary>
+/// <summary>A buffered file writer that keeps a running CRC-32C.</summary>
 internal sealed class ChecksummedWriter(SafeFileHandle file)
 {
     private readonly byte[] _block = new byte[128 * 1024];
     private int _used;
     private long _offset;
 
-    /// <summary>Checksum of everything written.</summary>
     public uint Checksum { get; private set; }
 
     public void Write(ReadOnlySpan<byte> bytes)

@@ -17,11 +17,11 @@ public sealed record SnapFile(SnapshotMetadata Metadata, SnapToken Token)
 
     public static string FileName(ulong term, ulong index) => string.Create(CultureInfo.InvariantCulture, $"{term:x16}-{index:x16}{Extension}");
 
-    /// <summary>Writes the file, durably. The .fsm file it speaks of must be durable before.</summary>
+    /// <summary>Durably writes the <c>.snap</c> record. Its <c>.fsm</c> file must already be durable.</summary>
     public void Write(string directory, IFileOperations? files = null) =>
         AtomicFile.Replace(files ?? FileOperations.Instance, Path.Combine(directory, FileName(Metadata.Term, Metadata.Index)), Encode());
 
-    /// <summary>All readable files of a directory, newest first. Damaged ones are left out: an older one will do.</summary>
+    /// <summary>Reads a directory's <c>.snap</c> files, newest first, skipping corrupt ones.</summary>
     public static IReadOnlyList<SnapFile> List(string directory)
     {
         if (!Directory.Exists(directory))

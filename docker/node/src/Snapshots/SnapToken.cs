@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Elastickv.Node.Snapshots;
 
 /// <summary>
-/// What etcd-raft's snapshot record holds in place of the data (spec §11.1), 17 bytes: <c>"EKVT" ‖ 0x01 ‖ BE8 index ‖ BE4 crc</c>. It names the
-/// .fsm file and the checksum of its payload.
+/// The 17-byte reference to an <c>.fsm</c> file that a Raft snapshot record holds instead of data (spec §11.1):
+/// <c>"EKVT" ‖ 0x01 ‖ BE8 index ‖ BE4 crc</c>.
 /// </summary>
 public readonly record struct SnapToken(ulong Index, uint Crc)
 {

@@ -37,7 +37,9 @@ public readonly record struct SnapshotHeader(ulong HlcCeiling, ulong RaftEnvelop
         return bytes;
     }
 
-    /// <summary>Reads the header at the start of a payload. Bytes that are none, or too few, are a snapshot without header.</summary>
+    /// <summary>
+    /// Parses the header at the start of a payload. Returns the default if it is absent or truncated.
+    /// </summary>
     /// <param name="size">Bytes to skip to the store part; 0 without a header.</param>
     /// <exception cref="SnapshotException"><see cref="SnapshotError.HeaderUnknownMagic"/> or <see cref="SnapshotError.HeaderInvalidLength"/>.</exception>
     public static SnapshotHeader Decode(ReadOnlySpan<byte> payload, out int size)

@@ -5,7 +5,7 @@ using Operation = System.Func<Elastickv.Node.Redis.Data.WriteView, System.Text.J
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>Batches: each entry is a request of its own, which may fail alone.</summary>
+/// <summary>Implements the SQS batch operations, whose entries succeed or fail independently.</summary>
 internal static class BatchOperations
 {
     private const int MostEntries = 10;

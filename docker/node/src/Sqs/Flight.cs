@@ -2,9 +2,11 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>That a message was received: until when nobody else gets it, and by which receipt it is deleted. BE8 each.</summary>
+/// <summary>
+/// The visibility deadline and receipt token of an in-flight or delayed SQS message, stored as BE8 each.
+/// </summary>
 /// <param name="VisibleMs">Unix milliseconds.</param>
-/// <param name="Receipt">The commit timestamp of the last receipt; 0 for a message that is only delayed.</param>
+/// <param name="Receipt">The commit timestamp of the last receive; 0 if the message is only delayed.</param>
 internal readonly record struct Flight(long VisibleMs, ulong Receipt)
 {
     public bool IsOver(long nowMs) => VisibleMs <= nowMs;

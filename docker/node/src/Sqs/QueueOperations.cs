@@ -52,7 +52,7 @@ internal static class QueueOperations
         };
     }
 
-    /// <summary>All attributes, whichever are asked for.</summary>
+    /// <summary>Implements GetQueueAttributes, returning all attributes regardless of the request.</summary>
     public static Func<ReadView, JsonObject> Describe(RequestMembers body)
     {
         string queue = Queue(body);
@@ -95,17 +95,17 @@ internal static class QueueOperations
         };
     }
 
-    /// <summary>The queue that a request names by its address.</summary>
+    /// <summary>Extracts the queue name from a request's QueueUrl.</summary>
     public static string Queue(RequestMembers body) => body.Text("QueueUrl").Split('/')[^1];
 
     /// <exception cref="AwsException">There is no such queue.</exception>
     public static JsonObject Attributes(ReadView view, string queue) => view.Get(QueueRows.Queue(queue)) is { } row ? Json.Parse(row) : throw SqsErrors.NoQueue();
 
-    /// <summary>How long a message that was received is kept from others if the request does not say so, in seconds.</summary>
+    /// <summary>Returns the queue's default visibility timeout in seconds.</summary>
     public static int TimeoutOf(JsonObject attributes) =>
         int.Parse(attributes[QueueAttributes.Timeout]!.GetValue<string>(), CultureInfo.InvariantCulture);
 
-    /// <summary>Clients send everything to the node that they know; of the address only the name counts.</summary>
+    /// <summary>Builds a queue URL. The host is a placeholder, since only the name is used.</summary>
     private static string Address(string name) => $"http://localhost/000000000000/{name}";
 
     private static JsonObject Url(string name) => new() { ["QueueUrl"] = Address(name) };

@@ -6,11 +6,12 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>
-/// Rows of queues: <c>!sqs|queue|</c> and the name holds its attributes as JSON. Behind <c>!sqs|message|</c>, BE4 length and name of the queue stand BE8 numbers of messages, which hold JSON;
-/// <c>!sqs|flight|</c> has the same for those that were received and not yet deleted, and <c>!sqs|sent|</c> the deduplication ids of the last five minutes. The layout is the reference node's
-/// own.
-/// </summary>
+/// <summary>The row layout of SQS queues, which is not upstream's.</summary>
+/// <remarks>
+/// <c>!sqs|queue|</c> rows hold attributes as JSON. <c>!sqs|message|</c> rows hold JSON, keyed by the BE4
+/// length-prefixed queue name and a BE8 message number. <c>!sqs|flight|</c> rows, keyed likewise, track undeleted
+/// receives. <c>!sqs|sent|</c> rows keep deduplication ids for five minutes.
+/// </remarks>
 internal static class QueueRows
 {
     private const int NumberBytes = sizeof(ulong);
@@ -21,18 +22,18 @@ internal static class QueueRows
 
     public static byte[] Flight(string queue, ulong number) => [.. Flights(queue), .. Number(number)];
 
-    /// <summary>The number of the last message that was sent.</summary>
+    /// <summary>Returns the row key of the queue's last message number.</summary>
     public static byte[] LastNumber(string queue) => [.. "!sqs|last|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
-    /// <summary>When the queue was last purged, and the number of the last message before that.</summary>
+    /// <summary>Returns the row key of the last purge's time and last purged message number.</summary>
     public static byte[] Purged(string queue) => [.. "!sqs|purged|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
-    /// <summary>The partition that the last receive began with.</summary>
+    /// <summary>Returns the row key of the queue's round-robin partition cursor.</summary>
     public static byte[] Turn(string queue) => [.. "!sqs|turn|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
     public static byte[] Sent(string queue, string id) => [.. "!sqs|sent|"u8, .. Sized(queue), .. Encoding.UTF8.GetBytes(id)];
 
-    /// <summary>All messages in the order in which they came, and the flight of each; null if nobody has it.</summary>
+    /// <summary>Enumerates a queue's messages in send order, each with its visibility state, if any.</summary>
     public static IEnumerable<(ulong Number, JsonObject Message, Flight? Flight)> All(ReadView view, string queue)
     {
         Dictionary<ulong, Flight> flights = view.Scan(Flights(queue)).ToDictionary(row => NumberOf(row.Key), row => Sqs.Flight.Decode(row.Value));
@@ -46,7 +47,7 @@ internal static class QueueRows
             view.Delete(row);
     }
 
-    /// <summary>Removes a queue that is empty, so that another with its name inherits no deduplication id.</summary>
+    /// <summary>Deletes an empty queue and its deduplication ids, so a recreated queue does not inherit them.</summary>
     public static void Remove(WriteView view, string queue)
     {
         foreach ((byte[] row, _) in view.Read.Scan(Sent(queue, "")).ToList())

@@ -2,7 +2,7 @@ using Elastickv.Node.AwsJson;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>Refusals in the words of SQS.</summary>
+/// <summary>Creates errors with SQS's type names and messages.</summary>
 internal static class SqsErrors
 {
     public const string Model = "com.amazonaws.sqs#";

@@ -124,7 +124,9 @@ internal static class UpstreamOperations
         };
     }
 
-    /// <summary>The attributes that are asked for, with the defaults of those that this node cannot change.</summary>
+    /// <summary>
+    /// Implements GetQueueAttributes, filtered by name, with defaults for settings that this node cannot change.
+    /// </summary>
     public static Func<ReadView, JsonObject> Describe(RequestMembers body)
     {
         Func<ReadView, JsonObject> describe = QueueOperations.Describe(body);
@@ -178,7 +180,8 @@ internal static class UpstreamOperations
     }
 
     /// <summary>
-    /// Null in a standard queue. The real node deduplicates by group only if the queue has partitions.
+    /// Returns a message's deduplication row key; null in a standard queue. Upstream scopes it by group only in
+    /// partitioned queues.
     /// </summary>
     private static byte[]? FindDeduplicationRow(ReadView view, string queue, string? group, string? id, string text)
     {
@@ -194,9 +197,7 @@ internal static class UpstreamOperations
         };
     }
 
-    /// <summary>
-    /// The digest of a message's attributes, as SQS defines it. This node takes only those with texts.
-    /// </summary>
+    /// <summary>Computes SQS's MD5 of message attributes. Binary attributes are unsupported.</summary>
     private static string Digest(JsonNode? labels) => labels is null ? "" : MessageOperations.Digest(
         labels.AsObject().OrderBy(label => label.Key, StringComparer.Ordinal).SelectMany(label => (byte[])
         [

@@ -5,13 +5,13 @@ using Elastickv.Node.Redis.Data;
 
 namespace Elastickv.Node.Sqs;
 
-/// <summary>What the real elastickv does with whole queues: purges, changes of attributes, and partitions.</summary>
+/// <summary>Imitates upstream's queue purges, attribute changes and partition order.</summary>
 internal static class UpstreamQueues
 {
     private const long PurgeInterval = 60_000;
     private const uint FnvOffset = 2166136261, FnvPrime = 16777619;
 
-    /// <summary>A purge also forgets the deduplication ids, and invalidates all receipts.</summary>
+    /// <summary>Implements PurgeQueue, which also clears deduplication ids and invalidates receipts.</summary>
     public static Func<WriteView, JsonObject> Purge(RequestMembers body)
     {
         (Func<WriteView, JsonObject> purge, string queue) = (QueueOperations.Purge(body), QueueOperations.Queue(body));
@@ -37,7 +37,7 @@ internal static class UpstreamQueues
     public static bool WasPurged(ReadView view, string queue, ulong message) =>
         message <= (ulong?)ReadPurge(view, queue)?["last"];
 
-    /// <summary>The layout of a queue is fixed, and this node changes no other attribute either.</summary>
+    /// <summary>Rejects SetQueueAttributes: partitioning is immutable, and other changes are unsupported.</summary>
     public static Func<WriteView, JsonObject> SetAttributes(RequestMembers body) =>
         throw (body.Node("Attributes")!.AsObject().Any(one =>
             one.Key is QueueAttributes.Partitions or QueueAttributes.Scope or QueueAttributes.Limit)

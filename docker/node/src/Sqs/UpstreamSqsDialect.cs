@@ -3,7 +3,7 @@ using Elastickv.Node.AwsJson;
 namespace Elastickv.Node.Sqs;
 
 /// <summary>
-/// How the real elastickv words its SQS errors. What it does differently is in <see cref="UpstreamOperations"/>.
+/// Formats SQS errors as upstream does. Behavioral differences are in <see cref="UpstreamOperations"/>.
 /// </summary>
 internal sealed class UpstreamSqsDialect() : UpstreamJsonDialect("ServiceUnavailable", "InternalFailure")
 {

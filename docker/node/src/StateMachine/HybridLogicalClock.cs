@@ -1,8 +1,8 @@
 namespace Elastickv.Node.StateMachine;
 
 /// <summary>
-/// Hybrid logical clock: wall milliseconds &lt;&lt; 16 | counter, strictly rising within the process, and never behind what it has
-/// observed. Stamps requests and judges expiry. Safe to call from any thread.
+/// A thread-safe hybrid logical clock for request timestamps and expiry: wall milliseconds above a 16-bit counter.
+/// Strictly increasing within a process, and above all observed timestamps.
 /// </summary>
 public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
 {
@@ -24,7 +24,7 @@ public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
         }
     }
 
-    /// <summary>From now on every timestamp is above <paramref name="timestamp"/>.</summary>
+    /// <summary>Advances the clock so that later timestamps exceed <paramref name="timestamp"/>.</summary>
     public void Observe(ulong timestamp)
     {
         while (true)
@@ -36,8 +36,8 @@ public sealed class HybridLogicalClock(TimeProvider time) : ITimestampSource
     }
 
     /// <summary>
-    /// A ceiling of a leader was applied: the clock does not stand behind the moment at which that leader set it, so that
-    /// what had expired for one leader does not come back under the next.
+    /// Advances the clock to the time when a leader set this ceiling, so expired keys do not reappear after a leader
+    /// change.
     /// </summary>
     public void ObserveCeiling(long ceilingMs)
     {

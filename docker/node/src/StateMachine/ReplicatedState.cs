@@ -10,13 +10,10 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.StateMachine;
 
 /// <summary>
-/// The replicated state machine (spec §6): applies committed entries to the store, several in one transaction together with the applied index,
-/// so that an entry's writes are there exactly once however often it comes. Anything that cannot be applied is thrown and must halt the
-/// replica: nothing of the round is kept then. Owned by the host's loop.
+/// The replicated state machine (spec §6). Applies committed entries and the applied index in one store transaction,
+/// for exactly-once writes. An exception rolls back the batch and must halt the replica. Owned by the Raft loop.
 /// </summary>
-/// <param name="store">Takes the rows.</param>
-/// <param name="executor">Executes client commands.</param>
-/// <param name="cipher">Keys, or null on a node that takes no part in encryption.</param>
+/// <param name="cipher">Null if encryption is disabled.</param>
 /// <param name="clock">Kept ahead of what was applied.</param>
 public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, NodeCipher? cipher, HybridLogicalClock clock)
 {
@@ -25,7 +22,7 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
     private readonly EncryptionApplier _encryption = new(cipher);
     private PayloadApplier? _apply;
 
-    /// <summary>Puts something around the applying of each payload.</summary>
+    /// <summary>A decorator for the function that applies each payload.</summary>
     internal Func<PayloadApplier, PayloadApplier> Wrap { get; init; } = apply => apply;
 
     public ulong AppliedIndex { get; private set; } = store.Rows.AppliedIndex;
@@ -37,7 +34,7 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
     public long CeilingMs { get; private set; }
 
     /// <summary>Applies entries in order.</summary>
-    /// <returns>What each answered, in the same order.</returns>
+    /// <returns>Each entry's reply, in order.</returns>
     /// <exception cref="EncryptionException">An entry could not be opened or applied: halt (spec §3.3).</exception>
     /// <exception cref="InvalidDataException">An entry is malformed: halt.</exception>
     public object?[] Apply(ReadOnlySpan<Entry> entries)
@@ -60,7 +57,7 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         return replies;
     }
 
-    /// <summary>The store was replaced by a snapshot.</summary>
+    /// <summary>Reloads the applied index and clock state after a snapshot restore.</summary>
     public void Restored(long ceilingMs)
     {
         AppliedIndex = store.Rows.AppliedIndex;
@@ -110,7 +107,9 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         }
     }
 
-    /// <summary>The commit timestamp depends on the request and on the store only, and rises with every request: the same on all replicas.</summary>
+    /// <summary>
+    /// Executes a request at a strictly increasing commit timestamp that is the same on all replicas.
+    /// </summary>
     private ReadOnlyMemory<byte> Execute(Request request, RowBatch batch)
     {
         var timestamp = Math.Max(request.Timestamp, LastCommitTimestamp + 1);

@@ -14,7 +14,7 @@ internal static class RowLocks
     public static IEnumerable<RowRequest> Under(IStoreReader store, ReadOnlySpan<byte> prefix) =>
         store.Scan(KeyOf(prefix), 0).Select(held => RowRequest.Parser.ParseFrom(held.Value));
 
-    /// <summary>A locked row that a part reads or writes; null if there is none.</summary>
+    /// <summary>Returns a locked row that the transaction part reads or writes, or null.</summary>
     public static ByteString? Find(ShardPart part, IStoreReader store, IRowReader rows)
     {
         if (!RowChanges.Exist(rows, KeyOf([]), isPrefix: true, since: 0))

@@ -4,7 +4,10 @@ using Google.Protobuf;
 
 namespace Elastickv.Node.StateMachine;
 
-/// <summary>The first mutation of a <see cref="RowRequest"/>, in upstream's two encodings.</summary>
+/// <summary>
+/// Transaction metadata, carried as the first mutation of a <see cref="RowRequest"/> in one of upstream's two
+/// encodings.
+/// </summary>
 /// <param name="Primary">The row that decides the transaction.</param>
 /// <param name="Commit">The version of its rows.</param>
 /// <param name="Previous">The commit timestamp of the attempt that it repeats, or 0.</param>

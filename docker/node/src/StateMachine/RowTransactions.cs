@@ -20,14 +20,14 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         new() { IsTransaction = true, Step = step, Start = start, Mutations = { meta.ToMutation(), rows } };
 
     /// <summary>
-    /// Whether a batch holds such transactions: after its length, the first request sets field 1 to 1.
+    /// Checks whether a batch payload holds row transactions, whose first request sets protobuf field 1 to 1.
     /// </summary>
     public static bool AreIn(ReadOnlySpan<byte> body) =>
         body is [_, .. var rest] && rest[(rest.IndexOfAnyInRange((byte)0, (byte)0x7F) + 1)..] is [1 << 3, 1, ..];
 
     public static ulong CommitOf(RowRequest request) => RowMeta.Of(request).Commit;
 
-    /// <summary>Returns false if the request conflicts with a newer version or a lock.</summary>
+    /// <summary>Applies one transaction step. Returns false on a conflict with a newer version or a lock.</summary>
     public bool Apply(RowRequest request)
     {
         var (meta, rows) = (RowMeta.Of(request), request.Mutations.Skip(1).ToList());
@@ -59,11 +59,16 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
             transaction.Put(row.Key.Span, row.Value.Span);
     }
 
-    /// <summary>Like upstream, it takes any version at its present or previous timestamp for its own.</summary>
+    /// <summary>
+    /// Checks whether a transaction already ran. As upstream, any version at its current or previous commit timestamp
+    /// counts.
+    /// </summary>
     private bool SeemsDone(List<RowMutation> rows, RowMeta meta) =>
         HasVersion(meta.Primary.Span, meta.Previous) || rows.TrueForAll(row => HasVersion(row.Key.Span, meta.Commit));
 
-    /// <summary>Like upstream, it takes even deleted locks at its timestamp to mean that it has run before.</summary>
+    /// <summary>
+    /// Locks the rows. As upstream, even deleted locks at the start timestamp count as an earlier successful prepare.
+    /// </summary>
     private bool Prepare(List<RowMutation> rows, ulong start, RowMeta meta)
     {
         if (rows.TrueForAll(row => HasVersion(LockOf(row), start)))
@@ -89,7 +94,10 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
         transaction.Delete(LockOf(row));
     }
 
-    /// <summary>The lowest bit of a row's header marks a deletion.</summary>
+    /// <summary>
+    /// Checks whether the transaction that began at <c>start</c> still holds the row's lock. Header bit 0 marks a
+    /// tombstone.
+    /// </summary>
     private bool IsLocked(RowMutation row, ulong start) =>
         batch.Get(RowKey.Encode(LockOf(row), start)) is [var flags, ..] && (flags & 1) == 0
         && !HasChanged(LockOf(row), start);

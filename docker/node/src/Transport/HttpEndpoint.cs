@@ -18,8 +18,6 @@ public sealed class HttpEndpoint : IAsyncDisposable
     private readonly WebApplication _application;
 
     /// <param name="address">Where to listen, as <c>host:port</c>.</param>
-    /// <param name="serve">The front end.</param>
-    /// <param name="maxBodyBytes">The longest body that it reads.</param>
     /// <exception cref="FormatException">The address is malformed.</exception>
     public HttpEndpoint(string address, RequestDelegate serve, long maxBodyBytes = 0)
     {
@@ -36,7 +34,7 @@ public sealed class HttpEndpoint : IAsyncDisposable
         _application.Run(serve);
     }
 
-    /// <summary>Where it listens. Valid after the start.</summary>
+    /// <summary>The bound address. Valid after <c>StartAsync</c>.</summary>
     public IPEndPoint LocalEndPoint =>
         new(_endPoint.Address, new Uri(_application.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First()).Port);
 
@@ -45,7 +43,6 @@ public sealed class HttpEndpoint : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _application.DisposeAsync();
 
-    /// <summary>The whole body of a request.</summary>
     /// <exception cref="Microsoft.AspNetCore.Http.BadHttpRequestException">It is too long, or ends early.</exception>
     public static async Task<byte[]> ReadBodyAsync(HttpContext context)
     {

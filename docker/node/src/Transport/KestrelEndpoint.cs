@@ -15,8 +15,8 @@ using Microsoft.Extensions.Hosting;
 namespace Elastickv.Node.Transport;
 
 /// <summary>
-/// The listener on <c>--address</c> (spec §12.4): gRPC services in clear HTTP/2, which say by reflection what they are, and raw streams between nodes that begin with a
-/// magic of their own, on one port. Services are mapped first, then the endpoint is started.
+/// The listener on <c>--address</c> (spec §12.4). Serves cleartext gRPC with reflection, and raw peer streams
+/// identified by a magic prefix. Map all services before starting it.
 /// </summary>
 public sealed class KestrelEndpoint : IAsyncDisposable
 {
@@ -35,7 +35,7 @@ public sealed class KestrelEndpoint : IAsyncDisposable
         _builder.Services.AddGrpcReflection();
     }
 
-    /// <summary>Where it listens; with port 0 on the command line the port that was given. Valid after the start.</summary>
+    /// <summary>The bound address, including any dynamically assigned port. Valid after <c>StartAsync</c>.</summary>
     public IPEndPoint LocalEndPoint { get; private set; } = new(IPAddress.None, 0);
 
     /// <summary>Serves a gRPC service, which derives from its generated base. A method answers an error by throwing <see cref="RpcException"/>.</summary>
@@ -79,7 +79,10 @@ public sealed class KestrelEndpoint : IAsyncDisposable
             await _application.DisposeAsync();
     }
 
-    /// <summary>Building the router is a twentieth of a node's start, so it gets only unknown paths.</summary>
+    /// <summary>
+    /// Dispatches known gRPC methods from a dictionary. ASP.NET's router costs 5 % of startup to build, so it handles
+    /// only unknown paths.
+    /// </summary>
     private static void RouteByTable(WebApplication application)
     {
         var methods = ((IEndpointRouteBuilder)application).DataSources.SelectMany(source => source.Endpoints)

@@ -2,7 +2,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace Elastickv.Node.Transport;
 
-/// <summary>Leaves signals alone: a node has no signal handler (but see NodeProgram), SIGTERM and SIGINT end the process by default action (spec §10.3).</summary>
+/// <summary>
+/// A host lifetime that installs no signal handlers, so SIGTERM and SIGINT end the process at once (spec §10.3).
+/// NodeProgram handles the PID 1 case.
+/// </summary>
 internal sealed class UnmanagedLifetime : IHostLifetime
 {
     public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

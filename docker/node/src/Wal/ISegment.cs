@@ -5,7 +5,7 @@ internal interface ISegment : IDisposable
 {
     SegmentName Name { get; }
 
-    /// <summary>Bytes written.</summary>
+    /// <summary>The number of bytes written, excluding preallocation.</summary>
     long Length { get; }
 
     void Write(ReadOnlySpan<byte> records);
@@ -13,6 +13,6 @@ internal interface ISegment : IDisposable
     /// <summary>Waits until what was written is durable.</summary>
     void Sync();
 
-    /// <summary>Cuts the file after its last record: nothing will be added.</summary>
+    /// <summary>Truncates the finished segment after its last record.</summary>
     void Finish();
 }

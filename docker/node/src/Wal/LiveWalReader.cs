@@ -1,8 +1,8 @@
 namespace Elastickv.Node.Wal;
 
 /// <summary>
-/// Reads the log of a node that goes on writing it. A record may be half there, and a segment may be cut to its length or go, while they are read, which looks like damage; what is
-/// damaged stays so, and what was only under way is whole a moment later.
+/// Reads a running node's WAL, retrying because concurrent writes, truncation and deletion briefly look like
+/// corruption.
 /// </summary>
 public static class LiveWalReader
 {

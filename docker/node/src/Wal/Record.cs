@@ -7,7 +7,7 @@ internal readonly record struct Record(RecordType Type, uint Crc, ReadOnlyMemory
 {
     private const int DataTag = (3 << 3) | 2;
 
-    /// <summary>The record in these bytes, or null if they are none.</summary>
+    /// <summary>Parses a WAL record; null if malformed.</summary>
     public static Record? TryParse(ReadOnlyMemory<byte> bytes)
     {
         RecordType? type = null;
@@ -36,8 +36,7 @@ internal readonly record struct Record(RecordType Type, uint Crc, ReadOnlyMemory
     }
 
     /// <summary>
-    /// The length that the beginning of a record gives to the whole of it. Null if the beginning is too short to tell, -1 if it is
-    /// none that <see cref="RecordWriter"/> writes.
+    /// Returns the total length declared by a record's first bytes: null if too few are present, -1 if malformed.
     /// </summary>
     public static long? AnnouncedLength(ReadOnlySpan<byte> beginning)
     {

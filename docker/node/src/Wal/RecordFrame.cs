@@ -7,7 +7,7 @@ namespace Elastickv.Node.Wal;
 /// the top byte.
 /// </summary>
 /// <param name="Length">Bytes of the record, without padding.</param>
-/// <param name="IsSound">The padding bits are those that the length asks for.</param>
+/// <param name="IsSound">Whether the length is positive and matches the padding bits.</param>
 internal readonly record struct RecordFrame(long Length, bool IsSound)
 {
     public const int Size = sizeof(ulong);

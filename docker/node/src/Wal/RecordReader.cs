@@ -2,7 +2,7 @@ using Elastickv.Node.Codecs;
 
 namespace Elastickv.Node.Wal;
 
-/// <summary>Takes the records of one segment apart.</summary>
+/// <summary>Parses and checksums the records of one WAL segment.</summary>
 internal class RecordReader(byte[] segment, uint checksum)
 {
     private const int Sector = 512;
@@ -18,7 +18,6 @@ internal class RecordReader(byte[] segment, uint checksum)
 
     private int Left => segment.Length - Offset;
 
-    /// <summary>Reads the next record.</summary>
     public RecordStatus Next()
     {
         if (Left < RecordFrame.Size)
@@ -33,9 +32,8 @@ internal class RecordReader(byte[] segment, uint checksum)
     }
 
     /// <summary>
-    /// Whether the broken record at <see cref="Offset"/> is the unfinished last write before a crash, and not damage to something that
-    /// was complete: no other record follows, what is there is the proper beginning of a record, and its end, or a whole sector of it,
-    /// never reached the disk.
+    /// Checks whether the broken record is a torn final write rather than corruption: no record follows, its prefix is
+    /// valid, and its tail or a whole sector is missing.
     /// </summary>
     public bool IsTorn()
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Wal;
 
-/// <summary>What stands at a place of a segment.</summary>
+/// <summary>The result of reading the next WAL record.</summary>
 internal enum RecordStatus
 {
     Record,
@@ -8,6 +8,6 @@ internal enum RecordStatus
     /// <summary>Only the zeros of preallocation follow.</summary>
     End,
 
-    /// <summary>Neither a whole record nor the end.</summary>
+    /// <summary>The record is torn or corrupt.</summary>
     Broken,
 }

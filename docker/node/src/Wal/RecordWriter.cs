@@ -17,7 +17,7 @@ internal sealed class RecordWriter
     /// <summary>Checksum over the data of all records so far.</summary>
     public uint Checksum { get; set; }
 
-    /// <summary>Framed bytes not taken yet.</summary>
+    /// <summary>Framed records not yet written to the file.</summary>
     public ReadOnlySpan<byte> Pending => _output.WrittenSpan;
 
     public void Taken() => _output.ResetWrittenCount();
@@ -36,10 +36,10 @@ internal sealed class RecordWriter
         Frame(type, _data.WrittenSpan);
     }
 
-    /// <summary>The record that carries the checksum over from the segment before.</summary>
+    /// <summary>Appends the record that continues the previous segment's checksum.</summary>
     public void AppendCrcRecord() => Frame(RecordType.Crc, []);
 
-    /// <summary>The first content of a segment; empty metadata is left out of the record, as upstream does.</summary>
+    /// <summary>Appends a segment's metadata record. Empty metadata omits the data field, as upstream does.</summary>
     public void AppendMetadata(ReadOnlySpan<byte> metadata)
     {
         BeginData().Write(metadata);

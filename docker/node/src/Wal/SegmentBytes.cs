@@ -2,10 +2,12 @@ using Elastickv.Node.Files;
 
 namespace Elastickv.Node.Wal;
 
-/// <summary>Reads a segment without the hole at its end, which is usually nearly all of it.</summary>
+/// <summary>Reads a WAL segment without its sparse preallocated tail, which is usually most of the file.</summary>
 internal static class SegmentBytes
 {
-    /// <summary>The hole is left out only if no record, whole or damaged, can reach into it.</summary>
+    /// <summary>
+    /// Reads a segment, omitting the sparse tail only if no whole or damaged record can extend into it.
+    /// </summary>
     public static byte[] Read(string path)
     {
         using var file = File.OpenHandle(path);

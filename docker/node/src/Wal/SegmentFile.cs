@@ -49,8 +49,8 @@ internal sealed class SegmentFile : ISegment
         }
     }
 
-    /// <summary>Opens the last segment for more.</summary>
-    /// <param name="clear">Clear what stands after the last record: the rest of an unfinished write.</param>
+    /// <summary>Reopens the last segment for appending.</summary>
+    /// <param name="clear">Whether to erase a torn write after the last record.</param>
     public static SegmentFile Resume(string directory, SegmentName name, long end, long size, bool clear)
     {
         var path = Path.Combine(directory, name.ToString());

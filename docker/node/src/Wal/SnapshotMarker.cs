@@ -2,5 +2,5 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Wal;
 
-/// <summary>A note in the log that a snapshot at this place is durable elsewhere (walpb.Snapshot).</summary>
+/// <summary>A WAL record stating that the snapshot at this index and term is durable (walpb.Snapshot).</summary>
 public sealed record SnapshotMarker(ulong Index, ulong Term, ConfState ConfState);

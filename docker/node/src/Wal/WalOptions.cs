@@ -3,10 +3,10 @@ namespace Elastickv.Node.Wal;
 /// <summary>Settings of a <see cref="WriteAheadLog"/>.</summary>
 public sealed record WalOptions
 {
-    /// <summary>Length to which a segment file is set when it is made, and after which the next begins, in bytes.</summary>
+    /// <summary>The preallocated size of a segment in bytes, at which the next one starts.</summary>
     public long SegmentSize { get; init; } = 64_000_000;
 
-    /// <summary>How many segments stay although a snapshot covers them.</summary>
+    /// <summary>The minimum number of segments retained after compaction.</summary>
     internal int KeptSegments { get; init; } = 1;
 
     /// <summary>Whether a segment may end before it is full.</summary>
@@ -15,9 +15,9 @@ public sealed record WalOptions
     /// <summary>Makes durable what was written to the segment.</summary>
     internal Action<ISegment> Sync { get; init; } = segment => segment.Sync();
 
-    /// <summary>What records are written to.</summary>
+    /// <summary>A decorator for the segment being written.</summary>
     internal Func<ISegment, ISegment> Segment { get; init; } = file => file;
 
-    /// <summary>Reads the bytes of a segment, from the checksum at which the one before it ends.</summary>
+    /// <summary>Creates a record reader from a segment's bytes and the previous segment's final checksum.</summary>
     internal Func<byte[], uint, RecordReader> Reader { get; init; } = (segment, checksum) => new RecordReader(segment, checksum);
 }

@@ -3,7 +3,7 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Wal;
 
-/// <summary>What a log holds when it is opened.</summary>
+/// <summary>The state recovered from the WAL at startup.</summary>
 /// <param name="Metadata">As given when the log was created.</param>
 /// <param name="HardState">The last one stored.</param>
 /// <param name="Snapshots">Markers of all durable snapshots, in the order written.</param>

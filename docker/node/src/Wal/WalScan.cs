@@ -1,4 +1,4 @@
 namespace Elastickv.Node.Wal;
 
-/// <summary>A replay, and where writing goes on after it.</summary>
+/// <summary>The recovered WAL contents, and the position and checksum at which appending resumes.</summary>
 internal sealed record WalScan(WalReplay Replay, SegmentName Last, long End, uint Checksum, ulong LastIndex);

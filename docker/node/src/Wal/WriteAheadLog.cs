@@ -15,7 +15,7 @@ public sealed class WriteAheadLog : IDisposable
     private readonly RecordWriter _records = new();
     private readonly byte[] _metadata;
 
-    /// <summary>Opens the last segment for more. Not before there is more: whoever only opens a log, and then refuses to go on, has changed nothing.</summary>
+    /// <summary>The current segment, opened lazily so that a refused start changes no file.</summary>
     private Lazy<ISegment> _segment;
     private HardState _hardState;
     private SnapshotMarker _newestMarker = new(0, 0, ConfState.Empty);
@@ -67,7 +67,7 @@ public sealed class WriteAheadLog : IDisposable
         _newestMarker = marker;
     }
 
-    /// <summary>Writes what was appended without waiting for the device: enough for a commit index alone.</summary>
+    /// <summary>Writes buffered records without fsync, which suffices for a commit index update.</summary>
     public void Flush() => Guarded(Write);
 
     /// <summary>Writes what was appended and waits until it is durable.</summary>
@@ -79,7 +79,10 @@ public sealed class WriteAheadLog : IDisposable
             Cut();
     });
 
-    /// <summary>Makes durable what was appended and begins another segment, so that this one can be removed as soon as its entries are not needed.</summary>
+    /// <summary>
+    /// Syncs the WAL and, if <c>WalOptions.CutsEarly</c> allows, starts a new segment so the old one can be deleted
+    /// sooner.
+    /// </summary>
     public void BeginSegment() => Guarded(() =>
     {
         Write();

@@ -8,12 +8,12 @@ using Elastickv.Node.Redis.Requests;
 
 namespace Elastickv.Node.Redis.Dialects;
 
-/// <summary>How the real elastickv differs from Redis without being wrong. Its bugs are defects.</summary>
+/// <summary>Imitates upstream's harmless differences from Redis. Its bugs are planted separately, as defects.</summary>
 internal sealed class UpstreamRedisDialect : RedisDialect
 {
     private const int SlotsPerCpu = 2, ConnectionsPerClient = 512, LongestName = 64;
 
-    /// <summary>No command takes longer, including one that was asked to wait without a limit.</summary>
+    /// <summary>The timeout of a blocking command that gives none, or 0.</summary>
     private const double LongestWaitSeconds = 30;
 
     private static readonly FrozenSet<string> Heavy = Names(
@@ -87,8 +87,8 @@ internal sealed class UpstreamRedisDialect : RedisDialect
     public override double WaitSeconds(double? seconds) => seconds is null or 0 ? LongestWaitSeconds : seconds.Value;
 
     /// <summary>
-    /// The real follower decodes the reply with a client library and encodes it again. That turns statuses into bulk
-    /// strings, and gives the error of a failed EXEC to each of its commands.
+    /// Re-encodes a reply as upstream's follower does: statuses become bulk strings, and a failed EXEC's error is
+    /// repeated for each command.
     /// </summary>
     public override ReadOnlyMemory<byte> Relay(RoutedRequest request, ReadOnlyMemory<byte> reply)
     {

@@ -1,4 +1,4 @@
 namespace Elastickv.Node.Redis.Forwarding;
 
-/// <summary>No usable connection to a leader could be had; nothing of the command was sent.</summary>
+/// <summary>Connecting to the leader failed, so the command was not sent.</summary>
 public sealed class DialException(string message) : Exception(message);

@@ -5,7 +5,10 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Forwarding;
 
-/// <summary>One connection to another node's Redis address, with at most one request under way, so that a broken one leaves exactly that request in doubt.</summary>
+/// <summary>
+/// A forwarding connection to another node's Redis port. It carries one request at a time, so a failure makes only that
+/// one indeterminate.
+/// </summary>
 internal sealed class LeaderConnection : IDisposable
 {
     private readonly Socket _socket;
@@ -19,10 +22,13 @@ internal sealed class LeaderConnection : IDisposable
         _scanner = new RespReplyScanner(limits);
     }
 
-    /// <summary>Whether the peer has neither closed the idle connection nor sent what nobody asked for.</summary>
+    /// <summary>Whether the idle connection is still open and has no unsolicited data.</summary>
     public bool IsUsable => !_socket.Poll(0, SelectMode.SelectRead);
 
-    /// <summary>Connects and introduces this node, so that the peer does not forward what it gets. The answer also shows that the peer is alive.</summary>
+    /// <summary>
+    /// Connects and identifies itself as a forwarding node, so the peer will not forward again. The handshake also
+    /// checks liveness.
+    /// </summary>
     /// <exception cref="DialException">The peer cannot be reached or does not answer.</exception>
     public static async Task<LeaderConnection> DialAsync(string address, RespLimits limits, CancellationToken cancellationToken)
     {

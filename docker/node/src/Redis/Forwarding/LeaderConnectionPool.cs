@@ -10,8 +10,10 @@ internal sealed class LeaderConnectionPool(string address, RedisServerOptions op
     private readonly SemaphoreSlim _places = new(options.ConnectionsPerPeer);
     private volatile bool _isClosed;
 
-    /// <summary>An idle connection, or a new one. It goes back by <see cref="Return"/> or <see cref="Discard"/>.</summary>
-    /// <exception cref="DialException">None could be had.</exception>
+    /// <summary>
+    /// Takes an idle connection or dials a new one. Release it with <see cref="Return"/> or <see cref="Discard"/>.
+    /// </summary>
+    /// <exception cref="DialException">Dialing failed, or the pool is exhausted.</exception>
     public async ValueTask<LeaderConnection> RentAsync(CancellationToken cancellationToken)
     {
         if (!_places.Wait(0, CancellationToken.None) && !await _places.WaitAsync(options.DialLimit, cancellationToken))

@@ -7,11 +7,10 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.Redis.Forwarding;
 
 /// <summary>
-/// Forwards requests to the leader's Redis address. A request is sent at most once: if no connection can be had nothing was sent, and the router
-/// may try again; from the first byte on the outcome is the leader's answer, or unknown. Safe to use from any thread.
+/// Forwards requests to the leader's Redis port, at most once. A failed dial is retryable; a connection failure after
+/// sending is indeterminate. Thread-safe.
 /// </summary>
-/// <param name="options">Limits.</param>
-/// <param name="afterLoss">What becomes of a Redis request whose answer was lost, from the error that says so.</param>
+/// <param name="afterLoss">Maps the error of a lost reply to the request's outcome.</param>
 internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, RouteOutcome> afterLoss) : IDisposable
 {
     private readonly ConcurrentDictionary<string, LeaderConnectionPool> _pools = new();
@@ -83,7 +82,7 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
         return request.IsMulti ? request.Commands.Count + 2 : 1;
     }
 
-    /// <summary>Only a node's explicit word that it proposed nothing permits another attempt.</summary>
+    /// <summary>Classifies the leader's reply. Only NOTPROPOSED permits a retry.</summary>
     private static RouteOutcome Judge(ReadOnlySpan<byte> reply) =>
         reply.StartsWith("-NOTPROPOSED "u8) ? RouteOutcome.NotDone(ErrorReplies.LeaderNotFound) : RouteOutcome.Done(reply.ToArray());
 }

@@ -3,8 +3,8 @@ using System.Text;
 namespace Elastickv.Node.Redis.Forwarding;
 
 /// <summary>
-/// How a node makes itself known on a connection it forwards over: a client name. The other end then answers what it gets itself or refuses it,
-/// since two nodes that each take the other for the leader would hand a command to and fro. Upstream's nodes take it for a plain name.
+/// The CLIENT SETNAME handshake that marks a forwarding connection. The receiver never forwards its commands again,
+/// which prevents loops. Upstream treats it as an ordinary name.
 /// </summary>
 internal static class PeerIntroduction
 {

@@ -1,19 +1,18 @@
 namespace Elastickv.Node.Redis.Metrics;
 
-/// <summary>How one command was served. Safe to use from any thread.</summary>
+/// <summary>Thread-safe request, error and latency totals for one command.</summary>
 public sealed class CommandCounters
 {
     private long _requests;
     private long _timestamps;
     private long _errors;
 
-    /// <summary>Requests that were answered.</summary>
     public long Requests => Interlocked.Read(ref _requests);
 
-    /// <summary>Those that were answered with an error.</summary>
+    /// <summary>Requests that got an error reply.</summary>
     public long Errors => Interlocked.Read(ref _errors);
 
-    /// <summary>Time they took, in units of the clock's timestamps.</summary>
+    /// <summary>Total request duration, in <c>TimeProvider</c> timestamp units.</summary>
     public long Timestamps => Interlocked.Read(ref _timestamps);
 
     public void Add(long timestamps, bool isError)

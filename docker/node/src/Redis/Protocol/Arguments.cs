@@ -1,6 +1,8 @@
 namespace Elastickv.Node.Redis.Protocol;
 
-/// <summary>The words of one command, its name first. They point into a buffer and live only as long as it stays untouched.</summary>
+/// <summary>
+/// A command's name and arguments, as slices of an input buffer. Valid only until that buffer changes.
+/// </summary>
 public readonly struct Arguments(ReadOnlyMemory<byte>[] items, int count)
 {
     public int Count { get; } = count;
@@ -13,7 +15,7 @@ public readonly struct Arguments(ReadOnlyMemory<byte>[] items, int count)
         return items[index];
     }
 
-    /// <summary>Sum of the lengths of all words.</summary>
+    /// <summary>The total length of the command name and arguments.</summary>
     public long TotalBytes
     {
         get

@@ -14,7 +14,9 @@ internal sealed class InputBuffer(int maxBytes) : IDisposable
 
     public ReadOnlyMemory<byte> Unread => _block.AsMemory(_start, _end - _start);
 
-    /// <summary>Room for the next receive, at least one byte. Invalidates what <see cref="Unread"/> gave before.</summary>
+    /// <summary>
+    /// Returns non-empty free space for the next receive. Invalidates earlier <see cref="Unread"/> slices.
+    /// </summary>
     /// <exception cref="RespProtocolException">The block is full and as large as it may be.</exception>
     public Memory<byte> Room()
     {

@@ -1,28 +1,29 @@
 namespace Elastickv.Node.Redis.Protocol;
 
-/// <summary>Bounds of what a client may send and a reply may hold; everything beyond is a protocol error or a refused command. Sizes in bytes.</summary>
+/// <summary>
+/// Size and count limits of Redis requests and replies. Exceeding one is a protocol or command error.
+/// </summary>
 public sealed record RespLimits
 {
     public static RespLimits Default { get; } = new();
 
-    /// <summary>Arguments of one command, its name included.</summary>
+    /// <summary>The maximum arguments per command, including its name.</summary>
     public int MaxArguments { get; init; } = 16 * 1024;
 
-    /// <summary>One whole request as sent.</summary>
+    /// <summary>The maximum wire size of one request.</summary>
     public int MaxRequestBytes { get; init; } = 16 * 1024 * 1024;
 
-    /// <summary>A line: an inline command, or the header of an array or bulk string.</summary>
+    /// <summary>The maximum length of an inline command, array header or bulk header.</summary>
     public int MaxLineBytes { get; init; } = 64 * 1024;
 
-    /// <summary>All replies a connection holds before they are sent; also the longest reply accepted from a leader.</summary>
+    /// <summary>The limit on a connection's buffered replies, and on a reply from the leader.</summary>
     public int MaxReplyBytes { get; init; } = 64 * 1024 * 1024;
 
-    /// <summary>Commands between MULTI and EXEC.</summary>
+    /// <summary>The maximum number of commands between MULTI and EXEC.</summary>
     public int MaxQueuedCommands { get; init; } = 1024;
 
-    /// <summary>Argument bytes between MULTI and EXEC.</summary>
+    /// <summary>The maximum argument bytes between MULTI and EXEC.</summary>
     public int MaxQueuedBytes { get; init; } = 16 * 1024 * 1024;
 
-    /// <summary>Client connections of one node.</summary>
     public int MaxConnections { get; init; } = 10_000;
 }

@@ -1,17 +1,19 @@
 namespace Elastickv.Node.Redis.Protocol;
 
 /// <summary>
-/// Finds the end of one reply in a peer's output without building it, so that a forwarded reply is passed on byte for byte. It remembers how
-/// far it came, so that a large reply arriving in pieces is looked at once.
+/// Incrementally finds the end of a RESP2 reply without decoding it, so it can be relayed byte for byte.
 /// </summary>
 public sealed class RespReplyScanner(RespLimits limits)
 {
     private int _position;
 
-    /// <summary>Values still missing until the reply is whole; arrays add their members.</summary>
+    /// <summary>The number of values left to scan, including nested array elements.</summary>
     private long _pending = 1;
 
-    /// <summary>Looks for the end of the reply that starts at the first byte of <paramref name="input"/>, the input of the last call with more bytes behind it.</summary>
+    /// <summary>
+    /// Finds the length of the reply at the start of <paramref name="input"/>. After a false result, call again with
+    /// the same input extended.
+    /// </summary>
     /// <exception cref="RespProtocolException">The input is no RESP2 or breaks a limit.</exception>
     public bool TryFindEnd(ReadOnlySpan<byte> input, out int length)
     {

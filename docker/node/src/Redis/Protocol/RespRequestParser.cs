@@ -1,8 +1,8 @@
 namespace Elastickv.Node.Redis.Protocol;
 
 /// <summary>
-/// Cuts requests out of a connection's input: RESP2 arrays of bulk strings, and inline commands (words without quoting). It remembers how far
-/// it came into an unfinished request, so that a large one arriving in pieces is looked at once.
+/// Incrementally parses RESP2 arrays of bulk strings and unquoted inline commands, resuming where a partial request
+/// ended.
 /// </summary>
 public sealed class RespRequestParser(RespLimits limits)
 {
@@ -18,8 +18,8 @@ public sealed class RespRequestParser(RespLimits limits)
     public Arguments Request { get; private set; }
 
     /// <summary>
-    /// Looks for one complete request at the start of <paramref name="input"/>, which must be the input of the last call with more bytes behind it,
-    /// or what followed the last request.
+    /// Parses one request at the start of <paramref name="input"/>. After a false result, call again with the same
+    /// input extended.
     /// </summary>
     /// <param name="consumed">Length of the request if there is one.</param>
     /// <exception cref="RespProtocolException">The input is no RESP2 or breaks a limit.</exception>

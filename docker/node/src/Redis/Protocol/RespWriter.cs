@@ -49,21 +49,20 @@ public sealed class RespWriter(int maxBytes) : IDisposable
 
     public void Array(int count) => Number((byte)'*', count);
 
-    /// <summary>Bytes that are RESP2 already.</summary>
+    /// <summary>Appends bytes that are already RESP2-encoded.</summary>
     public void Raw(ReadOnlySpan<byte> reply)
     {
         reply.CopyTo(Reserve(reply.Length));
         Length += reply.Length;
     }
 
-    /// <summary>Takes back everything after <paramref name="length"/>.</summary>
     public void Truncate(int length)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(length, Length);
         Length = length;
     }
 
-    /// <summary>Forgets all replies, and the memory of an unusually large one.</summary>
+    /// <summary>Empties the buffer, shrinking it if it has grown large.</summary>
     public void Clear()
     {
         Length = 0;

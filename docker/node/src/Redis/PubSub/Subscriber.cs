@@ -11,9 +11,7 @@ internal sealed class Subscriber
 
     private readonly Channel<byte[]> _messages = Channel.CreateBounded<byte[]>(MostMessages);
 
-    /// <summary>
-    /// Encoded messages. It is completed if the client falls too far behind, which ends the connection.
-    /// </summary>
+    /// <summary>The queued, encoded messages. Completed on overflow, which closes the connection.</summary>
     public ChannelReader<byte[]> Messages => _messages.Reader;
 
     public void Deliver(byte[] message)

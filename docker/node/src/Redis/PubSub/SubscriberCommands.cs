@@ -5,8 +5,8 @@ using Elastickv.Node.Redis.Protocol;
 namespace Elastickv.Node.Redis.PubSub;
 
 /// <summary>
-/// The commands of a connection that has sent SUBSCRIBE. As on the real elastickv, it takes no other commands for the
-/// rest of its life, even when it has left all channels.
+/// Handles a connection's commands after SUBSCRIBE. As upstream, it stays in subscriber mode even after leaving all
+/// channels.
 /// </summary>
 internal sealed class SubscriberCommands(Subscriptions subscriptions) : IDisposable
 {

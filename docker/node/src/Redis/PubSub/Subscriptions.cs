@@ -3,13 +3,13 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.PubSub;
 
-/// <summary>Which connections of this node listen to which channels. Safe to use from any thread.</summary>
+/// <summary>Thread-safe map from pub/sub channels to this node's subscribers.</summary>
 internal sealed class Subscriptions
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, HashSet<Subscriber>> _byChannel = new(StringComparer.Ordinal);
 
-    /// <summary>A channel's name, one character for each byte.</summary>
+    /// <summary>Decodes a channel name losslessly, as Latin-1.</summary>
     public static string Name(ReadOnlySpan<byte> channel) => Encoding.Latin1.GetString(channel);
 
     public void Add(string channel, Subscriber subscriber)

@@ -15,21 +15,19 @@ internal static class ErrorReplies
 
     public const string NotLeading = "NOTLEADER etcd raft engine is not leader";
 
-    /// <summary>A write lost every attempt to other writes of its keys.</summary>
+    /// <summary>The error for a write that conflicted on every attempt.</summary>
     public const string RetryLimit = "ERR redis txn retry limit exceeded: write conflict";
 
-    /// <summary>Between nodes only: the command arrived at a node that does not lead, and nothing was proposed.</summary>
+    /// <summary>The node-to-node error for a forwarded command that was not proposed and may be retried.</summary>
     public const string NotProposed = "NOTPROPOSED not leader";
 
     /// <summary>Whether an error reply says that the command had no effect.</summary>
     public static bool IsDefinite(string error) => !error.StartsWith("NOTLEADER", StringComparison.Ordinal) && !error.Contains("context deadline exceeded", StringComparison.Ordinal);
 
-    /// <summary>An error reply without its first word.</summary>
+    /// <summary>Strips the leading error code.</summary>
     public static string WithoutCode(string error) => error[(error.IndexOf(' ', StringComparison.Ordinal) + 1)..];
 
-    /// <summary>
-    /// Go's text for the failure of the connection to the leader that a reply reports; null if it reports none.
-    /// </summary>
+    /// <summary>Translates a forwarding connection error to Go's network error text; null for other errors.</summary>
     public static string? FindNetworkError(string error)
     {
         if (error.StartsWith("ERR dial tcp ", StringComparison.Ordinal))
@@ -52,9 +50,9 @@ internal static class ErrorReplies
 
     public static string LeaderAddressUnknown(string raftAddress) => $"ERR leader redis address unknown for {raftAddress}";
 
-    /// <summary>The leader has the command and did not answer in time.</summary>
+    /// <summary>Formats the indeterminate error for a forwarded command that timed out.</summary>
     public static string ForwardTimedOut(string address) => $"{DeadlineExceeded}: leader {address}: i/o timeout";
 
-    /// <summary>The leader may have the command, and the connection broke.</summary>
+    /// <summary>Formats the indeterminate error for a connection lost after forwarding.</summary>
     public static string ForwardBroken(string address, string reason) => $"NOTLEADER connection to leader {address} lost after sending: {reason}";
 }

@@ -2,10 +2,9 @@ using System.Text;
 
 namespace Elastickv.Node.Redis.Requests;
 
-/// <summary>What became of a request of another front end, which travelled as one of the <see cref="Commands.InnerCommands"/>.</summary>
-/// <param name="End">How it ended.</param>
-/// <param name="Reply">The bytes that the command answered with, if it was done.</param>
-/// <param name="Error">Why it was not.</param>
+/// <summary>The outcome of a non-Redis request executed through <see cref="Commands.InnerCommands"/>.</summary>
+/// <param name="Reply">The reply body, on success.</param>
+/// <param name="Error">The error text, on failure.</param>
 internal readonly record struct InnerAnswer(InnerEnd End, ReadOnlyMemory<byte> Reply, string Error)
 {
     /// <param name="outcome">Its reply is a bulk string or an error.</param>

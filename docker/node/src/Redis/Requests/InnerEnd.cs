@@ -1,16 +1,16 @@
 namespace Elastickv.Node.Redis.Requests;
 
-/// <summary>How a request of another front end ended.</summary>
+/// <summary>The outcome category of a DynamoDB, S3, SQS or RawKV request.</summary>
 internal enum InnerEnd
 {
     Done,
 
-    /// <summary>The command refused it and changed nothing.</summary>
+    /// <summary>The operation rejected the request and changed nothing.</summary>
     Refused,
 
-    /// <summary>It had no effect, for a reason that is the cluster's.</summary>
+    /// <summary>A definite cluster failure: the request had no effect.</summary>
     NotDone,
 
-    /// <summary>It may have had its effect.</summary>
+    /// <summary>An indeterminate failure: the request may have taken effect.</summary>
     Unknown,
 }

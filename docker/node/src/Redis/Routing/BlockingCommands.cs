@@ -7,8 +7,8 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>
-/// Serves BLPOP, BZPOPMIN and XREAD. The node that the client is connected to polls the leader, where each attempt
-/// answers at once, until one finds something, the timeout passes, or the client is gone.
+/// Serves BLPOP, BZPOPMIN and XREAD by polling the leader until data arrives, the timeout passes, or the client
+/// disconnects.
 /// </summary>
 internal sealed class BlockingCommands(CommandRouter router, RedisDialect dialect, TimeProvider time)
 {
@@ -18,9 +18,6 @@ internal sealed class BlockingCommands(CommandRouter router, RedisDialect dialec
 
     public static bool Serves(CommandSpec spec) => spec.Waits || spec.Name is "xread";
 
-    /// <param name="spec">One of the commands that this class <see cref="Serves"/>.</param>
-    /// <param name="command">Its words.</param>
-    /// <param name="client">The connection.</param>
     /// <param name="isGone">Whether the client has hung up. An item popped after that would be lost.</param>
     public async Task<RouteOutcome> ServeAsync(CommandSpec spec, Arguments command, object client, Func<bool> isGone)
     {
@@ -61,7 +58,7 @@ internal sealed class BlockingCommands(CommandRouter router, RedisDialect dialec
         return RouteOutcome.Done(dialect.TimeoutReply);
     }
 
-    /// <summary>A pop goes through the log, so it is tried only if one of its keys exists.</summary>
+    /// <summary>Attempts a pop, first checking that a key exists to avoid a needless log entry.</summary>
     private async Task<RouteOutcome> PopAsync(Arguments command, object client)
     {
         RouteOutcome found = await ReadAsync(

@@ -9,8 +9,8 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>
-/// Brings a request to the leader, here or elsewhere, and back (spec §13.2). While a request has certainly had no
-/// effect it looks for a leader; from the moment it may have had one it is answered with what is known.
+/// Executes a request locally or forwards it to the leader (spec §13.2). Retries only while the request has definitely
+/// had no effect.
 /// </summary>
 internal sealed class CommandRouter(
     IConsensus consensus,
@@ -26,10 +26,9 @@ internal sealed class CommandRouter(
     /// <summary>The slots that heavy commands share, whether they are routed or read locally.</summary>
     public HeavySlots Slots { get; } = new(options.HeavyCommandSlots);
 
-    /// <summary>The group as this node knows it.</summary>
     public GroupStatus Status => consensus.Status;
 
-    /// <summary>Whether another node leads, and a map by Raft address has no entry for it.</summary>
+    /// <summary>Checks whether the leader is another node that is missing from the given address map.</summary>
     public bool IsLeaderMissingFrom(IReadOnlyDictionary<string, string>? leaderMap) =>
         Status is { IsLeader: false, LeaderAddress: { Length: > 0 } leader } && leaderMap?.ContainsKey(leader) != true;
 
@@ -58,9 +57,7 @@ internal sealed class CommandRouter(
         }
     }
 
-    /// <summary>The same, for a front end that speaks another protocol: its request travels as one of the inner commands.</summary>
-    /// <param name="command">The command.</param>
-    /// <param name="words">The command's words, its name first.</param>
+    /// <summary>Executes a non-Redis request at the leader, as an internal command.</summary>
     /// <param name="refusal">The code that errors of the command itself begin with, and a space.</param>
     public async Task<InnerAnswer> CallAsync(CommandSpec command, Arguments words, string refusal) =>
         InnerAnswer.Of(await AskAsync(RoutedRequest.ForInner(command, words, isForwarded: false)), refusal);

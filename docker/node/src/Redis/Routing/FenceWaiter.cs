@@ -2,7 +2,7 @@ using System.Threading.Tasks.Sources;
 
 namespace Elastickv.Node.Redis.Routing;
 
-/// <summary>One connection's place in the queue for a fence; used for one wait after the other, so that waiting allocates nothing.</summary>
+/// <summary>A connection's reusable, allocation-free awaitable for read fences.</summary>
 internal sealed class FenceWaiter : IValueTaskSource
 {
     private ManualResetValueTaskSourceCore<bool> _core;

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.Redis.Routing;
 
-/// <summary>Limits how many heavy commands run at once; none waits for a slot. Safe to use from any thread.</summary>
+/// <summary>A thread-safe, non-blocking limit on concurrent expensive commands.</summary>
 /// <param name="count">The number of slots; 0 or less for no limit.</param>
 internal sealed class HeavySlots(int count)
 {

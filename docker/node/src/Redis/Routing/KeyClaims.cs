@@ -1,12 +1,10 @@
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>
-/// Decides which of several concurrent writes to a key wins, as optimistic concurrency control would: a write
-/// conflicts with one that is in flight, and with one that another client began less than a commit's time ago.
-/// Safe to use from any thread.
+/// Simulates optimistic write conflicts: a write conflicts with one in flight on the same key, or one that another
+/// client began within the window. Thread-safe.
 /// </summary>
-/// <param name="window">How long a commit is taken to last at least.</param>
-/// <param name="time">The clock.</param>
+/// <param name="window">The simulated minimum commit duration.</param>
 internal sealed class KeyClaims(TimeSpan window, TimeProvider time)
 {
     private const int PruneAt = 1024;
@@ -15,7 +13,6 @@ internal sealed class KeyClaims(TimeSpan window, TimeProvider time)
     private readonly Dictionary<string, Claim> _claims = new(StringComparer.Ordinal);
 
     /// <summary>Claims all keys or none.</summary>
-    /// <param name="keys">The keys.</param>
     /// <param name="client">The connection, or null if requests do not belong to one.</param>
     public bool TryClaim(IReadOnlyList<string> keys, object? client)
     {

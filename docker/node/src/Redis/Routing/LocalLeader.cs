@@ -11,7 +11,9 @@ using Elastickv.Node.Storage.Mvcc;
 
 namespace Elastickv.Node.Redis.Routing;
 
-/// <summary>Carries out requests on a node that leads: writes through the log, reads from the local store behind a fence.</summary>
+/// <summary>
+/// Executes requests on the leader: writes through the log, and reads from the local store after a read fence.
+/// </summary>
 internal sealed class LocalLeader(
     IConsensus consensus,
     IConsensus forwarded,
@@ -54,7 +56,7 @@ internal sealed class LocalLeader(
             ? InterceptAsync(intercept, request, cancellationToken)
             : RunAsync(request, cancellationToken);
 
-    /// <summary>The answer to a script at a node that neither leads nor forwards it.</summary>
+    /// <summary>Returns NOSCRIPT or NOTLEADER for a script on a follower that does not forward scripts.</summary>
     public RouteOutcome RefuseScript(Arguments command) =>
         RouteOutcome.Failed(
             _scripts.Resolve(command).Is(0, "EVALSHA"u8) ? ScriptCache.Unknown : ErrorReplies.NotLeading);
@@ -104,9 +106,8 @@ internal sealed class LocalLeader(
     }
 
     /// <summary>
-    /// A write that conflicts learns it only from the log: each lost attempt is an entry that changes nothing, and
-    /// takes
-    /// as long as a commit.
+    /// Proposes a write with simulated conflict retries. Each failed attempt appends a no-op entry and takes a commit's
+    /// time.
     /// </summary>
     private async Task<RouteOutcome> ProposeOptimisticallyAsync(
         RoutedRequest request, CancellationToken cancellationToken)
@@ -155,7 +156,7 @@ internal sealed class LocalLeader(
 
     private string NotLeader(Exception e) => ErrorReplies.NotLeader(options.NotLeaderReason(e.Message));
 
-    /// <summary>What a failed proposal means for its client; null for an unexpected error.</summary>
+    /// <summary>Maps a proposal's exception to the client's outcome; null if it is unexpected.</summary>
     private RouteOutcome? OutcomeOf(Exception e) => e switch
     {
         NotLeaderException { MayHaveHappened: true } => RouteOutcome.Failed(NotLeader(e)),

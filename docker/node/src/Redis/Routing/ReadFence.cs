@@ -4,8 +4,8 @@ using Elastickv.Node.Redis.Metrics;
 namespace Elastickv.Node.Redis.Routing;
 
 /// <summary>
-/// Lets all reads that arrive while one fence is under way share the next one. A read may only use a fence that began after the read arrived, so
-/// the running one is of no use to it. Safe to call from any thread.
+/// Batches reads into shared ReadIndex rounds. Reads that arrive during a round wait for the next, since a fence must
+/// start after the read. Thread-safe.
 /// </summary>
 internal sealed class ReadFence(IConsensus consensus, RedisMetrics metrics, TimeSpan limit)
 {

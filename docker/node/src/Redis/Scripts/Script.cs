@@ -5,7 +5,7 @@ using KeraLua;
 
 namespace Elastickv.Node.Redis.Scripts;
 
-/// <summary>Runs one Lua script (spec §13.3), which calls commands. The same script with the same words does the same on every replica.</summary>
+/// <summary>Runs one Lua script deterministically, so all replicas get the same result (spec §13.3).</summary>
 internal sealed class Script : IDisposable
 {
     private const int MostInstructions = 50_000_000;
@@ -28,7 +28,7 @@ internal sealed class Script : IDisposable
     }
 
     /// <summary>Runs a script and writes what it returns.</summary>
-    /// <exception cref="ScriptException">It is no Lua, ended in an error, or needed more than it may have.</exception>
+    /// <exception cref="ScriptException">The script failed to compile, raised an error or exceeded a limit.</exception>
     public void Run(ReadOnlySpan<byte> source, IReadOnlyList<byte[]> keys, IReadOnlyList<byte[]> arguments, RespWriter reply)
     {
         Load(Encoding.ASCII.GetBytes(ScriptPrelude.Source), "prelude");
@@ -84,7 +84,9 @@ internal sealed class Script : IDisposable
             throw Error("ERR Error running script: ");
     }
 
-    /// <summary>An error that begins with a code is passed on as it is.</summary>
+    /// <summary>
+    /// Converts the Lua error on the stack to an exception, adding <c>prefix</c> unless it starts with an error code.
+    /// </summary>
     private ScriptException Error(string prefix)
     {
         string message = Encoding.UTF8.GetString(_lua.ToBuffer(-1, callMetamethod: false) ?? []);
@@ -92,7 +94,10 @@ internal sealed class Script : IDisposable
         return new ScriptException(code.Length > 0 && code.All(char.IsAsciiLetterUpper) ? message : prefix + message);
     }
 
-    /// <summary>Behind <c>redis.call</c>: returns whether the command was carried out, and its reply or error. It never raises an error itself: that would jump over the frames of the node.</summary>
+    /// <summary>
+    /// Implements <c>redis.call</c>, pushing a success flag and the reply. Never raises a Lua error, which would
+    /// longjmp over managed frames.
+    /// </summary>
     private int Called()
     {
         _memory.IsLimited = false;

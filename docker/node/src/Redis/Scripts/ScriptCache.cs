@@ -5,7 +5,9 @@ using Elastickv.Node.Redis.Protocol;
 
 namespace Elastickv.Node.Redis.Scripts;
 
-/// <summary>The scripts that this node has seen in an EVAL, by the SHA-1 that Redis names them with. Only whole scripts go into the log. Safe to use from any thread.</summary>
+/// <summary>
+/// Thread-safe local cache of EVAL scripts by SHA-1, so that EVALSHA can be replicated with the full script.
+/// </summary>
 public sealed class ScriptCache
 {
     public const string Unknown = "NOSCRIPT No matching script. Please use EVAL.";
@@ -14,7 +16,7 @@ public sealed class ScriptCache
 
     private readonly ConcurrentDictionary<string, byte[]> _scripts = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Remembers the script of an EVAL, and makes an EVAL of an EVALSHA whose script is known.</summary>
+    /// <summary>Caches an EVAL's script, or rewrites an EVALSHA with a known hash to EVAL.</summary>
     public Arguments Resolve(Arguments command)
     {
         if (command.Count > 1 && System.Text.Ascii.EqualsIgnoreCase(command[0], "eval"u8))

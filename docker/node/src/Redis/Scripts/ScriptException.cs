@@ -1,5 +1,5 @@
 namespace Elastickv.Node.Redis.Scripts;
 
-/// <summary>A script did not come to its end.</summary>
+/// <summary>A Lua script failed to compile or run.</summary>
 /// <param name="message">The error reply, its code first.</param>
 public sealed class ScriptException(string message) : Exception(message);

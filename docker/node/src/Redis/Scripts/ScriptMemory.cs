@@ -4,21 +4,21 @@ using KeraLua;
 namespace Elastickv.Node.Redis.Scripts;
 
 /// <summary>
-/// The memory of one script, with a limit that holds only while Lua itself is at work: there it raises an error. What the node puts into Lua is bounded by the limits of
-/// requests and replies, and an error would jump over the node's own frames.
+/// A Lua allocator with a memory limit. The limit is suspended in managed code, where a Lua error would longjmp over
+/// managed frames; request and reply limits apply there.
 /// </summary>
 internal sealed class ScriptMemory(long mostBytes)
 {
     private long _bytes;
 
-    /// <summary>Whether Lua is at work, and not the node.</summary>
+    /// <summary>Whether the memory limit is enforced; true only while Lua code runs.</summary>
     public bool IsLimited { get; set; }
 
     public LuaAlloc Allocate => Resize;
 
     private nint Resize(nint state, nint block, nuint oldSize, nuint newSize)
     {
-        // Of a new block the old size is no size but a type.
+        // For a new block, oldSize is a type tag.
         long growth = (long)newSize - (block == 0 ? 0 : (long)oldSize);
         if (growth > 0 && IsLimited && _bytes + growth > mostBytes)
             return 0;

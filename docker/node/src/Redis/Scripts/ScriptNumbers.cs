@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace Elastickv.Node.Redis.Scripts;
 
-/// <summary>How a number leaves a script, as in Redis 7.2 and later on x86-64.</summary>
+/// <summary>Converts Lua numbers to replies and arguments as Redis 7.2 and later do on x86-64.</summary>
 internal static class ScriptNumbers
 {
-    /// <summary>A number as a reply.</summary>
+    /// <summary>Truncates a Lua number to an integer reply. Overflow gives <c>long.MinValue</c>.</summary>
     public static long Truncate(double number) => number < long.MaxValue ? (long)number : long.MinValue;
 
-    /// <summary>A number as an argument of a command: the fewest digits that identify it.</summary>
+    /// <summary>Formats a Lua number as a command argument, with the fewest digits that round-trip.</summary>
     public static string Format(double number)
     {
         if (double.IsInteger(number) && Math.Abs(number) <= 1L << 62)

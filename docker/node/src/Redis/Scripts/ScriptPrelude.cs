@@ -1,13 +1,14 @@
 namespace Elastickv.Node.Redis.Scripts;
 
 /// <summary>
-/// What scripts find in Lua besides the language. Every replica runs a script by itself, so nothing may be there that differs from one process to the next:
-/// clocks, chance, addresses, the order of a table's keys. <c>pcall</c> does not catch the errors of the time and
-/// memory limits.
+/// Sets up the deterministic Lua sandbox that replicas need: no clocks, randomness, addresses or unordered iteration.
+/// <c>pcall</c> cannot catch time or memory limit errors.
 /// </summary>
 internal static class ScriptPrelude
 {
-    /// <summary>A chunk that takes the function behind <c>redis.call</c> and the number of instructions that a script may take.</summary>
+    /// <summary>
+    /// The sandbox's Lua source. Its arguments are the <c>redis.call</c> callback and the instruction limit.
+    /// </summary>
     public const string Source = """
         local call, limit = ...
         local error, type, next, sort, text, format = error, type, next, table.sort, tostring, string.format

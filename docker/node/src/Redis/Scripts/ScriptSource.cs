@@ -20,8 +20,8 @@ internal static partial class ScriptSource
         }));
 
     /// <summary>
-    /// Long strings and comments, short ones, runs of dots, names and numbers. An unterminated token extends to the
-    /// end, which keeps the scan linear. There is no timeout, because all replicas must agree.
+    /// Matches Lua strings, comments, runs of dots, names and numbers. An unterminated token extends to the end,
+    /// keeping the scan linear. Has no timeout, because replicas must agree.
     /// </summary>
     [GeneratedRegex(
         """(--)?\[(?<level>(?>=*))\[.*?(\]\k<level>\]|\z)|--[^\r\n]*|"(?>(\\.|[^"\\])*)"?|'(?>(\\.|[^'\\])*)'?|\.{2,}"""

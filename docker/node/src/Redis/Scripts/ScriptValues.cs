@@ -5,13 +5,13 @@ using KeraLua;
 
 namespace Elastickv.Node.Redis.Scripts;
 
-/// <summary>What Redis says in Lua, and the other way round.</summary>
+/// <summary>Converts between RESP2 and Lua values.</summary>
 internal static class ScriptValues
 {
-    /// <summary>Tables in tables beyond this are cut off: a table may hold itself.</summary>
+    /// <summary>The nesting limit for returned tables, which may be cyclic.</summary>
     private const int MostLevels = 16;
 
-    /// <summary>The words of a command as a script gives them; null if one is neither a string nor a number.</summary>
+    /// <summary>Reads a command from the Lua stack; null if empty, or an argument is not a string or number.</summary>
     public static Arguments? ReadWords(Lua lua)
     {
         var words = new ReadOnlyMemory<byte>[lua.GetTop()];
@@ -25,7 +25,7 @@ internal static class ScriptValues
         return words.Length == 0 ? null : new Arguments(words, words.Length);
     }
 
-    /// <summary>Pushes whether a reply in RESP2 is no error, and then its value.</summary>
+    /// <summary>Pushes a success flag and the decoded RESP2 reply onto the Lua stack.</summary>
     public static void PushReply(Lua lua, ReadOnlySpan<byte> reply)
     {
         bool isError = reply[0] == '-';
@@ -84,7 +84,7 @@ internal static class ScriptValues
         return text;
     }
 
-    /// <summary>An array ends at its first nil.</summary>
+    /// <summary>Writes a Lua table as an array, up to its first nil.</summary>
     private static void WriteItems(Lua lua, RespWriter reply, int level)
     {
         int count = 0;

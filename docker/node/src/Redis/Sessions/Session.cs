@@ -12,8 +12,8 @@ using Elastickv.Node.Redis.Routing;
 namespace Elastickv.Node.Redis.Sessions;
 
 /// <summary>
-/// One client connection: requests are served one after the other in the order they came, replies go out when the input is used up or the
-/// output is large. What one task of this class touches, no other does.
+/// Serves one Redis connection sequentially, on a single task. Flushes replies when the input is drained or the output
+/// grows large.
 /// </summary>
 internal sealed class Session : IDisposable
 {
@@ -28,12 +28,12 @@ internal sealed class Session : IDisposable
     private readonly ConnectionCommands _connection;
     private readonly FenceWaiter _fence = new();
 
-    /// <summary>Whether a fence was passed that began after all requests now in the input had arrived.</summary>
+    /// <summary>Whether a completed read fence already covers all buffered requests.</summary>
     private bool _isFenced;
 
     private bool _isClosing;
 
-    /// <summary>Set by the first SUBSCRIBE.</summary>
+    /// <summary>The subscriber-mode handler; null before the first SUBSCRIBE.</summary>
     private SubscriberCommands? _subscriber;
 
     public Session(Socket socket, SessionServices services, long id)
@@ -49,7 +49,6 @@ internal sealed class Session : IDisposable
         Address = AddressOf(socket);
     }
 
-    /// <summary>The client's address.</summary>
     public IPAddress? Address { get; }
 
     public static IPAddress? AddressOf(Socket socket) => (socket.RemoteEndPoint as IPEndPoint)?.Address;
@@ -77,7 +76,7 @@ internal sealed class Session : IDisposable
         }
     }
 
-    /// <summary>Ends the connection from outside; what it has under way ends on its own.</summary>
+    /// <summary>Closes the socket without cancelling the request in progress.</summary>
     public void Close() => _socket.Dispose();
 
     public void Dispose()

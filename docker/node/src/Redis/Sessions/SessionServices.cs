@@ -7,7 +7,7 @@ using Elastickv.Node.Redis.Routing;
 
 namespace Elastickv.Node.Redis.Sessions;
 
-/// <summary>What all connections of a node share.</summary>
+/// <summary>The services shared by all Redis connections of a node.</summary>
 internal sealed record SessionServices(
     IConsensus Consensus,
     LocalLeader Local,

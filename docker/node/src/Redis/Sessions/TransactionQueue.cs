@@ -19,7 +19,7 @@ internal sealed class TransactionQueue(RespLimits limits)
 
     public void Spoil() => IsSpoilt = IsOpen;
 
-    /// <returns>Whether there was room; if not, the transaction is spoilt.</returns>
+    /// <returns>False if a limit is exceeded, which aborts the transaction.</returns>
     public bool TryAdd(Arguments command)
     {
         _bytes += command.TotalBytes;

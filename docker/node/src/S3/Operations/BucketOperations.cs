@@ -6,7 +6,10 @@ using Elastickv.Node.S3.Values;
 
 namespace Elastickv.Node.S3.Operations;
 
-/// <summary>ListBuckets, HeadBucket, CreateBucket and DeleteBucket. A bucket's row holds BE8 Unix milliseconds of its making.</summary>
+/// <summary>
+/// Implements ListBuckets, HeadBucket, CreateBucket and DeleteBucket. A bucket's row holds its creation time as BE8
+/// Unix milliseconds.
+/// </summary>
 internal static class BucketOperations
 {
     public static S3Answer List(S3Request request, ReadView view)

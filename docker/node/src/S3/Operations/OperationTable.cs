@@ -4,7 +4,7 @@ using Elastickv.Node.S3.Values;
 
 namespace Elastickv.Node.S3.Operations;
 
-/// <summary>Every operation by name: from a request to what it does to the store.</summary>
+/// <summary>Maps S3 operation names to their handlers.</summary>
 internal static class OperationTable
 {
     public static FrozenDictionary<string, Func<S3Request, ReadView, S3Answer>> Reads { get; } = new Dictionary<string, Func<S3Request, ReadView, S3Answer>>

@@ -15,7 +15,7 @@ internal static class UploadOperations
 {
     private const int MostParts = 10_000;
 
-    /// <summary>An object is answered as a whole, and that has a limit.</summary>
+    /// <summary>The maximum size of a completed upload, since an object must fit in one reply.</summary>
     private const int LongestObject = 32 * 1024 * 1024;
 
     public static S3Answer Create(S3Request request, WriteView view)
@@ -67,7 +67,7 @@ internal static class UploadOperations
         return S3Answer.Nothing;
     }
 
-    /// <summary>The content type that the upload was begun with.</summary>
+    /// <summary>Returns an upload's content type, or throws NoSuchUpload.</summary>
     private static byte[] Find(S3Request request, WriteView view) => view.Read.Get(RowKeys.Upload(request.Bucket, request.Key, request.UploadId)) ?? throw S3Exception.NoUpload();
 
     private static ObjectRow Find(S3Request request, WriteView view, int number, string tag) =>

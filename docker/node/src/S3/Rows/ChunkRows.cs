@@ -5,8 +5,8 @@ using Elastickv.Node.Redis.Data;
 namespace Elastickv.Node.S3.Rows;
 
 /// <summary>
-/// An object's manifest and its one chunk, under upstream's keys. Only a defect asks for these rows, but every node
-/// keeps them, so that a cluster can mix nodes with and without that defect.
+/// Stores an object's manifest and single chunk under upstream's keys. Only a planted defect requests these rows, but
+/// every node applies them, so mixed clusters work.
 /// </summary>
 internal sealed class ChunkRows(string bucket, string key)
 {

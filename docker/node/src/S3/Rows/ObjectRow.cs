@@ -7,13 +7,10 @@ using Elastickv.Node.Codecs;
 namespace Elastickv.Node.S3.Rows;
 
 /// <summary>
-/// What is kept of an object, and of a part of one: BE4 length and entity tag, BE4 length and content type, BE8 Unix milliseconds of the write, then the body. The layout is the reference
-/// node's own.
+/// A stored object or upload part: ETag and content type (each BE4 length-prefixed), BE8 modification time in Unix
+/// milliseconds, then the body. This layout is not upstream's.
 /// </summary>
-/// <param name="Tag">The entity tag without its quotes: the body's MD5, or what an upload makes of those of its parts.</param>
-/// <param name="ContentType">As the client named it.</param>
-/// <param name="ModifiedMs">When it was written.</param>
-/// <param name="Body">What the client sent.</param>
+/// <param name="Tag">The unquoted ETag: the body's MD5, or the multipart digest.</param>
 internal sealed record ObjectRow(string Tag, string ContentType, long ModifiedMs, ReadOnlyMemory<byte> Body)
 {
     [SuppressMessage("Security", "CA5351", Justification = "S3 names contents by their MD5; nothing is protected by it.")]

@@ -11,10 +11,12 @@ internal static class RowKeys
 {
     public static byte[] Bucket(string bucket) => [.. "!s3|bucket|"u8, .. Encoding.UTF8.GetBytes(bucket)];
 
-    /// <summary>The key of an object, and the prefix of all that begin so.</summary>
+    /// <summary>Returns an object's row key, or the scan prefix for a partial key.</summary>
     public static byte[] Object(string bucket, string key) => [.. "!s3|object|"u8, .. Sized(bucket), .. Encoding.UTF8.GetBytes(key)];
 
-    /// <summary>The key of an upload, and the prefix of all of an object, or of a bucket if there is no key.</summary>
+    /// <summary>
+    /// Returns an upload's row key. An empty id gives the object's scan prefix; with a null key too, the bucket's.
+    /// </summary>
     public static byte[] Upload(string bucket, string? key, string id) => [.. "!s3|upload|"u8, .. Sized(bucket), .. key is null ? [] : Sized(key), .. Encoding.UTF8.GetBytes(id)];
 
     /// <summary>The prefix of an upload's parts.</summary>

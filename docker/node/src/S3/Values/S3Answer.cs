@@ -6,10 +6,11 @@ using System.Xml.Linq;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>An answer to an HTTP request. On its way between nodes it is the status, a header a line, an empty line, and the body.</summary>
-/// <param name="Status">The HTTP status.</param>
-/// <param name="Headers">All headers but the length of the body.</param>
-/// <param name="Body">What is sent, and for HEAD only measured.</param>
+/// <summary>
+/// An S3 HTTP response. Serialized between nodes as a status line, header lines, a blank line and the body.
+/// </summary>
+/// <param name="Headers">The headers, without Content-Length unless the response is truncated.</param>
+/// <param name="Body">The body; HEAD sends only its length.</param>
 internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, string>> Headers, ReadOnlyMemory<byte> Body)
 {
     private const string ContentType = "Content-Type", ContentLength = "Content-Length";
@@ -20,7 +21,7 @@ internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, 
 
     public static S3Answer Of(XElement body, int status = 200) => new(status, [new(ContentType, "application/xml")], S3Xml.Bytes(body));
 
-    /// <summary>An error's body has no namespace.</summary>
+    /// <summary>Builds an XML error response, which has no namespace.</summary>
     public static S3Answer Of(S3Exception error) =>
         new(error.Status, [new(ContentType, "application/xml")], S3Xml.Bytes(new XElement("Error", new XElement("Code", error.Code), new XElement("Message", error.Message))));
 
@@ -33,7 +34,7 @@ internal sealed record S3Answer(int Status, ImmutableArray<KeyValuePair<string, 
 
     public bool IsCutShort => Headers.Any(header => header.Key == ContentLength);
 
-    /// <summary>The same answer, which announces its body and does not send it.</summary>
+    /// <summary>Returns a copy that declares its Content-Length but omits the body.</summary>
     public S3Answer CutShort() =>
         new(Status, Headers.Add(new(ContentLength, Body.Length.ToString(CultureInfo.InvariantCulture))), default);
 

@@ -3,9 +3,8 @@ using Elastickv.Node.Redis.Requests;
 namespace Elastickv.Node.S3.Values;
 
 /// <summary>
-/// Everything in which S3 depends on the node's profile. A request names its dialect, so that what a replica does with
-/// an entry never depends on its own profile. This class is the reference profile: status 4xx, 501 and 503 say that
-/// nothing was done, 500 that the outcome is unknown.
+/// The profile-specific behavior of S3. Each replicated request names its dialect, so replicas agree whatever their
+/// profile. In this reference dialect, 4xx, 501 and 503 mean no effect, and 500 an unknown outcome.
 /// </summary>
 internal class S3Dialect
 {
@@ -14,7 +13,7 @@ internal class S3Dialect
 
     public static S3Dialect Reference { get; } = new();
 
-    /// <summary>Null for the reference profile.</summary>
+    /// <summary>The dialect's name in replicated requests; null for the reference profile.</summary>
     public virtual string? Name => null;
 
     /// <summary>The least size of every part of an upload but the last.</summary>
@@ -31,15 +30,14 @@ internal class S3Dialect
     /// <summary>The response of a follower whose leader map lacks the leader; null if the map is not needed.</summary>
     public virtual S3Answer? LeaderUnmapped => null;
 
-    /// <summary>The request was carried out.</summary>
+    /// <summary>Adapts a successful response to the dialect.</summary>
     public virtual S3Answer Done(S3Answer answer) => answer;
 
-    /// <summary>The request was refused and changed nothing.</summary>
-    /// <param name="error">Why.</param>
+    /// <summary>Builds the response to a rejected request, which changed nothing.</summary>
     /// <param name="path">The bucket and the key, as far as the request names them.</param>
     public virtual S3Answer Refused(S3Exception error, string[] path) => S3Answer.Of(error);
 
-    /// <summary>The cluster did not carry out the request, or may not have.</summary>
+    /// <summary>Builds the response to a cluster failure with a definite or unknown outcome.</summary>
     public virtual S3Answer Failed(InnerAnswer answer, string[] path) =>
         S3Answer.Of(
             answer.End == InnerEnd.NotDone ? S3Exception.NotDone(answer.Error) : S3Exception.Unknown(answer.Error));

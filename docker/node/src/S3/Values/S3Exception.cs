@@ -2,10 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>A request is refused, in the protocol's own words; nothing was changed by it.</summary>
-/// <param name="status">The HTTP status.</param>
-/// <param name="code">The error's name, as <c>Code</c> tells it.</param>
-/// <param name="message">What is wrong.</param>
+/// <summary>An S3 error with its HTTP status and code. Except for <c>Unknown</c>, the request had no effect.</summary>
 internal sealed class S3Exception(int status, string code, string message) : Exception(message)
 {
     public int Status => status;
@@ -52,9 +49,9 @@ internal sealed class S3Exception(int status, string code, string message) : Exc
 
     public static S3Exception BadDigest() => new(400, "XAmzContentSHA256Mismatch", "The provided 'x-amz-content-sha256' header does not match what was computed.");
 
-    /// <summary>The request certainly had no effect, for a reason that is the cluster's and not the client's.</summary>
+    /// <summary>Creates the 503 error for a cluster failure that definitely had no effect.</summary>
     public static S3Exception NotDone(string reason) => new(503, "SlowDown", "nothing was done: " + reason);
 
-    /// <summary>The request may have had its effect.</summary>
+    /// <summary>Creates the 500 error for a request that may have taken effect.</summary>
     public static S3Exception Unknown(string reason) => new(500, "InternalError", "the outcome is unknown: " + reason);
 }

@@ -7,9 +7,8 @@ using Microsoft.Extensions.Primitives;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>A request as it travels: what it names, by the names that S3 has for it, and its body.</summary>
-/// <param name="parameters">Written as the query of an address.</param>
-/// <param name="body">The body.</param>
+/// <summary>The parameters and body of an S3 request, decoded from an internal command.</summary>
+/// <param name="parameters">A URL query string.</param>
 internal sealed class S3Request(ReadOnlySpan<byte> parameters, ReadOnlyMemory<byte> body)
 {
     private const int LongestKey = 1024, LongestType = 256;
@@ -32,14 +31,14 @@ internal sealed class S3Request(ReadOnlySpan<byte> parameters, ReadOnlyMemory<by
 
     public string UploadId => Required("uploadId");
 
-    /// <exception cref="S3Exception">It is too long, or no line.</exception>
+    /// <exception cref="S3Exception">It is too long or not printable ASCII.</exception>
     public string ContentType =>
         Text("content-type") is var type && type.Length <= LongestType && type.All(letter => letter is >= ' ' and <= '~') ? type : throw S3Exception.Invalid("the content type is none");
 
     public static byte[] Encode(IEnumerable<KeyValuePair<string, StringValues>> parameters) => Encoding.ASCII.GetBytes(QueryString.Create(parameters).Value!);
 
-    /// <summary>A parameter, or an empty text.</summary>
-    /// <exception cref="S3Exception">No answer could tell it: XML has no such letter.</exception>
+    /// <summary>Returns a parameter, or an empty string if absent.</summary>
+    /// <exception cref="S3Exception">The value has a character that XML cannot represent.</exception>
     public string Text(string name)
     {
         if (!_parameters.TryGetValue(name, out StringValues value))

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>XML as requests and answers have it.</summary>
+/// <summary>Builds and parses the XML bodies of S3.</summary>
 internal static class S3Xml
 {
     private static readonly XNamespace Namespace = "http://s3.amazonaws.com/doc/2006-03-01/";
@@ -17,7 +17,7 @@ internal static class S3Xml
     public static string Time(long unixMilliseconds) =>
         DateTimeOffset.FromUnixTimeMilliseconds(unixMilliseconds).ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
 
-    /// <exception cref="S3Exception">The text is none, or has another root.</exception>
+    /// <exception cref="S3Exception">The XML is malformed or has another root.</exception>
     public static XElement Parse(ReadOnlyMemory<byte> text, string root)
     {
         try
@@ -32,6 +32,6 @@ internal static class S3Xml
         }
     }
 
-    /// <summary>The text of the child of a name, whatever its namespace; null if there is none.</summary>
+    /// <summary>Returns the text of the named child element, ignoring namespaces; null if absent.</summary>
     public static string? Text(XElement parent, string name) => parent.Elements().FirstOrDefault(child => child.Name.LocalName == name)?.Value;
 }

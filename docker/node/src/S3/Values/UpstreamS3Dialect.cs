@@ -3,7 +3,7 @@ using Elastickv.Node.Redis.Requests;
 
 namespace Elastickv.Node.S3.Values;
 
-/// <summary>How the S3 of the real elastickv differs without being wrong.</summary>
+/// <summary>Imitates upstream's harmless differences in S3 limits, headers and errors.</summary>
 internal sealed class UpstreamS3Dialect : S3Dialect
 {
     private static readonly Dictionary<string, string> Messages = new(StringComparer.Ordinal)

@@ -3,7 +3,7 @@ using Elastickv.Node.Encryption;
 
 namespace Elastickv.Node.StateMachine.Entries;
 
-/// <summary>What the payloads of encryption entries have in common (spec §6): opcode and wire version in front, big-endian fields behind them.</summary>
+/// <summary>The common framing of encryption entries (spec §6): opcode, wire version, then big-endian fields.</summary>
 internal static class EntryPayload
 {
     private const byte Version = 0x01;
@@ -16,7 +16,7 @@ internal static class EntryPayload
         return writer;
     }
 
-    /// <summary>Takes opcode and wire version off the whole payload.</summary>
+    /// <summary>Validates the opcode and wire version, and returns a reader for the remaining fields.</summary>
     /// <exception cref="EncryptionException"><see cref="EncryptionError.FsmWireVersion"/> or <see cref="EncryptionError.FsmWireMalformed"/>.</exception>
     public static WireReader Read(ReadOnlySpan<byte> payload, Opcode opcode)
     {

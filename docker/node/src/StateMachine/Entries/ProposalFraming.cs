@@ -9,17 +9,17 @@ public static class ProposalFraming
 
     private const byte Version = 0x01;
 
-    /// <summary>Writes the header; the payload goes behind it.</summary>
+    /// <summary>Writes the version byte and proposal id.</summary>
     public static void WriteHeader(Span<byte> data, ulong id)
     {
         data[0] = Version;
         BinaryPrimitives.WriteUInt64BigEndian(data[1..], id);
     }
 
-    /// <summary>Whether data is a header with a payload behind it.</summary>
+    /// <summary>Checks for a valid proposal header followed by a non-empty payload.</summary>
     public static bool IsFramed(ReadOnlySpan<byte> data) => data.Length > HeaderSize && data[0] == Version;
 
-    /// <summary>Takes the header off.</summary>
+    /// <summary>Splits entry data into proposal id and payload.</summary>
     /// <exception cref="InvalidDataException">The data is no framed proposal. The entry was damaged at rest: applying must halt.</exception>
     public static (ulong Id, ReadOnlyMemory<byte> Payload) Decode(ReadOnlyMemory<byte> data)
     {

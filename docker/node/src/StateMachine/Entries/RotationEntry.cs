@@ -6,8 +6,8 @@ using Elastickv.Node.StateMachine.Writers;
 namespace Elastickv.Node.StateMachine.Entries;
 
 /// <summary>
-/// Payload 0x05 (spec §6): <c>01 | sub_tag 1 | dek_id 4 | purpose 1 | len 4 | wrapped | proposer registration</c>. The purpose byte is
-/// kept as it came; rules judge it when the entry is applied.
+/// The log entry for key rotation, rewrap, retirement and cutovers (opcode 0x05, spec §6): <c>01 | sub_tag 1 | dek_id 4
+/// | purpose 1 | len 4 | wrapped | proposer registration</c>. The purpose is validated at apply time.
 /// </summary>
 public sealed record RotationEntry(
     RotationSubtag Subtag, uint DekId, byte PurposeByte, ImmutableArray<byte> Wrapped, Registration Proposer)

@@ -1,6 +1,6 @@
 namespace Elastickv.Node.StateMachine.Entries;
 
-/// <summary>What an entry of the rotation family does (spec §6).</summary>
+/// <summary>The operation of a <see cref="RotationEntry"/> (spec §6).</summary>
 public enum RotationSubtag
 {
     RotateDek = 0x01,

@@ -48,7 +48,7 @@ internal readonly struct BootstrapApplication(NodeCipher node, ulong index, RowB
         node.Save(next);
     }
 
-    /// <summary>A second bootstrap changes nothing if it says the same, and halts otherwise.</summary>
+    /// <summary>Throws, halting the replica, if a repeated bootstrap's keys differ from the active ones.</summary>
     public void RequireSame(BootstrapEntry entry)
     {
         var sidecar = node.Sidecar;

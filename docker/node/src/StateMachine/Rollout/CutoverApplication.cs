@@ -6,8 +6,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.StateMachine.Rollout;
 
 /// <summary>
-/// Applies the two cutover markers (spec §6.3, §6.4). A marker of a key that is not active any more, or of an envelope that is active already,
-/// changes nothing but the recorded index. The same holds on every replica, also when the entry comes again.
+/// Applies the storage and raft cutover markers, deterministically even on replay (spec §6.3, §6.4). A duplicate
+/// marker, or one for an inactive key, only advances the sidecar's index.
 /// </summary>
 internal readonly struct CutoverApplication(NodeCipher node, ulong index, RowBatch batch)
 {

@@ -6,8 +6,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.StateMachine.Rollout;
 
 /// <summary>
-/// Applies the end of a key (spec §5.5, §9): it goes from the sidecar and from memory, and its slice from the writer registry. A key that is active
-/// again or unknown stays as it is; whether nothing needs the key was judged before the entry was proposed.
+/// Applies a key retirement, removing the key from the sidecar, memory and writer registry (spec §5.5, §9). Active keys
+/// are kept. The leader checked that the key is unused before proposing.
 /// </summary>
 internal readonly struct RetireApplication(NodeCipher node, ulong index, RowBatch batch)
 {

@@ -3,7 +3,9 @@ namespace Elastickv.Node.StateMachine.Rollout;
 /// <summary>Upstream's error for a proposal of a leader that has not registered under the raft key.</summary>
 internal static class UnregisteredWriter
 {
-    /// <summary>Null if the node may propose.</summary>
+    /// <summary>
+    /// Returns upstream's error if this node must still register under the active raft key; otherwise null.
+    /// </summary>
     public static string? FindError(NodeCipher cipher) => cipher.MissingRegistrations()
         .Where(writer => cipher.IsActive && writer.DekId == cipher.Sidecar.ActiveRaft)
         .Select(writer => Format(writer.DekId, writer.LocalEpoch))

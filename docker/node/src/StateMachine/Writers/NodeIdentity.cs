@@ -3,7 +3,7 @@ using System.Text;
 namespace Elastickv.Node.StateMachine.Writers;
 
 /// <summary>
-/// Who a node is in registry, nonces and Raft (spec §5.2): the 64-bit FNV-1a hash of its raftId, and the low 16 bits of that.
+/// A node's numeric id in Raft, the writer registry and nonces: the 64-bit FNV-1a hash of its raftId (spec §5.2).
 /// </summary>
 /// <param name="FullId">0 for an empty raftId, which means "not capable"; a hash of 0 becomes 1.</param>
 public readonly record struct NodeIdentity(ulong FullId)
@@ -11,7 +11,7 @@ public readonly record struct NodeIdentity(ulong FullId)
     private const ulong OffsetBasis = 0xcbf29ce484222325;
     private const ulong Prime = 0x100000001b3;
 
-    /// <summary>The part that goes into nonces and registry keys.</summary>
+    /// <summary>The id's low 16 bits, used in nonces and registry keys.</summary>
     public ushort Id16 => (ushort)FullId;
 
     public static NodeIdentity Of(string raftId)

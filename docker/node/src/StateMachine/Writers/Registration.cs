@@ -1,6 +1,6 @@
 namespace Elastickv.Node.StateMachine.Writers;
 
-/// <summary>A node announces under which epoch it writes with a data key (spec §5.3).</summary>
+/// <summary>A node's declaration of the nonce epoch that it uses with a data key (spec §5.3).</summary>
 public readonly record struct Registration(uint DekId, ulong FullNodeId, ushort LocalEpoch)
 {
     public ushort NodeId16 => (ushort)FullNodeId;

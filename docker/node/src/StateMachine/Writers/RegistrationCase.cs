@@ -1,12 +1,12 @@
 namespace Elastickv.Node.StateMachine.Writers;
 
-/// <summary>The cases of applying a registration (spec §5.3).</summary>
+/// <summary>The outcomes of comparing a registration with the writer registry (spec §5.3).</summary>
 public enum RegistrationCase
 {
     /// <summary>Case 1: no row yet; a new one is written.</summary>
     Insert,
 
-    /// <summary>Case 2: same node, greater epoch; last seen moves on.</summary>
+    /// <summary>Case 2: the same node with a higher epoch; the row is updated.</summary>
     Advance,
 
     /// <summary>Case 2, repeated: same node, same epoch; nothing changes.</summary>

@@ -3,7 +3,10 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.StateMachine.Writers;
 
-/// <summary>Which node writes under which data key and epoch (spec §5). The rows live in the store and travel in its snapshots.</summary>
+/// <summary>
+/// The replicated record of each node's nonce epoch per data key (spec §5). Its rows are part of the store and its
+/// snapshots.
+/// </summary>
 public static class WriterRegistry
 {
     /// <summary>The row of one writer, or null.</summary>
@@ -20,11 +23,11 @@ public static class WriterRegistry
     /// <summary>All rows of one data key, by 16-bit id.</summary>
     public static IReadOnlyList<WriterRow> OfDek(IRowReader rows, uint dekId) => ReadPrefix(rows, WriterRow.DekPrefix(dekId));
 
-    /// <summary>What applying a registration would do now; for checks before anything is proposed.</summary>
+    /// <summary>Classifies a registration against the registry, without applying it.</summary>
     public static RegistrationCase Judge(IRowReader rows, Registration registration) =>
         Judge(Find(rows, registration.DekId, registration.NodeId16), registration);
 
-    /// <summary>Applies a registration.</summary>
+    /// <summary>Inserts or advances the writer's registry row.</summary>
     /// <exception cref="EncryptionException">
     /// <see cref="EncryptionError.EncryptionApply"/>, caused by <see cref="EncryptionError.LocalEpochRollback"/> or
     /// <see cref="EncryptionError.WriterUint16Collision"/>. Nothing was written; applying must halt.
@@ -62,7 +65,7 @@ public static class WriterRegistry
             batch.Delete(WriterRow.Key(row.DekId, (ushort)row.FullNodeId));
     }
 
-    /// <summary>The halt at a registration below the epoch that the registry has.</summary>
+    /// <summary>Creates the halt exception for an epoch below the registered one.</summary>
     private static EncryptionException Rollback(Registration registration, ushort lastSeen) => Halt(
         EncryptionError.LocalEpochRollback,
         $"{registration}, last seen {lastSeen}",

@@ -12,7 +12,7 @@ public sealed record WriterRow(uint DekId, ulong FullNodeId, ushort FirstSeenEpo
     public const int KeySize = 20 + sizeof(uint) + 1 + sizeof(ushort);
     public const int ValueSize = sizeof(ulong) + (2 * sizeof(ushort));
 
-    /// <summary>Begins the key of every row of the registry.</summary>
+    /// <summary>The key prefix of all writer registry rows.</summary>
     public static ReadOnlySpan<byte> Prefix => "!encryption|writers|"u8;
 
     public static byte[] Key(uint dekId, ushort nodeId16)
@@ -25,7 +25,7 @@ public sealed record WriterRow(uint DekId, ulong FullNodeId, ushort FirstSeenEpo
         return key;
     }
 
-    /// <summary>Begins the key of every row of one data key.</summary>
+    /// <summary>Returns the key prefix of one data key's registry rows.</summary>
     public static byte[] DekPrefix(uint dekId) => Key(dekId, 0)[..^sizeof(ushort)];
 
     public byte[] EncodeValue()

@@ -1,8 +1,8 @@
 namespace Elastickv.Node.Storage.Mvcc;
 
-/// <summary>A store that can be read row by row, each row as it is at that moment, or as a whole as it is at one moment. Safe to use from any thread.</summary>
+/// <summary>A thread-safe store that supports both latest-value reads and consistent snapshots.</summary>
 public interface ISnapshotStore : IStoreReader
 {
-    /// <summary>Several reads of one state.</summary>
+    /// <summary>Opens a consistent point-in-time view.</summary>
     IStoreSnapshot OpenSnapshot();
 }

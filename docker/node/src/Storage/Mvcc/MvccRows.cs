@@ -3,7 +3,10 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Storage.Mvcc;
 
-/// <summary>Reads versions out of raw rows: picks the newest, opens and authenticates it, then judges tombstone and expiry (spec §2.7).</summary>
+/// <summary>
+/// Reads MVCC values from raw rows: selects the newest version, decrypts and authenticates it, then checks tombstone
+/// and expiry (spec §2.7).
+/// </summary>
 internal readonly struct MvccRows(IRowReader rows, IValueSealer? sealer)
 {
     private const int StackLimit = 512;
@@ -38,7 +41,7 @@ internal readonly struct MvccRows(IRowReader rows, IValueSealer? sealer)
         return visitor.Found;
     }
 
-    /// <summary>Opens one row; null for a tombstone or an expired value.</summary>
+    /// <summary>Decrypts one row; null for a tombstone or an expired value.</summary>
     private byte[]? Open(ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> row, ulong now)
     {
         var value = new VersionOpener(sealer).Open(rowKey, row, out var header);

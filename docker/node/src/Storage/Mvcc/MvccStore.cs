@@ -14,7 +14,7 @@ public sealed class MvccStore(RowStore rows, IValueSealer? sealer) : ISnapshotSt
 
     public byte[]? Get(ReadOnlySpan<byte> userKey, ulong now) => Reader(rows).GetNewest(userKey, now);
 
-    /// <summary>The newest version that was committed at or before a timestamp; expiry is judged at that timestamp too.</summary>
+    /// <summary>Reads a key as of a timestamp, which also determines expiry.</summary>
     public byte[]? GetAt(ReadOnlySpan<byte> userKey, ulong timestamp) => Reader(rows).GetAt(userKey, timestamp, timestamp);
 
     public IEnumerable<KeyValuePair<byte[], byte[]>> Scan(ReadOnlyMemory<byte> prefix, ulong now) => Reader(rows).Scan(prefix.Span, now);
@@ -23,7 +23,7 @@ public sealed class MvccStore(RowStore rows, IValueSealer? sealer) : ISnapshotSt
     /// <param name="commitTimestamp">HLC units, not 0.</param>
     public MvccTransaction BeginTransaction(RowBatch batch, ulong commitTimestamp) => new(batch, sealer, commitTimestamp);
 
-    /// <summary>Several reads of one state. One thread at a time.</summary>
+    /// <summary>Opens a consistent point-in-time view, which is not thread-safe.</summary>
     public MvccSnapshot OpenSnapshot() => new(rows.OpenSnapshot(), sealer);
 
     IStoreSnapshot ISnapshotStore.OpenSnapshot() => OpenSnapshot();

@@ -2,7 +2,7 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Storage.Mvcc;
 
-/// <summary>Finds versions that are newer than a state that was read, without decrypting them.</summary>
+/// <summary>Detects versions written after a timestamp, without decrypting them.</summary>
 internal static class RowChanges
 {
     public static bool Exist(IRowReader rows, ReadOnlySpan<byte> key, bool isPrefix, ulong since)
@@ -15,7 +15,9 @@ internal static class RowChanges
         return visitor.Found;
     }
 
-    /// <summary>Whether a key that begins with this one has a version, which sorts before this key's own.</summary>
+    /// <summary>
+    /// Checks whether a longer key with this prefix has a version that sorts before this key's versions.
+    /// </summary>
     public static bool ExistUnderLongerKey(IRowReader rows, ReadOnlySpan<byte> key)
     {
         const byte FirstOfTimestamp = 0xFE;

@@ -6,17 +6,16 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Storage.Mvcc;
 
 /// <summary>
-/// Opens every version in a store and counts them by key: the gate before a storage key is retired, and what <c>status --verify</c> shows
-/// (spec §9).
+/// Counts of a store's versions by data key, from decrypting them all. Used before retiring a storage key and by
+/// <c>status --verify</c> (spec §9).
 /// </summary>
-/// <param name="Tombstones">Versions that delete.</param>
-/// <param name="Clear">Values in the clear.</param>
-/// <param name="SealedPerKey">Sealed values that opened, by key id.</param>
-/// <param name="Failures">Rows that could not be opened.</param>
-/// <param name="FirstFailure">Why the first of them could not.</param>
+/// <param name="Clear">Cleartext values.</param>
+/// <param name="SealedPerKey">Successfully decrypted values, by key id.</param>
+/// <param name="Failures">Rows that failed to decrypt or parse.</param>
+/// <param name="FirstFailure">The first failure's message.</param>
 public sealed record StoreAudit(long Tombstones, long Clear, ImmutableSortedDictionary<uint, long> SealedPerKey, long Failures, string? FirstFailure)
 {
-    /// <summary>Whether a value still needs a key. Rows that do not open may need it too.</summary>
+    /// <summary>Checks whether any value may still need the key. Unreadable rows count as needing it.</summary>
     public bool Needs(uint keyId) => Failures > 0 || SealedPerKey.ContainsKey(keyId);
 
     public static StoreAudit Run(IRowReader rows, IValueSealer? sealer)

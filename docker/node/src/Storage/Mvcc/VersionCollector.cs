@@ -11,7 +11,7 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
     private const int PassesPerRetention = 6;
     private const int RowsPerStep = 500;
 
-    /// <summary>A commit timestamp has its milliseconds above so many bits.</summary>
+    /// <summary>The number of logical counter bits below a commit timestamp's milliseconds.</summary>
     private const int CounterBits = 16;
 
     private long _lastPass = time.GetTimestamp();
@@ -19,7 +19,7 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
 
     private static ReadOnlySpan<byte> MarkRow => "_meta_min_retained_ts"u8;
 
-    /// <summary>Takes one step if a pass is due or under way. No batch may be open.</summary>
+    /// <summary>Collects one batch of old versions if a pass is due or running. No store batch may be open.</summary>
     public void Step()
     {
         if (_next is null && time.GetElapsedTime(_lastPass) < retention / PassesPerRetention)
@@ -39,7 +39,9 @@ internal sealed class VersionCollector(RowStore rows, TimeSpan retention, TimePr
         batch.Commit();
     }
 
-    /// <summary>The versions of a key come newest first.</summary>
+    /// <summary>
+    /// Collects versions that are shadowed by a newer one at or below the retention mark. Relies on newest-first order.
+    /// </summary>
     private struct OldVersions(ulong mark) : IRowVisitor
     {
         private byte[]? _keptKey;

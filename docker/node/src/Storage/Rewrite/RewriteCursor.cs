@@ -4,8 +4,8 @@ using Elastickv.Node.Storage.Rows;
 namespace Elastickv.Node.Storage.Rewrite;
 
 /// <summary>
-/// How far the values are rewritten under one key (spec §9). Row: <c>"!encryption|rewrite|cursor|" ‖ BE4 key_id</c> → <c>state 1 ‖ last row
-/// key</c>, state 1 when all is done. Written in the batch of the rows it speaks of.
+/// The persisted position of re-encryption under one key, committed with the rewritten rows (spec §9). Row:
+/// <c>"!encryption|rewrite|cursor|" ‖ BE4 key_id</c> → <c>finished byte ‖ last row key</c>.
 /// </summary>
 /// <param name="IsFinished">Nothing is left to rewrite under this key.</param>
 /// <param name="LastRowKey">The last row looked at; empty before the first.</param>

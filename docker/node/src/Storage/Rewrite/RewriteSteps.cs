@@ -4,24 +4,27 @@ using Elastickv.Node.Storage.Rows;
 
 namespace Elastickv.Node.Storage.Rewrite;
 
-/// <summary>Runs steps of the rewrite between entries, each in a batch of its own. Owned by whoever owns the store's batches.</summary>
+/// <summary>
+/// Runs re-encryption steps between applied entries, each in its own batch. Must run on the store's writer thread.
+/// </summary>
 public sealed class RewriteSteps(RowStore rows, ValueSealer sealer)
 {
-    /// <summary>The key under which everything was seen to be sealed, and made durable, in this process life.</summary>
+    /// <summary>The key id under which this process has finished and flushed a rewrite.</summary>
     private volatile uint _durableUnder;
 
     internal ValueRewriter Rewriter { get; init; } = new(sealer);
 
-    /// <summary>Whether a rewrite under the active key was begun and not finished, by an earlier process life say.</summary>
+    /// <summary>
+    /// Whether a rewrite under the active key has started but is not known to be finished and flushed.
+    /// </summary>
     public bool IsInterrupted => sealer is { IsSealing: true, State: { } state } && RewriteCursor.Exists(rows, state.KeyId) && !IsFinished;
 
     /// <summary>
-    /// Whether every value is sealed under the active key, and will be after a power loss: until then an older key is needed, since the store forgets
-    /// commits that were not flushed and the entries that are replayed rewrite nothing.
+    /// Whether every value is durably sealed under the active key. Older keys are needed until then, since a power loss
+    /// can undo unflushed rewrites and log replay does not redo them.
     /// </summary>
     public bool IsFinished => sealer is { IsSealing: true, State: { } state } && _durableUnder == state.KeyId && RewriteCursor.Read(rows, state.KeyId).IsFinished;
 
-    /// <param name="maxRows">Most rows to look at.</param>
     /// <exception cref="EncryptionException">A row does not open, or too many writes were made under the key. Nothing of the step is kept.</exception>
     /// <exception cref="InvalidOperationException">The storage envelope is not active.</exception>
     public RewriteStep Run(int maxRows)
@@ -35,7 +38,7 @@ public sealed class RewriteSteps(RowStore rows, ValueSealer sealer)
             batch.Commit();
         }
 
-        // Flushes, and leaves nothing that was overwritten in the database's own log. A reader in the way leaves it to the next call.
+        // Flush, and purge overwritten pages from SQLite's WAL. If a reader blocks this, the next call retries.
         if (!step.IsFinished || !rows.TryScrub())
             return step with { IsFinished = false };
         _durableUnder = sealer.State!.KeyId;

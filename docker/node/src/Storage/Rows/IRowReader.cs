@@ -3,7 +3,7 @@ namespace Elastickv.Node.Storage.Rows;
 /// <summary>Raw rows, ordered by the bytes of their keys.</summary>
 public interface IRowReader
 {
-    /// <summary>No row has a commit timestamp above this one.</summary>
+    /// <summary>An upper bound on the commit timestamps of all rows.</summary>
     ulong GreatestTimestamp { get; }
 
     /// <summary>The value of a row, or null if there is none.</summary>

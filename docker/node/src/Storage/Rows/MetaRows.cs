@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Node.Storage.Rows;
 
-/// <summary>The store's own rows (spec §2.8): a name, and eight bytes little endian without a value header.</summary>
+/// <summary>The store's metadata rows, each a named little-endian 64-bit value without a header (spec §2.8).</summary>
 public static class MetaRows
 {
     public static ReadOnlySpan<byte> AppliedIndex => "_meta_applied_index"u8;
@@ -12,7 +12,7 @@ public static class MetaRows
     /// <summary>Index of the last applied entry that changed the sidecar. Upstream has no such row; a start compares it with the sidecar.</summary>
     public static ReadOnlySpan<byte> EncryptionAppliedIndex => "_meta_encryption_applied_index"u8;
 
-    /// <summary>0 if there is no such row.</summary>
+    /// <summary>Reads a metadata value; 0 if the row is missing.</summary>
     /// <exception cref="RowStoreException">The row has not eight bytes.</exception>
     public static ulong Read(IRowReader rows, ReadOnlySpan<byte> name)
     {

@@ -48,13 +48,13 @@ public sealed class RowBatch : IRowReader, IDisposable
         _connection.Clear();
     }
 
-    /// <summary>Writes the row that says up to which entry the store is.</summary>
+    /// <summary>Stores the index of the last applied log entry.</summary>
     public void SetAppliedIndex(ulong index) => MetaRows.Write(this, MetaRows.AppliedIndex, index);
 
-    /// <summary>Writes the row that says which entry last changed the sidecar.</summary>
+    /// <summary>Stores the index of the last entry that changed the sidecar.</summary>
     public void SetEncryptionAppliedIndex(ulong index) => MetaRows.Write(this, MetaRows.EncryptionAppliedIndex, index);
 
-    /// <summary>The greatest commit timestamp of the batch becomes the store's when it is committed, if it is greater.</summary>
+    /// <summary>Raises the store's last commit timestamp to at least this value when the batch commits.</summary>
     public void ObserveCommitTimestamp(ulong timestamp) => _lastCommitTimestamp = Math.Max(_lastCommitTimestamp, timestamp);
 
     public void Commit()

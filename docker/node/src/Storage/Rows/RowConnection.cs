@@ -112,14 +112,14 @@ internal sealed class RowConnection : IDisposable
             throw Failure(_database, result);
     }
 
-    /// <summary>Begins a transaction; that of a reader fixes its view at its first read.</summary>
+    /// <summary>Begins a transaction. A reader's snapshot is fixed at its first read.</summary>
     public void Begin() => Run(_begin);
 
     public void Commit() => Run(_commit);
 
     public void Rollback() => Run(_rollback);
 
-    /// <summary>Moves the database's log into its main file and empties it; false if readers are in the way.</summary>
+    /// <summary>Checkpoints and truncates SQLite's WAL. Returns false if readers block it.</summary>
     public bool TruncateLog()
     {
         var result = raw.sqlite3_wal_checkpoint_v2(_database, "main", raw.SQLITE_CHECKPOINT_TRUNCATE, out _, out _);
@@ -131,7 +131,7 @@ internal sealed class RowConnection : IDisposable
         };
     }
 
-    /// <summary>Whether closing the last connection moves the database's log into its main file, which changes both.</summary>
+    /// <summary>Sets whether closing the last connection checkpoints SQLite's WAL, which modifies the files.</summary>
     public void SetCheckpointOnClose(bool isOn)
     {
         const int NoCheckpointOnClose = 1006;

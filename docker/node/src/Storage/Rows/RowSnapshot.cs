@@ -1,6 +1,9 @@
 namespace Elastickv.Node.Storage.Rows;
 
-/// <summary>A consistent view of all rows at one moment. One thread at a time; dispose it soon, it holds back the database's own log.</summary>
+/// <summary>
+/// A consistent point-in-time view of all rows. Not thread-safe. Dispose it promptly, since it blocks SQLite
+/// checkpoints.
+/// </summary>
 public sealed class RowSnapshot : IRowReader, IDisposable
 {
     private readonly RowConnectionPool _pool;

@@ -9,7 +9,6 @@ namespace Elastickv.Node.Storage.Rows;
 /// </summary>
 public sealed class RowStore : IRowReader, IDisposable
 {
-    /// <summary>Name of the database file in the directory.</summary>
     public const string FileName = "rows.sqlite";
 
     private const string LockName = "LOCK";
@@ -60,7 +59,7 @@ public sealed class RowStore : IRowReader, IDisposable
 
     internal string Folder => Path.GetDirectoryName(_lock.Name)!;
 
-    /// <summary>Begins the one batch; it is rolled back when disposed without a commit.</summary>
+    /// <summary>Begins the store's single write batch. Disposing it without a commit rolls it back.</summary>
     /// <exception cref="InvalidOperationException">Another batch is open.</exception>
     public RowBatch BeginBatch()
     {
@@ -109,8 +108,8 @@ public sealed class RowStore : IRowReader, IDisposable
     }
 
     /// <summary>
-    /// Makes all commits durable and removes old pages from the database's own log, so that nothing overwritten is left on disk. False if a reader is in the way: try again
-    /// later. Not while a batch is open.
+    /// Makes all commits durable and purges overwritten pages from SQLite's WAL. Returns false if a reader blocks it.
+    /// No batch may be open.
     /// </summary>
     public bool TryScrub()
     {

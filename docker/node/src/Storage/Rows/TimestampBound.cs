@@ -1,8 +1,8 @@
 namespace Elastickv.Node.Storage.Rows;
 
 /// <summary>
-/// An upper bound of the commit timestamps of all rows of a store. The rows of a user key stand behind those of every longer key that goes on with a
-/// small byte, newest first; a search that begins at this bound skips all of these. Safe to use from any thread.
+/// A thread-safe upper bound on a store's commit timestamps. Point reads seek to it, skipping rows of longer keys that
+/// sort before the key's own versions.
 /// </summary>
 internal sealed class TimestampBound(ulong value)
 {
@@ -10,7 +10,7 @@ internal sealed class TimestampBound(ulong value)
 
     public ulong Value => Volatile.Read(ref _value);
 
-    /// <summary>Called before a row with this timestamp can be seen by anyone.</summary>
+    /// <summary>Raises the bound. Must be called before a row with this timestamp becomes visible.</summary>
     public void Raise(ulong timestamp)
     {
         ulong seen = Value;

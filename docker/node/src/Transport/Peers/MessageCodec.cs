@@ -7,14 +7,14 @@ using Elastickv.Node.Raft;
 namespace Elastickv.Node.Transport.Peers;
 
 /// <summary>
-/// A Raft message as a frame: BE4 length, then its fields in fixed order, integers big-endian. Sender and receiver stand once at the
-/// head of the stream (<see cref="PeerHello"/>). This is the node's own format; only its own kind reads it.
+/// Encodes Raft messages in this node's own format: BE4 length, then big-endian fields in fixed order. Sender and
+/// receiver appear only in <see cref="PeerHello"/>.
 /// </summary>
 internal static class MessageCodec
 {
     public const int LengthSize = 4;
 
-    /// <summary>The largest frame accepted: the largest proposal of the core, and room for small ones around it.</summary>
+    /// <summary>The maximum frame size, which fits the largest proposal plus smaller entries.</summary>
     public const int MaxFrame = 64 << 20;
 
     private const int EntryHeaderSize = 21;
@@ -46,7 +46,7 @@ internal static class MessageCodec
         return true;
     }
 
-    /// <summary>Reads a frame's body. The entries keep it alive.</summary>
+    /// <summary>Decodes a frame's body. The returned entries reference its memory.</summary>
     /// <exception cref="InvalidDataException">It is malformed.</exception>
     public static Message Read(ReadOnlyMemory<byte> body, ulong from, ulong to)
     {

@@ -4,8 +4,8 @@ using Elastickv.Node.Configuration;
 namespace Elastickv.Node.Transport.Peers;
 
 /// <summary>
-/// An outgoing stream to a peer. Bytes that do not get through in time end it: a link that swallows them must not hold a sender. Nor may it once it is whole again: the kernel, which
-/// takes small writes at once, would send them again ever more seldom, and be silent for as long after a cut as the cut lasted.
+/// An outgoing TCP stream to a peer that fails when writes stay unacknowledged too long. Otherwise TCP's retransmission
+/// backoff would keep it silent long after a partition heals.
 /// </summary>
 internal sealed class PeerConnection : IDisposable
 {
@@ -67,7 +67,7 @@ internal sealed class PeerConnection : IDisposable
         }
         catch (Exception e) when (e is SocketException or OperationCanceledException)
         {
-            // Broken is as much an end as closed.
+            // A broken stream counts as closed.
         }
     }
 

@@ -4,15 +4,15 @@ using System.Text;
 namespace Elastickv.Node.Transport.Peers;
 
 /// <summary>
-/// Head of a stream between nodes: magic 4 ‖ version 1 ‖ BE8 sender ‖ BE8 receiver ‖ BE4 election timeout of the sender in milliseconds. The receiver's id is checked,
-/// so that a link that leads to the wrong node carries nothing; the timeout bounds the receiver's lease.
+/// The header of a peer stream: magic 4 ‖ version 1 ‖ BE8 sender ‖ BE8 receiver ‖ BE4 sender's election timeout in ms.
+/// The receiver rejects a wrong id, and limits its lease by the timeout.
 /// </summary>
 internal readonly record struct PeerHello(string Magic, ulong From, ulong To, uint ElectionMs)
 {
-    /// <summary>Streams of Raft messages.</summary>
+    /// <summary>The magic prefix of a Raft message stream.</summary>
     public const string Messages = "EKVR";
 
-    /// <summary>Streams with one snapshot.</summary>
+    /// <summary>The magic prefix of a snapshot stream.</summary>
     public const string Snapshot = "EKVS";
 
     public const int Size = 25;

@@ -7,8 +7,8 @@ using Elastickv.Node.Raft;
 namespace Elastickv.Node.Transport.Peers;
 
 /// <summary>
-/// Sends Raft messages to one peer over one connection, several in one write. It never blocks the caller and keeps no more than
-/// <see cref="QueueLimit"/> messages: what does not fit, or waits while the peer is away, is dropped and reported, as Raft expects of a network.
+/// Sends batched Raft messages to one peer without blocking. Drops and reports messages when the queue is full or the
+/// peer is unreachable.
 /// </summary>
 internal sealed class PeerSender : IAsyncDisposable
 {
@@ -21,8 +21,8 @@ internal sealed class PeerSender : IAsyncDisposable
     private static readonly TimeSpan LongestBackoff = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// A heartbeat that waited longer than this for a connection is dropped. It orders its receiver to commit, and the peer that answers now may have been
-    /// removed and wiped since, which would halt it.
+    /// How long a heartbeat may wait for a connection before it is dropped. Its commit index would halt a peer that has
+    /// since been removed and wiped.
     /// </summary>
     private static readonly TimeSpan HeartbeatWait = TimeSpan.FromMilliseconds(100);
 
@@ -34,13 +34,10 @@ internal sealed class PeerSender : IAsyncDisposable
     private readonly RaftCounters _counters;
     private readonly Task _run;
 
-    /// <summary>Messages in a write that has not ended.</summary>
+    /// <summary>The number of messages in the write in progress.</summary>
     private int _inWrite;
 
-    /// <param name="address">The peer, by this node's own command line.</param>
-    /// <param name="hello">Head of the stream.</param>
     /// <param name="unreachable">Called when messages were lost; must not block.</param>
-    /// <param name="counters">Told of them, and of streams that ended.</param>
     /// <param name="redial">Null to redial within a second.</param>
     public PeerSender(
         string address, PeerHello hello, Action unreachable, RaftCounters counters, RedialBackoff? redial = null)
@@ -94,7 +91,7 @@ internal sealed class PeerSender : IAsyncDisposable
         }
     }
 
-    /// <summary>Messages fail at once during the pause.</summary>
+    /// <summary>Waits out the redial backoff, dropping messages queued meanwhile.</summary>
     private async Task BackOffAsync(RedialBackoff redial, TimeSpan pause)
     {
         for (var start = Stopwatch.GetTimestamp(); redial.IsRetrying && Stopwatch.GetElapsedTime(start) < pause;)
@@ -113,8 +110,8 @@ internal sealed class PeerSender : IAsyncDisposable
     }
 
     /// <summary>
-    /// Sends until the stream ends. Its end is watched for: the first write to a peer that went away would seem to succeed, and between two followers,
-    /// who only write to each other in elections, every message lost that way costs another election timeout.
+    /// Sends queued messages while watching for the peer to close. Otherwise the first write to a dead idle stream
+    /// would be lost silently, which between followers costs an election timeout.
     /// </summary>
     /// <exception cref="IOException">The stream ended.</exception>
     private async Task SendAllAsync(PeerConnection connection)

@@ -8,8 +8,7 @@ using Microsoft.AspNetCore.Connections;
 namespace Elastickv.Node.Transport.Peers;
 
 /// <summary>
-/// Raft between nodes over the port of <c>--address</c>: one stream per peer and direction, and one more for each snapshot. Peers are
-/// found at the addresses of this node's own command line; only who does not stand there, at those that the membership names.
+/// Carries Raft traffic on the <c>--address</c> port, with one stream per peer and direction, plus one per snapshot.
 /// </summary>
 public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
 {
@@ -25,11 +24,12 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
 
     /// <param name="self">This node's id.</param>
     /// <param name="electionMs">Its election timeout, in milliseconds, for its peers.</param>
-    /// <param name="addressOf">Where a member is reached; null for a stranger.</param>
-    /// <param name="receiver">Where arriving messages go.</param>
+    /// <param name="addressOf">Returns a node's address; null if unknown.</param>
     /// <param name="snapshotDirectory">Where arriving snapshots are written.</param>
-    /// <param name="acceptSnapshot">Judges and takes over an arrived snapshot; false or an <see cref="InvalidDataException"/> if it cannot be used.</param>
-    /// <param name="counters">Told of what was lost on this node.</param>
+    /// <param name="acceptSnapshot">
+    /// Validates and takes ownership of a received snapshot. Returns false or throws <see cref="InvalidDataException"/>
+    /// to reject it.
+    /// </param>
     public PeerTransport(
         ulong self, uint electionMs, Func<ulong, string?> addressOf, IPeerReceiver receiver, string snapshotDirectory,
         Func<Message, string, CancellationToken, Task<bool>> acceptSnapshot, RaftCounters counters)
@@ -41,7 +41,7 @@ public sealed class PeerTransport : IPeerTransport, IAsyncDisposable
     /// <summary>Makes the backoff for a peer; null for the short one of the reference profile.</summary>
     internal Func<ulong, RedialBackoff>? Redial { get; init; }
 
-    /// <summary>Takes the streams of other nodes at the endpoint.</summary>
+    /// <summary>Registers the handlers for incoming message and snapshot streams.</summary>
     public void MapTo(KestrelEndpoint endpoint)
     {
         endpoint.MapStream(PeerHello.Messages, ServeAsync);

@@ -7,15 +7,17 @@ internal sealed class RedialBackoff(Func<bool> isMember, Random random)
 {
     private const double Multiplier = 1.6, Jitter = 0.2, MaxSeconds = 120;
 
-    /// <summary>A proxy in front of a closed port accepts a connection, and ends it within this time.</summary>
+    /// <summary>
+    /// The lifetime below which a connection counts as refused, since a proxy accepts before finding the port closed.
+    /// </summary>
     private static readonly TimeSpan RefusalTime = TimeSpan.FromMilliseconds(200);
 
     private int _refusals;
 
-    /// <summary>Whether dials go on by themselves. Otherwise the next one waits for a message.</summary>
+    /// <summary>Whether redials happen automatically, rather than on the next message.</summary>
     public bool IsRetrying => _refusals > 0;
 
-    /// <summary>The pause after a connection, or an attempt at one, that ended after so long.</summary>
+    /// <summary>Returns the delay before the next dial, given how long the last connection or attempt lasted.</summary>
     public TimeSpan Next(TimeSpan lasted)
     {
         _refusals = lasted < RefusalTime ? _refusals + 1 : 0;

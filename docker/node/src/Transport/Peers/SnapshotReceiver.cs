@@ -5,14 +5,14 @@ using Elastickv.Node.Raft;
 
 namespace Elastickv.Node.Transport.Peers;
 
-/// <summary>Writes an arriving snapshot to a file of its own beside the others. One at a time.</summary>
-/// <param name="directory">Where the files go; what an earlier process left half written there is removed before, by its owner.</param>
+/// <summary>Receives snapshots into temporary files, one at a time.</summary>
+/// <param name="directory">The target directory, whose owner removes leftovers at startup.</param>
 internal sealed class SnapshotReceiver(string directory) : IDisposable
 {
     private readonly SemaphoreSlim _one = new(1);
     private int _number;
 
-    /// <summary>Reads message, length and bytes.</summary>
+    /// <summary>Reads an InstallSnapshot message and writes the data that follows to a file.</summary>
     /// <returns>The message and the synced file, or null if another snapshot is arriving.</returns>
     /// <exception cref="InvalidDataException">The bytes are malformed.</exception>
     public async Task<(Message Message, string File)?> ReceiveAsync(PipeReader input, PeerHello hello, CancellationToken cancellationToken)

@@ -10,7 +10,7 @@ namespace Elastickv.Node.Transport.Peers;
 /// </summary>
 internal static class SnapshotSender
 {
-    /// <summary>The receiver's answer when all bytes are on its disk and right.</summary>
+    /// <summary>The acknowledgement byte for a snapshot that is stored and verified.</summary>
     public const byte Accepted = 1;
 
     private const int ChunkSize = 256 * 1024;
@@ -18,7 +18,7 @@ internal static class SnapshotSender
     /// <summary>How long the receiver may take to verify and sync the file.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(30);
 
-    /// <returns>Whether the receiver has it.</returns>
+    /// <returns>Whether the receiver accepted the snapshot.</returns>
     public static async Task<bool> SendAsync(string address, PeerHello hello, Message message, string file, CancellationToken cancellationToken)
     {
         try

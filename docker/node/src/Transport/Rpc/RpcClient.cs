@@ -11,7 +11,7 @@ public sealed class RpcClient : IDisposable
 
     private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(2);
 
-    // Given a client and not a handler, the library connects anew with each call; otherwise it would wait for ever longer before it asks a member that was down again.
+    // Passing an HttpClient instead of a handler avoids gRPC's reconnect backoff after a member was down.
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
         ConnectTimeout = PingAfter,
@@ -23,7 +23,9 @@ public sealed class RpcClient : IDisposable
     })
     { Timeout = Timeout.InfiniteTimeSpan };
 
-    /// <summary>Whether it calls for a node. The upstream profile shows our extension fields to peers only.</summary>
+    /// <summary>
+    /// Whether calls are marked as node-to-node. The upstream profile returns extension fields only to peers.
+    /// </summary>
     internal bool IsPeer { get; init; }
 
     /// <summary>Calls a method of the server at <c>host:port</c>: <paramref name="method"/> starts it on a generated client.</summary>
@@ -49,7 +51,10 @@ public sealed class RpcClient : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>What the server said is passed on word for word. What the library made up has no text, or hides its reason in an exception.</summary>
+    /// <summary>
+    /// Converts a gRPC exception, keeping server messages verbatim and adding the address and cause to client-side
+    /// failures.
+    /// </summary>
     private static RpcException Translate(Grpc.Core.RpcException e, string address) => e.Status switch
     {
         { StatusCode: StatusCode.DeadlineExceeded, Detail: "" } => new RpcException(RpcCode.DeadlineExceeded, $"{address}: context deadline exceeded"),

@@ -4,7 +4,10 @@ using Grpc.Core.Interceptors;
 
 namespace Elastickv.Node.Transport.Rpc;
 
-/// <summary>Answers what a handler throws with its code and text: an <see cref="RpcException"/> with its own, anything else as Internal (spec §7.2).</summary>
+/// <summary>
+/// Maps handler exceptions to gRPC statuses: <see cref="RpcException"/> keeps its code, key service failures are
+/// Unavailable, and others Internal (spec §7.2).
+/// </summary>
 internal sealed class StatusInterceptor : Interceptor
 {
     public override async Task<TResponse> UnaryServerHandler<TRequest, TResponse>(
