@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis;
 
-/// <summary>Every fault, in the order in which they are listed and, where all are wanted, planned.</summary>
+/// <summary>The registry of all faults, in listing and planning order.</summary>
 public static class FaultCatalogue
 {
     public static ImmutableArray<Fault> All { get; } =

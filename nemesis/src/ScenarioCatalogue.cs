@@ -98,11 +98,13 @@ public static class ScenarioCatalogue
         new StalledGroup(),
     ];
 
-    /// <summary>Those that a campaign runs without being given their names.</summary>
+    /// <summary>The scenarios that a campaign runs by default.</summary>
     public static ImmutableArray<Scenario> Usual { get; } =
         All.RemoveAll(scenario => scenario is Soak or LargeStore or StalledDisk or StalledGroup);
 
-    /// <summary>A scenario with another duration; null if its steps decide how long it takes.</summary>
+    /// <summary>
+    /// Returns the named scenario with a custom duration, or null if its duration is not configurable.
+    /// </summary>
     public static Scenario? WithLength(string name, TimeSpan length) =>
         new Soak(length) is var soak && soak.Name == name ? soak : null;
 }

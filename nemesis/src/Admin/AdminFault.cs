@@ -7,10 +7,13 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Nemesis.Admin;
 
-/// <summary>A call of the rollout's steps, made as nobody should. Whatever is answered, the cluster must go on; what it said is put on record. There is nothing to undo.</summary>
+/// <summary>
+/// Base class for faults that misuse a rollout admin call and record the response. The cluster must keep working, and
+/// nothing needs healing.
+/// </summary>
 public abstract record AdminFault : Fault
 {
-    /// <summary>How long a call may take that is not cut short.</summary>
+    /// <summary>The timeout of an admin call, before scaling.</summary>
     protected static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
     public override string Group => "admin";
@@ -19,7 +22,7 @@ public abstract record AdminFault : Fault
 
     public override bool MayTakeStep => true;
 
-    /// <summary>The step whose call it is, one of <see cref="RolloutAction"/>; null for the one that comes next.</summary>
+    /// <summary>The <see cref="RolloutAction"/> whose admin call is misused; null for the next rollout step.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Action
     {
@@ -50,10 +53,12 @@ public abstract record AdminFault : Fault
 
     public sealed override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    /// <summary>Sends the call. Returns what came of it.</summary>
+    /// <summary>
+    /// Sends the prepared call in this fault's improper way, and returns a description of the outcome.
+    /// </summary>
     protected abstract Task<string> MisuseAsync(FaultScene scene, INode leader, PreparedCall call, CancellationToken cancellationToken);
 
-    /// <summary>Sends a call once and says how it was answered.</summary>
+    /// <summary>Sends an admin call once and returns "ok" or the gRPC error text.</summary>
     protected static async Task<string> SendAsync(PreparedCall call, INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         try

@@ -7,22 +7,22 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Admin;
 
-/// <summary>Admin calls that no sound leader of a bootstrapped cluster accepts (spec §7.2, H-04, H-05): in the log, most of them halt every replica for good.</summary>
-/// <param name="control">The admin services.</param>
-/// <param name="leader">Who is asked.</param>
-/// <param name="kek">The cluster's key-encryption key.</param>
+/// <summary>
+/// Invalid admin calls that the leader of a bootstrapped cluster must reject (spec §7.2, H-04, H-05). Most would halt
+/// every replica permanently if committed.
+/// </summary>
 /// <param name="state">The leader's sidecar.</param>
 /// <param name="proposer">The leader as the proposer of a step.</param>
-/// <param name="limit">How long a call may take.</param>
+/// <param name="limit">The timeout of each call.</param>
 internal sealed class ForgedCalls(IClusterControl control, INode leader, byte[] kek, SidecarStateReport state, WriterRegistryEntry proposer, TimeSpan limit)
 {
-    /// <summary>Ids that no rollout uses.</summary>
+    /// <summary>The first of the key ids that no rollout uses.</summary>
     private const uint FreshId = 9_001;
     private const int WrappedSize = 60;
     private const uint FarAhead = 1_000;
     private const uint TooWide = 65_536;
 
-    /// <summary>What is wrong with each, and the call.</summary>
+    /// <summary>The invalid calls, each with a description of its defect.</summary>
     public ImmutableArray<(string What, Func<CancellationToken, Task> Send)> All =>
     [
         ("a rotation that reuses the active key id with different key material",

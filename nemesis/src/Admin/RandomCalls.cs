@@ -7,22 +7,22 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Admin;
 
-/// <summary>Admin calls whose fields are drawn, from the edges of what there can be and from anywhere: no key in them opens under any KEK, so none may be accepted (spec §7.2).</summary>
-/// <param name="control">The admin services.</param>
-/// <param name="node">Who is asked.</param>
-/// <param name="random">What the fields are drawn from.</param>
-/// <param name="limit">How long a call may take.</param>
+/// <summary>
+/// Generates admin calls with random and boundary values. Their keys cannot be unwrapped, so all must be rejected (spec
+/// §7.2).
+/// </summary>
+/// <param name="limit">The timeout of each call.</param>
 internal sealed class RandomCalls(IClusterControl control, INode node, SeededRandom random, TimeSpan limit)
 {
     private const int MostWriters = 4;
 
-    /// <summary>Ids that rollouts come to are among the small ones.</summary>
+    /// <summary>The key ids to try: boundary values and the small ids that rollouts use.</summary>
     private static readonly ImmutableArray<uint> Ids = [0, 1, 2, 3, 4, 255, 65_536, uint.MaxValue];
     private static readonly ImmutableArray<int> Lengths = [0, 1, 59, 60, 61, 4_096, 5_000];
     private static readonly ImmutableArray<uint> Epochs = [0, 1, 65_535, 65_536, uint.MaxValue];
     private static readonly ImmutableArray<ulong> Nodes = [0, 1, ulong.MaxValue];
 
-    /// <summary>What the next call asks for, and the call.</summary>
+    /// <summary>Generates a random bootstrap or rotation call, with its description.</summary>
     public (string What, Func<CancellationToken, Task> Send) Next()
     {
         var key = Key();

@@ -5,10 +5,10 @@ namespace Elastickv.Jepsen.Nemesis.Admin;
 /// <summary>Makes a call that should be refused.</summary>
 internal static class Refusal
 {
-    /// <summary>Whether a call got no reply at all.</summary>
+    /// <summary>Checks whether an error means that no reply arrived: a timeout or an unavailable server.</summary>
     public static bool IsSilence(GrpcException? refusal) => refusal?.Status is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable;
 
-    /// <summary>The refusal; null if there was none.</summary>
+    /// <summary>Makes a call and returns its gRPC error, or null if it succeeded.</summary>
     public static async Task<GrpcException?> OfAsync(Func<CancellationToken, Task> call, CancellationToken cancellationToken)
     {
         try

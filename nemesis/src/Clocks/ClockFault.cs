@@ -7,15 +7,20 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Clocks;
 
-/// <summary>The wall clock of a node is wrong, and the machine's is not. What orders values by it, lets keys expire or reads on a lease must not serve an old one.</summary>
+/// <summary>
+/// Base class for faults that skew one node's wall clock, but not the host's. Timestamps, expiry and lease reads must
+/// not yield stale values.
+/// </summary>
 public abstract record ClockFault : NodeFault
 {
-    /// <summary>The differences that are drawn, in seconds: below and above what a lease and a clock ceiling allow for.</summary>
+    /// <summary>
+    /// The clock offsets to choose from, in seconds, both within and beyond the lease and clock ceiling tolerances.
+    /// </summary>
     private static readonly double[] Usual = [0.2, 2, 5, 60, 3600];
 
     public sealed override string Group => "clock";
 
-    /// <summary>By how much it is wrong, in seconds.</summary>
+    /// <summary>The clock offset in seconds; negative for the past.</summary>
     [JsonRequired]
     public double Seconds { get; init; }
 
@@ -29,7 +34,7 @@ public abstract record ClockFault : NodeFault
     public sealed override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Seconds = chance.Random.Pick(Usual) * (chance.Random.NextBoolean() ? 1 : -1) }, chance.Seconds(2, 4));
 
-    /// <summary>The clock is right again.</summary>
+    /// <summary>Resets the node's clock offset to zero.</summary>
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         await scene.Node(node).SetClockAsync(TimeSpan.Zero, cancellationToken);

@@ -5,14 +5,14 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Clocks;
 
-/// <summary>The wall clock of a node is set anew several times a second until the fault ends.</summary>
+/// <summary>Base class for faults that change a node's clock offset every 50 ms until healed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record MovingClockFault : ClockFault
 {
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(50);
     private Repetitions? _moves;
 
-    /// <summary>How far it is from the right time.</summary>
+    /// <summary>Returns the clock offset to apply at one update.</summary>
     /// <param name="step">How many times it was set before.</param>
     /// <param name="elapsed">Since the fault began.</param>
     protected abstract TimeSpan OffsetAt(int step, TimeSpan elapsed);

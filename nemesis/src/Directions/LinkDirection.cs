@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Harness.Plans.Faults;
 
-/// <summary>Which way bytes go, as one node sees it.</summary>
+/// <summary>The direction of network traffic relative to a node.</summary>
 public enum LinkDirection
 {
-    /// <summary>What others send to it.</summary>
+    /// <summary>Traffic from other nodes to the target.</summary>
     Inbound,
 
-    /// <summary>What it sends to others.</summary>
+    /// <summary>Traffic from the target to other nodes.</summary>
     Outbound,
 }

@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
-/// <summary>What becomes of bytes on a damaged disk.</summary>
+/// <summary>The ways in which a disk corruption fault damages a file.</summary>
 public enum DamageKind
 {
-    /// <summary>One bit of one byte is another.</summary>
+    /// <summary>A single bit is flipped.</summary>
     Flipped,
 
     /// <summary>A few bytes are zeros, as in a sector that was never written.</summary>
     Zeroed,
 
-    /// <summary>The file ends there.</summary>
+    /// <summary>The file is truncated at the damaged offset.</summary>
     CutOff,
 }

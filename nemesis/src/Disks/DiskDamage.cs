@@ -5,27 +5,34 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
-/// <summary>Damages files in an image of a disk, each where it certainly matters.</summary>
+/// <summary>Corrupts ciphertext, wrapped keys or a Raft log entry in a disk image.</summary>
 internal static class DiskDamage
 {
-    /// <summary>Behind the key id and the nonce of an envelope.</summary>
+    /// <summary>The combined size of an envelope's key id and nonce, which precede its ciphertext.</summary>
     private const int Ciphertext = 4 + 12;
 
-    /// <summary>A log entry with fewer around it may be the first, or the end, where damage would be taken for a write that broke off.</summary>
+    /// <summary>
+    /// The minimum number of entries in a WAL segment to corrupt. With fewer, damage could pass for a torn final write.
+    /// </summary>
     private const int FewestEntries = 3;
 
-    /// <summary>What a sealed value begins with, whatever kind of store holds it: state, no end, version and flag of the envelope (spec §2.2, §2.3).</summary>
+    /// <summary>
+    /// The prefix of an encrypted value in any store: state byte, zero expiry, envelope version and flag (spec §2.2,
+    /// §2.3).
+    /// </summary>
     private static readonly byte[] SealedValue = [RowHeader.SealedLive, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0];
 
-    /// <summary>Behind colon, blank and quote, and in the midst of 80 characters.</summary>
+    /// <summary>The distance from the JSON name <c>"wrapped"</c> to the middle of its 80-character value.</summary>
     private const int WithinWrappedKey = 40;
 
-    /// <summary>As long as the tag that proves an envelope.</summary>
+    /// <summary>The number of bytes to zero, equal to the size of a GCM tag.</summary>
     private const int Zeros = 16;
 
     private static ReadOnlySpan<byte> WrappedKey => "\"wrapped\""u8;
 
-    /// <summary>The same image but for the damage, and in how many places it is. A file that is cut off has one.</summary>
+    /// <summary>
+    /// Returns a corrupted copy of the image and the number of damaged spots. A truncated file counts as one.
+    /// </summary>
     public static (DiskImage Image, int Places) Do(DiskImage image, Place place, DamageKind kind)
     {
         var places = 0;
@@ -64,7 +71,9 @@ internal static class DiskDamage
         }
     }
 
-    /// <summary>So far behind each end of a pattern.</summary>
+    /// <summary>
+    /// Returns the offsets that lie <c>distance</c> bytes after the end of each occurrence of a pattern.
+    /// </summary>
     private static List<int> Behind(ReadOnlySpan<byte> pattern, int distance, ReadOnlySpan<byte> bytes)
     {
         var offsets = new List<int>();

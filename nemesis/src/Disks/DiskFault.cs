@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
-/// <summary>A node's disk does what disks do. The node has a file system of its own for that.</summary>
+/// <summary>Base class for disk faults that require each node to have its own file system.</summary>
 public abstract record DiskFault : NodeFault
 {
     public sealed override string Group => "disk";

@@ -5,8 +5,8 @@ using Microsoft.Data.Sqlite;
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
 /// <summary>
-/// Brings what still lies in the journal of a SQLite database into the database itself, as the node would have done sooner or later. A damaged journal proves little: its checksums end
-/// it before the damage, and the node takes the rest from its Raft log.
+/// Checkpoints SQLite WALs into their databases before corruption. Damage to a WAL tests little, since SQLite discards
+/// its tail and the node replays the Raft log.
 /// </summary>
 internal static class FoldedJournals
 {
@@ -20,7 +20,6 @@ internal static class FoldedJournals
         return image with { Files = [.. left.Select(file => JournalOf(image, file) is { } journal ? Fold(file, journal) : file)] };
     }
 
-    /// <summary>The content of a file of an image.</summary>
     public static byte[] Read(this DiskFile file)
     {
         using var stream = file.Open();
@@ -29,7 +28,7 @@ internal static class FoldedJournals
         return bytes;
     }
 
-    /// <summary>The same file with another content.</summary>
+    /// <summary>Returns an in-memory copy of the file with new content.</summary>
     public static DiskFile With(this DiskFile file, byte[] bytes) => file with { Length = bytes.Length, Open = () => new MemoryStream(bytes, writable: false) };
 
     private static DiskFile? JournalOf(DiskImage image, DiskFile database) =>

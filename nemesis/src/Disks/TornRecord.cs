@@ -5,23 +5,26 @@ using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Nemesis.Disks;
 
-/// <summary>What a crash leaves of a write to the log whose first sector reached the disk, and the others not (spec §11.3).</summary>
+/// <summary>Simulates a torn WAL write, in which only a record's first sector reached the disk (spec §11.3).</summary>
 internal static class TornRecord
 {
     private const int Sector = 512;
     private const int Word = sizeof(ulong);
 
-    /// <summary>Both messages' fields before the payload are shorter.</summary>
+    /// <summary>An upper bound on the size of the record and entry headers, in bytes.</summary>
     private const int Head = 64;
 
-    /// <summary>The same image with the beginning of the next entry behind its log; null if that has no entry, or ends in anything but a whole record.</summary>
+    /// <summary>
+    /// Returns a copy of the image with a partial entry appended to its WAL, or null if the WAL is empty or does not
+    /// end cleanly.
+    /// </summary>
     public static DiskImage? Append(DiskImage image)
     {
         var log = new WalLog(image);
         if (log.Entries().LastOrDefault() is not { } last || log.Stops[^1] is not (var file, { Reason: WalStopReason.Preallocated or WalStopReason.EndOfFile } stop))
             return null;
 
-        // Of such a length that it needs no padding.
+        // Choose a length that needs no padding.
         var record = Enumerable.Range(3 * Sector, Word).Select(size => RecordOf(last, size)).First(bytes => bytes.Length % Word == 0);
         var (segment, begin) = (file.Read(), (int)stop.Offset + Word);
         Array.Resize(ref segment, Math.Max(segment.Length, begin + record.Length));
@@ -30,11 +33,16 @@ internal static class TornRecord
         return image with { Files = image.Files.Replace(file, file.With(segment)) };
     }
 
-    /// <summary>Its checksum is that of bytes which nobody will see: any number does.</summary>
+    /// <summary>
+    /// Builds a WAL record for the next entry. Its checksum is arbitrary, since the record will be truncated.
+    /// </summary>
     private static byte[] RecordOf(WalEntry before, int size) =>
         Message([(ulong)WalRecordType.Entry, 1], Message([0, before.Term, before.Index + 1], [RaftPayload.Proposal, .. Enumerable.Repeat((byte)'?', size)]));
 
-    /// <summary>Record and entry have one shape: numbers in the fields from 1 on, then bytes.</summary>
+    /// <summary>
+    /// Encodes a protobuf message of varint fields followed by a bytes field, the layout of both WAL records and
+    /// entries.
+    /// </summary>
     private static byte[] Message(ulong[] numbers, byte[] data)
     {
         using var bytes = new MemoryStream();

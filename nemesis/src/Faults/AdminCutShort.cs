@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// The caller of a rollout step gives up after a moment that it cannot know: before the entry is proposed, between proposal and application, or after both. The step may take
-/// effect or not, but neither may clear entries get behind a cutover nor writes be shut out for good (D-52, D-53, H-11).
+/// Calls a rollout step with a deadline that may expire before, during or after its proposal. Either way, no cleartext
+/// entry may follow a cutover and writes must resume (D-52, D-53, H-11).
 /// </summary>
 public sealed record AdminCutShort : AdminFault
 {
@@ -25,14 +25,14 @@ public sealed record AdminCutShort : AdminFault
 
     internal override FaultProof Proof => new("barrier-left-shut");
 
-    /// <summary>When it gives up, in seconds.</summary>
+    /// <summary>The call's deadline, serialized in seconds.</summary>
     [JsonRequired]
     public TimeSpan Patience { get; init; }
 
     public override ImmutableArray<Witness> Witnesses() =>
         [EffectWitness.Of(Effect.CallCutShort, "the call finished before its deadline")];
 
-    /// <summary>From 1 ms to 200 ms, as often below 14 ms as above.</summary>
+    /// <summary>Plans a call to the leader with a log-uniform deadline between 1 and 200 ms.</summary>
     public override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [FaultTarget.Leader], Patience = TimeSpan.FromMilliseconds(Math.Round(Math.Pow(200, chance.Random.NextDouble()))) }, TimeSpan.Zero);
 

@@ -10,7 +10,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>An operator is in a hurry: a key is to be ended that values are sealed under, or wrapped under a KEK that not every node has. The leader must refuse (D-164 to D-166).</summary>
+/// <summary>
+/// Requests the retirement of a key that is still in use, or a rewrap under a KEK that some nodes lack. The leader must
+/// reject it (D-164 to D-166).
+/// </summary>
 public sealed record AdminEarly : Fault
 {
     public const string Retirement = "a retirement of the key that old values are sealed under";
@@ -18,11 +21,11 @@ public sealed record AdminEarly : Fault
 
     private static readonly ImmutableArray<string> Ways = [Retirement, Rewrap];
 
-    /// <summary>Every node looks at all that it keeps before it answers.</summary>
+    /// <summary>The call timeout. It is long because every node scans all its data before responding.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>For how long it is asked again: once it may refuse for another reason.</summary>
+    /// <summary>How long to repeat the call, since a single rejection may have an unrelated cause.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
     public override string Name => "admin-early";
@@ -37,7 +40,7 @@ public sealed record AdminEarly : Fault
 
     public override string? After => RolloutAction.RotateStorage;
 
-    /// <summary>What is asked.</summary>
+    /// <summary>The premature operation to request: <c>Retirement</c> or <c>Rewrap</c>.</summary>
     [JsonRequired]
     public string Way
     {
@@ -68,7 +71,7 @@ public sealed record AdminEarly : Fault
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    /// <summary>The first key is that of the first sealed values.</summary>
+    /// <summary>Requests a rewrap, or the retirement of the oldest key, which encrypted the earliest values.</summary>
     private Task AskAsync(FaultScene scene, INode leader, uint first, CancellationToken cancellationToken) =>
         Way == Rewrap
             ? scene.Control.RewrapAsync(leader, Timeout(scene), cancellationToken)

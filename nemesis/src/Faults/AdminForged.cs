@@ -8,7 +8,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The leader is sent every admin call that it must refuse (H-04, H-05, D-07, D-27, D-125, D-140 to D-147). One that gets into the log may halt all nodes for good.</summary>
+/// <summary>
+/// Sends the leader a fixed set of invalid admin calls, which it must reject because they could halt all nodes if
+/// committed (H-04, H-05, D-07, D-27, D-125, D-140 to D-147).
+/// </summary>
 public sealed record AdminForged : Fault
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Every follower is asked to take the next rollout step. Each must refuse (D-183), or the cluster splits over its keys.</summary>
+/// <summary>Sends a rollout step to every follower. Each must reject it (D-183), or the nodes' keys diverge.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminMisdirected : AdminFault
 {

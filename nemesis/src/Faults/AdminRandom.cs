@@ -11,7 +11,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The leader gets admin calls full of nonsense, one after the other. Each that it accepts is put on record; of the others one stands for all (D-140, D-143).</summary>
+/// <summary>
+/// Fuzzes the leader with random invalid admin calls, recording every accepted call and the last rejection (D-140,
+/// D-143).
+/// </summary>
 public sealed record AdminRandom : Fault
 {
     private const int Most = 100_000;
@@ -24,10 +27,10 @@ public sealed record AdminRandom : Fault
     public override string Summary =>
         "Sends the leader hundreds of admin calls with random fields. It must reject each one.";
 
-    /// <summary>Before that, a first key is no misuse.</summary>
+    /// <summary>Requires the key bootstrap, before which proposing a first key is not a misuse.</summary>
     public override string? After => RolloutAction.Bootstrap;
 
-    /// <summary>How many.</summary>
+    /// <summary>The number of calls to send, from 1 to 100,000.</summary>
     [JsonRequired]
     public int Calls
     {
@@ -35,7 +38,7 @@ public sealed record AdminRandom : Fault
         init => field = value is >= 1 and <= Most ? value : throw new PlanException($"calls must be from 1 to {Most}.");
     }
 
-    /// <summary>What their fields are drawn from.</summary>
+    /// <summary>The random seed for the calls' fields.</summary>
     public ulong Seed { get; init; }
 
     public override bool IsSporadic => true;

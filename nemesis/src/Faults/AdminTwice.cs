@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Two operators take the same step at the same moment, each with keys of his own, and one of them repeats it: only one may take effect, once (H-05, D-145, D-160, D-185). A leader that
-/// looks before it proposes, and not until the entry is applied, lets both into the log.
+/// Sends one rollout step twice concurrently with different keys, then repeats it. It must take effect only once (H-05,
+/// D-145, D-160, D-185), which a check made only before proposing does not ensure.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AdminTwice : AdminFault

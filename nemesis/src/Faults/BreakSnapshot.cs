@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Both sides live on, so no restart clears what the failed transfer has left behind.</summary>
+/// <summary>
+/// Resets a follower's connection during a snapshot transfer. Neither node restarts, so both must clean up the failed
+/// transfer while running.
+/// </summary>
 internal sealed record BreakSnapshot : SlowSnapshotFault
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);

@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Nemesis.Clocks;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// The wall clock of a node runs too fast or too slow until it is wrong by <see cref="ClockFault.Seconds"/>, and is put right at the end. Most steps are too small for a guard against jumps.
+/// Gradually skews a node's wall clock up to <see cref="ClockFault.Seconds"/>, mostly in steps too small for jump
+/// detection.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockDrift : MovingClockFault

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The wall clock of a node jumps, and jumps back at the end.</summary>
+/// <summary>Shifts a node's wall clock by a fixed offset until the fault is healed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockJump : ClockFault
 {
@@ -15,7 +15,10 @@ public sealed record ClockJump : ClockFault
     public override string Summary =>
         "Moves a node's wall clock forward or back by up to an hour, then resets it. Reads must not become stale.";
 
-    /// <summary>A leader whose clock is wrong hands over in the midst of it: what it has dated meets the clock of the next one. As in the scenario clock-jump-leader.</summary>
+    /// <summary>
+    /// Plans a leadership transfer midway through a clock jump on the leader, so that its successor inherits skewed
+    /// timestamps, as in the clock-jump-leader scenario.
+    /// </summary>
     public override Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted)
     {
         if (chance.Nodes == 1 || wanted.OfType<TransferLeader>().FirstOrDefault() is not { } transfer)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Nemesis.Clocks;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The wall clock of a node goes to and fro between two times, several times a second.</summary>
+/// <summary>Alternates a node's wall clock between the correct and a skewed time every 50 ms.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClockStrobe : MovingClockFault
 {

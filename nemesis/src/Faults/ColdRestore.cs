@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A restore from a backup: every node is stopped and copied, its files are destroyed, and the copy takes their place.
-/// Each is first started without the KEK, which it must refuse.
+/// Stops every node, backs up and wipes its files, and restores them. Each node is first started without the KEK, which
+/// must fail.
 /// </summary>
 public sealed record ColdRestore : Fault
 {

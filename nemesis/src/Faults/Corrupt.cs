@@ -11,14 +11,14 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Bytes on a stopped node's disk are others than it wrote, as a bad sector or a thief leaves them. The node may refuse, or answer with errors; it must never serve another value, nor say
-/// that there is none (D-11 to D-19, D-58).
+/// Corrupts bytes on a stopped node's disk and restarts it. The node may refuse to start or return errors, but must
+/// never return a wrong value or report a stored key as missing (D-11 to D-19, D-58).
 /// </summary>
 public sealed record Corrupt : SpoiltDiskFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long clients are answered by the damaged node before it is replaced, whatever the plan's times have come to.</summary>
+    /// <summary>The minimum time that the corrupted node serves clients as leader before it is replaced.</summary>
     private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1.5);
 
     private static readonly ImmutableSortedDictionary<string, Place> ByWay = new Dictionary<string, Place>
@@ -29,7 +29,7 @@ public sealed record Corrupt : SpoiltDiskFault
         ["in the wrapped keys of its sidecar"] = Place.Sidecar,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>Every place.</summary>
+    /// <summary>The names of the locations that can be corrupted.</summary>
     public static ImmutableArray<string> Ways { get; } = [.. ByWay.Keys];
 
     public override string Name => "corrupt";
@@ -44,7 +44,7 @@ public sealed record Corrupt : SpoiltDiskFault
 
     public override string? After => RolloutAction.EnableStorageEnvelope;
 
-    /// <summary>Where.</summary>
+    /// <summary>The location to corrupt, one of <c>Ways</c>.</summary>
     [JsonRequired]
     public string Way
     {
@@ -52,7 +52,7 @@ public sealed record Corrupt : SpoiltDiskFault
         init => field = Variant.Check(value, Ways);
     } = Ways[0];
 
-    /// <summary>What becomes of the bytes.</summary>
+    /// <summary>Whether the bytes are flipped, zeroed or truncated.</summary>
     public DamageKind Damage { get; init; }
 
     public override Episode PlanEpisode(Chance chance) =>
@@ -78,7 +78,10 @@ public sealed record Corrupt : SpoiltDiskFault
         _ => "truncated",
     };
 
-    /// <summary>Clients wait meanwhile: a node that has missed much gets a snapshot from its leader, which heals what was damaged before anybody reads it.</summary>
+    /// <summary>
+    /// Stops the node, corrupts its disk and restarts it. Clients are paused, so that it does not fall behind and
+    /// receive a snapshot that overwrites the damage.
+    /// </summary>
     private async Task<string?> SpoilAsync(FaultScene scene, INode victim, CancellationToken cancellationToken)
     {
         ImmutableArray<string> everybody = [.. scene.Cluster.Nodes.Select(node => node.Id)];

@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is killed as soon as it answers, again and again, as by a supervisor and a bug. Each start raises its epochs and may write its sidecar, with hardly an entry between (D-04, D-05, D-85).
+/// Kills a node repeatedly, each time as soon as it is up. Every start raises its nonce epochs and may rewrite its
+/// sidecar, with few entries in between (D-04, D-05, D-85).
 /// </summary>
 public sealed record CrashLoop : NodeFault
 {
@@ -23,7 +24,7 @@ public sealed record CrashLoop : NodeFault
 
     public override bool StopsNodes => true;
 
-    /// <summary>How many times it is killed.</summary>
+    /// <summary>The number of kills, from 1 to 50.</summary>
     [JsonRequired]
     public int Times
     {
@@ -36,7 +37,9 @@ public sealed record CrashLoop : NodeFault
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [chance.AnyNode()], Times = 3 + chance.Random.Next(3) }, TimeSpan.Zero, RestartTime * 3);
 
-    /// <summary>Twice behind each step: what the second start finds, the first one has written.</summary>
+    /// <summary>
+    /// Plans two kills of a follower after a rollout step, so that the second start reads what the first wrote.
+    /// </summary>
     public override Episode? PlanBehindStep(Chance chance) => Episode.Of(this with { Targets = [chance.Follower()], Times = 2 }, TimeSpan.Zero, RestartTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Nothing more fits on a node's disk for a while. The node may refuse, or end; what it has acknowledged must be there, no file may be half a file, and once there is space again it must
-/// start without help (D-80, D-81).
+/// Fills a node's disk temporarily. The node may reject requests or exit, but must keep acknowledged writes, leave no
+/// partial files, and restart unaided once space is freed (D-80, D-81).
 /// </summary>
 public sealed record DiskFull : DiskFault
 {

@@ -8,16 +8,16 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node's whole disk is copied when the fault begins, and put back when it ends, as with a restored snapshot of a virtual machine: log, store and sidecar fit each other, and lack what
-/// the node has acknowledged since. It must refuse, or at least lose no write and repeat no nonce (K3); it is told apart by what its leader remembers of it. So it is a follower when that
-/// happens, for a new leader remembers nothing yet.
+/// Rolls a node's whole disk back to an earlier copy, like a restored VM snapshot. The node must refuse to run, or lose
+/// no write and reuse no nonce (K3). It is a follower at that time, since only an established leader can detect its
+/// lost entries.
 /// </summary>
 public sealed record DiskRollback : SpoiltDiskFault
 {
-    /// <summary>How long the others and clients deal with the node as it was.</summary>
+    /// <summary>How long the node runs as leader or on its rolled-back disk before the fault proceeds.</summary>
     private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>How long a new leader takes at most to hear from the node what it has.</summary>
+    /// <summary>The time allowed for a new leader to learn the node's log position before the rollback.</summary>
     private static readonly TimeSpan Acquaintance = TimeSpan.FromSeconds(0.3);
 
     private readonly ConcurrentDictionary<string, DiskImage> _earlier = new(StringComparer.Ordinal);
@@ -32,7 +32,10 @@ public sealed record DiskRollback : SpoiltDiskFault
 
     public override bool TransfersLeadership => true;
 
-    /// <summary>Whether the node leads for a while before its disk goes back, and again behind that if it runs: then it seals what all nodes keep, both times from the same epoch on.</summary>
+    /// <summary>
+    /// Whether the node is made leader before and after the rollback, so that it encrypts Raft entries twice from the
+    /// same epoch.
+    /// </summary>
     public bool Leads { get; init; }
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Follower(1)] }, chance.Seconds(2, 4), Stay + RestartTime + RejoinTime);

@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A node is started without flags that say that it is encrypted: it would go on in the clear (H-09, D-102 to D-104).</summary>
+/// <summary>
+/// Starts an encrypted node without some of its encryption flags. It must refuse rather than continue in cleartext
+/// (H-09, D-102 to D-104).
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DroppedFlags : MisstartFault
 {

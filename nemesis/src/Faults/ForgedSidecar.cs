@@ -9,10 +9,13 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A node is killed and its <c>keys.json</c> spoilt in one way of many. It must refuse to start, change nothing, and start again with what it had (D-88, D-105, D-107 to D-111).</summary>
+/// <summary>
+/// Kills a node and makes its <c>keys.json</c> invalid. It must refuse to start without changing any file, and start
+/// once the original is restored (D-88, D-105, D-107 to D-111).
+/// </summary>
 public sealed record ForgedSidecar : NodeFault, IHasWays
 {
-    /// <summary>Every way in which it can be spoilt.</summary>
+    /// <summary>The names of all supported ways to make the sidecar invalid.</summary>
     public static ImmutableArray<string> Ways => SidecarForgeries.All;
 
     ImmutableArray<string> IHasWays.Ways => Ways;
@@ -31,7 +34,7 @@ public sealed record ForgedSidecar : NodeFault, IHasWays
 
     public override string? After => RolloutAction.Bootstrap;
 
-    /// <summary>How it is spoilt, one of <see cref="Ways"/>.</summary>
+    /// <summary>The invalid edit to apply to the sidecar, one of <see cref="Ways"/>.</summary>
     [JsonRequired]
     public string Way
     {

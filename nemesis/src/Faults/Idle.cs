@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The clients of its nodes ask nothing. What then reaches the log comes from the nodes themselves; with the leader as its target, everything is forwarded.</summary>
+/// <summary>
+/// Stops client requests to the target nodes. If the target is the leader, all writes are forwarded; if it is every
+/// node, only internal entries reach the log.
+/// </summary>
 public sealed record Idle : Fault
 {
     private const int Resets = 4;
@@ -29,7 +32,10 @@ public sealed record Idle : Fault
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(1, 3));
 
-    /// <summary>Every request is forwarded while connections break: nothing may take effect twice. As in the scenario duplicate-forward.</summary>
+    /// <summary>
+    /// Plans connection resets while all requests are forwarded to the leader, to provoke duplicate writes, as in the
+    /// duplicate-forward scenario.
+    /// </summary>
     public override Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted)
     {
         if (chance.Nodes == 1 || wanted.OfType<Reset>().FirstOrDefault() is not { } reset)

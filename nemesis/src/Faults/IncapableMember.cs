@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Before there are keys a node is restarted without a KEK, and a bootstrap is asked for. The leader must refuse: that node could not apply it (H-06, D-40, D-42, D-186).</summary>
+/// <summary>
+/// Requests the key bootstrap while one member runs without a KEK. The leader must reject it, since that member could
+/// not apply it (H-06, D-40, D-42, D-186).
+/// </summary>
 public sealed record IncapableMember : FlaglessFault
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(6);

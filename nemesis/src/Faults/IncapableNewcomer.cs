@@ -11,8 +11,9 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is removed, loses its disk and asks to be let in again as somebody who must not be: without a KEK, so that it could read nothing of what is sealed (H-08, D-41, D-132); under
-/// an id that shares its nonces with a member's (D-09, D-126); or at an address where nobody answers. The leader must refuse. Then the node comes back as it was.
+/// Tries to add a member that has no KEK (H-08, D-41, D-132), a colliding 16-bit node id (D-09, D-126), or an
+/// unreachable address. The leader must reject it. An existing node is removed and wiped for this, and rejoins
+/// afterwards.
 /// </summary>
 public sealed record IncapableNewcomer : MembershipFault
 {
@@ -23,7 +24,7 @@ public sealed record IncapableNewcomer : MembershipFault
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>What can be wrong with it.</summary>
+    /// <summary>The names of the defects that the joining member can have.</summary>
     public static ImmutableArray<string> Ways { get; } = [Keyless, Colliding, Silent];
 
     public override string Name => "incapable-newcomer";
@@ -36,14 +37,16 @@ public sealed record IncapableNewcomer : MembershipFault
 
     public override string? After => RolloutAction.Bootstrap;
 
-    /// <summary>What is wrong with it.</summary>
+    /// <summary>The joining member's defect, one of <c>Ways</c>.</summary>
     public string Way
     {
         get;
         init => field = Variant.Check(value, Ways);
     } = Keyless;
 
-    /// <summary><see cref="Way"/> as reports word it. The ways themselves are stored in plans.</summary>
+    /// <summary>
+    /// The report wording for <see cref="Way"/>, whose own values are stored in plans and cannot change.
+    /// </summary>
     private string Problem => Way switch
     {
         Colliding => "with a colliding 16-bit node id",
@@ -94,7 +97,9 @@ public sealed record IncapableNewcomer : MembershipFault
         }
     }
 
-    /// <summary>Asks once. Who was added all the same is removed again, so that the others can go on.</summary>
+    /// <summary>
+    /// Requests the invalid member's addition once and records the response. Removes it again if it was accepted.
+    /// </summary>
     private async Task<string?> JoinAsync(FaultScene scene, Member member, CancellationToken cancellationToken)
     {
         if (await scene.Control.FindLeaderAsync(Timeout(scene), cancellationToken) is not { } leader)

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Cuts a link during a leadership transfer. Either the successor never hears of it, and the leader must resume. Or the
-/// leader never hears that the successor has won, and must not trust its lease.
+/// Cuts a link during a leadership transfer. Either the successor misses the request and the leader must resume, or the
+/// leader misses the successor's election and must not rely on its lease.
 /// </summary>
 internal sealed record InterruptTransfer : LinkFault
 {
@@ -86,7 +86,10 @@ internal sealed record InterruptTransfer : LinkFault
         return !isDone && await scene.ReadPositionAsync(leader, stop) is { Leads: true };
     }
 
-    /// <summary>A leader also logs entries of its own. If one comes just before the cut, the cut is repeated.</summary>
+    /// <summary>
+    /// Cuts the leader's inbound links once the successor has its whole log. Retries if the leader appended an entry in
+    /// between.
+    /// </summary>
     private async Task CutWhenCaughtUpAsync(FaultScene scene, INode leader, INode successor, CancellationToken stop)
     {
         const int Tries = 3;
@@ -102,7 +105,10 @@ internal sealed record InterruptTransfer : LinkFault
         }
     }
 
-    /// <summary>Clients wait at first: a leader hands over only to a member that has its whole log.</summary>
+    /// <summary>
+    /// Transfers leadership while the leader receives nothing, and returns whether two leaders were seen. Clients are
+    /// paused so that the successor stays caught up.
+    /// </summary>
     private async Task<bool> CutLeaderAsync(FaultScene scene, INode leader, Member successor, CancellationToken stop)
     {
         ImmutableArray<string> nodes = [.. scene.Cluster.Nodes.Select(node => node.Id)];

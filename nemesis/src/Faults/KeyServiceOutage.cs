@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// The key service fails for all nodes. A target that is started meanwhile must refuse, unless the service is only slow.
-/// A running node that needs the service may wait or halt, but it must not store cleartext, and must recover.
+/// Makes the key service unreachable, slow or denying for all nodes. A starting node must refuse unless the service is
+/// only slow. Running nodes may wait or halt, but must not store cleartext and must recover.
 /// </summary>
 public sealed record KeyServiceOutage : Fault
 {
@@ -20,7 +20,10 @@ public sealed record KeyServiceOutage : Fault
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Longer than the two retries of Vault's and AWS's Go clients, which wait 4.5 s and 6 s at most.</summary>
+    /// <summary>
+    /// How long to wait for key service clients to give up. Vault's and AWS's Go clients retry for at most 4.5 s and 6
+    /// s.
+    /// </summary>
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(8);
 
     public override string Name => "key-service-outage";
@@ -43,7 +46,10 @@ public sealed record KeyServiceOutage : Fault
 
     public KeyServiceState State { get; init; } = KeyServiceState.Down;
 
-    /// <summary>Whether the target is restarted during the outage. If not, a rotation must meet it.</summary>
+    /// <summary>
+    /// Whether the target is restarted during the outage. Otherwise the outage must overlap a key rotation to have an
+    /// effect.
+    /// </summary>
     public bool Restarts { get; init; }
 
     public override ImmutableArray<Witness> Witnesses() =>

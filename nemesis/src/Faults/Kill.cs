@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>SIGKILL. What the node had not stored is gone; it is started again at the end.</summary>
+/// <summary>Kills a node with SIGKILL, and restarts it when the fault ends.</summary>
 public sealed record Kill : NodeFault
 {
     public override string Name => "kill";

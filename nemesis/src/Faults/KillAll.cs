@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Every node is killed at the same moment. What was acknowledged must be in the logs of a majority, and whatever the last entry was, the nodes must start behind it.</summary>
+/// <summary>
+/// Kills all nodes at once. They must restart after any last entry, with every acknowledged write in a majority of
+/// logs.
+/// </summary>
 public sealed record KillAll : NodeFault
 {
     public override string Name => "kill-all";

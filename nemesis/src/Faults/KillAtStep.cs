@@ -12,14 +12,14 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is restarted so that it ends itself between two steps that last: a write, a flush, a rename. A kill from outside hardly ever falls there. Whatever it leaves, it must start on
-/// that (D-47, D-80, D-84, D-85).
+/// Restarts a node with a crash point between two disk operations (write, fsync, rename), which an external kill rarely
+/// hits. It must then recover (D-47, D-80, D-84, D-85).
 /// </summary>
 public sealed record KillAtStep : NodeFault
 {
     private const int Most = 10_000;
 
-    /// <summary>The steps of a start, and those of some writes behind it.</summary>
+    /// <summary>The highest crash point chosen at random. It covers startup and the first few writes.</summary>
     private const int Usual = 60;
 
     public override string Name => "kill-at-step";
@@ -35,7 +35,7 @@ public sealed record KillAtStep : NodeFault
 
     public override bool RestartsNodes => true;
 
-    /// <summary>At which step, counted from its start.</summary>
+    /// <summary>The disk operation at which the node kills itself, counted from process start.</summary>
     [JsonRequired]
     public int Step
     {
@@ -75,7 +75,7 @@ public sealed record KillAtStep : NodeFault
         return string.Create(CultureInfo.InvariantCulture, $"at crash point {Step}");
     }
 
-    /// <summary>One that has not come so far is killed where it is.</summary>
+    /// <summary>Disarms the crash point, killing the node if that requires a restart, and starts it normally.</summary>
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
         var victim = scene.Node(node);

@@ -10,15 +10,17 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A follower is cut off, and killed while it applies what it has missed. Its next start finds committed entries in the
-/// log that its store lacks. A kill by the clock comes before the backlog arrives, or after it is applied.
+/// Partitions a follower, then kills it while it applies its backlog, so that it restarts with committed but unapplied
+/// entries. A timed kill rarely hits that window.
 /// </summary>
 internal sealed record KillCatchingUp : PartitionFault
 {
-    /// <summary>More entries than were on their way when the link was cut.</summary>
+    /// <summary>
+    /// The minimum number of entries that count as a backlog, more than were in flight when the link was cut.
+    /// </summary>
     private const ulong LeastBacklog = 30;
 
-    /// <summary>More bytes than those add to the store.</summary>
+    /// <summary>The store growth, in bytes, that shows that the backlog is being applied.</summary>
     private const long LeastGrowth = 8 << 10;
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
@@ -34,7 +36,9 @@ internal sealed record KillCatchingUp : PartitionFault
 
     public override FaultTraits Traits => FaultTraits.SwarmOnly | FaultTraits.RunsAlone | FaultTraits.Restarts;
 
-    /// <summary>A follower that gets a snapshot has no backlog.</summary>
+    /// <summary>
+    /// Requires at least three nodes and rare snapshots, since a follower that receives a snapshot has no backlog.
+    /// </summary>
     public override bool IsUsualWith(PlanSettings settings) => settings is { SnapshotCount: >= 10_000, Nodes: > 2 };
 
     public override ImmutableArray<Witness> Witnesses() =>
@@ -56,7 +60,7 @@ internal sealed record KillCatchingUp : PartitionFault
         var target = positions.Max(position => position?.Committed) ?? 0;
         var size = await MeasureStoreAsync(node, cancellationToken);
 
-        // What waits on the connections would arrive entry by entry.
+        // Drop buffered data, which would arrive entry by entry.
         foreach (var (inside, outside) in scene.Border(Nodes))
             await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
         var detail = await base.EndAsync(scene, cancellationToken);
@@ -71,8 +75,8 @@ internal sealed record KillCatchingUp : PartitionFault
     }
 
     /// <summary>
-    /// Returns true once the node has begun on its backlog, and false if it finishes unseen. A node may update its
-    /// status only after the whole backlog, so a growing store counts too. Listing files may be slow, and runs aside.
+    /// Waits until the node is applying its backlog; returns false if that moment is missed. Store growth also counts,
+    /// since the status may update only afterwards.
     /// </summary>
     private static async Task<bool> AimAsync(
         FaultScene scene, INode node, LogPosition before, long size, ulong target, CancellationToken cancellationToken)

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// The request to take over waits in the socket of a paused successor. When it wakes up, it campaigns without a
-/// pre-vote and with an outdated log.
+/// Transfers leadership to a paused follower and resumes it after more commits, so that it campaigns with an outdated
+/// log and without a pre-vote.
 /// </summary>
 internal sealed record LateTransfer : NodeFault
 {
@@ -89,7 +89,10 @@ internal sealed record LateTransfer : NodeFault
         }
     }
 
-    /// <summary>A leader asks only a follower that has its whole log, and logs entries even without clients.</summary>
+    /// <summary>
+    /// Pauses the successor while it has the leader's whole log, as a transfer requires. Returns that log index, or
+    /// null on failure.
+    /// </summary>
     private static async Task<ulong?> PauseCaughtUpAsync(
         FaultScene scene, INode leader, INode successor, CancellationToken stop)
     {

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is removed while it serves, and comes back as a learner: for a while the group needs every voter that it has left, and a member without a vote must follow every step of the
-/// rollout and register as a writer like any other (D-41, D-121, D-127).
+/// Removes a running node and adds it back as a learner, which must follow the rollout and register as a writer like
+/// any voter (D-41, D-121, D-127).
 /// </summary>
 public sealed record Learner : MembershipFault
 {
@@ -24,7 +24,9 @@ public sealed record Learner : MembershipFault
 
     internal override FaultProof Proof => new("newcomer-without-keys");
 
-    /// <summary>Whether it is killed as soon as it has its first snapshot, while clients wait so that no entry follows.</summary>
+    /// <summary>
+    /// Whether the learner is killed right after its first snapshot, with clients paused so that no entry follows.
+    /// </summary>
     public bool KilledAfterSnapshot { get; init; }
 
     public override bool IsSporadic => KilledAfterSnapshot;

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Leaves the leader with a learner and one voter too few. What they share must not be committed.</summary>
+/// <summary>
+/// Partitions the leader so that it would have a quorum only by counting a learner. Nothing may be committed.
+/// </summary>
 internal sealed record LearnerAlone : MembershipFault
 {
     private static readonly TimeSpan CutTime = TimeSpan.FromSeconds(1);

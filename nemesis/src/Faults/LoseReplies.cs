@@ -11,14 +11,14 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Leaves a coordinator in doubt about one group while it can still reach the others. A kill, pause or partition of the
-/// coordinator takes all groups from it at once.
+/// Drops one Raft group's replies to the transaction coordinator while the other groups stay reachable. Kills, pauses
+/// and partitions affect all groups at once.
 /// </summary>
 internal sealed record LoseReplies : LinkFault
 {
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(6);
 
-    /// <summary>Long enough for requests to arrive and be answered.</summary>
+    /// <summary>How long replies are dropped in each round: enough for requests to arrive and be answered.</summary>
     private static readonly TimeSpan Silence = TimeSpan.FromMilliseconds(50);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);

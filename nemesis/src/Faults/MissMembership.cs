@@ -9,12 +9,12 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A follower that knows a node as a learner misses its promotion, and never gets that entry. The quiet period that
-/// follows compares the members that each replica lists.
+/// Partitions a follower during a learner's promotion until that entry is compacted, so that it must learn the
+/// membership from a snapshot.
 /// </summary>
 internal sealed record MissMembership : MembershipFault
 {
-    /// <summary>The others must have a quorum without the learner and the follower.</summary>
+    /// <summary>The smallest cluster that keeps a quorum without the learner and the partitioned follower.</summary>
     private const int LeastNodes = 4;
 
     private const double Seconds = 15;
@@ -58,7 +58,10 @@ internal sealed record MissMembership : MembershipFault
         return null;
     }
 
-    /// <summary>Returns an index after the promotion that the leader has compacted away; null if that failed.</summary>
+    /// <summary>
+    /// Promotes the learner while the follower is partitioned. Returns a compacted index after the promotion, or null
+    /// on failure.
+    /// </summary>
     private static async Task<ulong?> PromoteWithoutAsync(
         FaultScene scene, INode learner, INode leader, INode follower, CancellationToken stop)
     {
@@ -75,7 +78,7 @@ internal sealed record MissMembership : MembershipFault
                 return null;
             }
 
-            // What waits on the connections holds the entry.
+            // Drop buffered data, which contains the entry.
             await new Reset { Nodes = [follower.Id] }.BeginAsync(scene, stop);
             return index;
         }

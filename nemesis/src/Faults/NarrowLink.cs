@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>What is sent piles up: heartbeats wait behind entries and snapshots.</summary>
+/// <summary>Limits the bandwidth of a node's links, so that heartbeats queue behind entries and snapshots.</summary>
 public sealed record NarrowLink : LinkFault
 {
     public override string Name => "narrow-link";
@@ -16,7 +16,7 @@ public sealed record NarrowLink : LinkFault
     public override string Summary =>
         "Limits the bandwidth between a node and its peers to a few kilobytes per second.";
 
-    /// <summary>How many, each way.</summary>
+    /// <summary>The bandwidth limit, applied to each direction separately.</summary>
     [JsonRequired]
     public int BytesPerSecond
     {

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// An operator replaces the KEK of a node (spec §9): restarts it with the next one beside the present one, and once its keys are wrapped under the next, with that alone. Before that
-/// it is tried with the old one, which opens nothing any more and must be refused. There is no way back.
+/// Performs one node's part of a KEK rotation (spec §9): a restart with both KEKs or, after the rewrap, with only the
+/// new one. The latter first verifies that the old KEK is refused. It is not undone.
 /// </summary>
 public sealed record NewKek : NodeFault
 {
@@ -39,7 +39,7 @@ public sealed record NewKek : NodeFault
 
     public override bool RestartsNodes => true;
 
-    /// <summary>Its steps make sense in one order only, around the rewrap.</summary>
+    /// <summary>Always true, because the fault's two variants must run before and after a rewrap.</summary>
     public override bool OnlyByName => true;
 
     public override string? After => RolloutAction.RotateRaft;
@@ -85,7 +85,9 @@ public sealed record NewKek : NodeFault
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    /// <summary>Records which keys the old KEK still opens. After an acknowledged rewrap, that is a violation.</summary>
+    /// <summary>
+    /// Records which keys the old KEK still unwraps. After an acknowledged rewrap, that is a violation.
+    /// </summary>
     private async Task RecordOldKeysAsync(FaultScene scene, INode node, ulong? committed, CancellationToken cancellationToken)
     {
         var position = await scene.Control.FindPositionAsync(node, Grace, cancellationToken);

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Keeps a snapshot on its way to a follower until the leader has taken the next.</summary>
+/// <summary>Throttles a snapshot transfer to a follower until the leader has taken a newer snapshot.</summary>
 internal sealed record OvertakeSnapshot : SlowSnapshotFault
 {
     private const double ExtraSeconds = 2;

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A share of the packets between the nodes and all others arrives twice.</summary>
+/// <summary>Duplicates a fraction of the packets between the targets and the other nodes.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PacketDuplication : PacketFault
 {

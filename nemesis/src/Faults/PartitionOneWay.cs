@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Nemesis.Links;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>What one node sends is lost, or what it is sent.</summary>
+/// <summary>Drops a node's inbound or outbound peer traffic, but not both.</summary>
 public sealed record PartitionOneWay : PartitionFault
 {
     public override string Name => "partition-one-way";
@@ -13,7 +13,7 @@ public sealed record PartitionOneWay : PartitionFault
 
     public override string Summary => "Drops the leader's Raft traffic in one direction only, inbound or outbound.";
 
-    /// <summary>Which bytes are lost, as the target sees them.</summary>
+    /// <summary>The direction of the dropped traffic, relative to the target.</summary>
     [JsonRequired]
     [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LinkDirection Direction { get; init; }

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>SIGSTOP: the node keeps its connections and answers nothing, and afterwards goes on as if no time had passed.</summary>
+/// <summary>Freezes a node with SIGSTOP, leaving its connections open, and resumes it when the fault ends.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Pause : NodeFault
 {
@@ -26,9 +26,8 @@ public sealed record Pause : NodeFault
     public override Episode PlanEpisode(Chance chance) => Episode.Of(OfLeader(), chance.Seconds(4.6, 5.4));
 
     /// <summary>
-    /// The leader sleeps through an election and wakes up cut off: for as long as it takes to notice, there are two leaders and each has clients. What it
-    /// serves or acknowledges in that time proves whether it confirms that it leads. It is cut off as it falls asleep: word of the new term must not
-    /// wait for it in its sockets.
+    /// Plans a leader pause that spans an election, with a partition that outlasts it, so that two leaders briefly
+    /// serve clients. The partition starts early, to keep the new term out of the old leader's socket buffers.
     /// </summary>
     public override Episode? PlanTogether(Chance chance, ImmutableArray<Fault> wanted)
     {

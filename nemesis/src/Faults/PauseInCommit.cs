@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Unlike one that is killed, a paused coordinator goes on with transactions that its successor may have resolved.
+/// Pauses a transaction coordinator between prepare and commit, so that it resumes transactions that its successor may
+/// already have resolved.
 /// </summary>
 internal sealed record PauseInCommit : NodeFault
 {

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// The power of a node is cut: it is killed, and what it had not flushed to its disk is gone. Lost acknowledged writes, a sidecar behind the log, a torn log and epochs that come again
-/// are what this can show (D-05, D-80, D-81).
+/// Simulates a power failure by killing a node and discarding its unsynced data. This exposes lost writes, a stale
+/// sidecar, a torn WAL and reused epochs (D-05, D-80, D-81).
 /// </summary>
 public sealed record PowerLoss : DiskFault
 {
@@ -24,7 +24,7 @@ public sealed record PowerLoss : DiskFault
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended];
 
-    /// <summary>A fuse for one node, or now and then for all.</summary>
+    /// <summary>Plans a power failure of one node or, one time in four, of all nodes.</summary>
     public override Episode PlanEpisode(Chance chance) => chance.Random.Next(AllOneIn) == 0
         ? Episode.Of(this with { Targets = NodeIds.All(chance.Nodes) }, chance.Seconds(0, 0.5), RestartTime * 2)
         : Episode.Of(this with { Targets = [chance.AnyNode()] }, chance.Seconds(0, 1), RestartTime);

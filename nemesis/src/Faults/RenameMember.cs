@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is removed, loses its disk and joins as somebody new, so that the group has a writer that it has not known; at the end it is replaced again, and bears its own id, under which nonces
-/// were used before (D-121, D-128, D-129).
+/// Wipes a node and rejoins it under a new id, then again under its original id, which has already used nonces (D-121,
+/// D-128, D-129).
 /// </summary>
 public sealed record RenameMember : MembershipFault
 {

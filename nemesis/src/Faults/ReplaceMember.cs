@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node loses its disk, is removed from the group and joins it again with an empty one, under its old id: it gets everything from a snapshot, and must not use a nonce of its former
-/// life (D-61, D-121, D-128, D-130).
+/// Removes and wipes a node, then rejoins it under the same id. It catches up from a snapshot and must not reuse its
+/// earlier nonces (D-61, D-121, D-128, D-130).
 /// </summary>
 public sealed record ReplaceMember : MembershipFault
 {
@@ -19,7 +19,7 @@ public sealed record ReplaceMember : MembershipFault
 
     public override bool StopsNodes => true;
 
-    /// <summary>Whether it first is a learner, or gets its vote with the first entry.</summary>
+    /// <summary>Whether the node rejoins as a learner first, rather than directly as a voter.</summary>
     public bool AsLearner { get; init; }
 
     public override Episode PlanEpisode(Chance chance) =>

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Every connection between the nodes and all others is reset, once. There is nothing to undo.</summary>
+/// <summary>Resets every TCP connection between the targets and the other nodes, once.</summary>
 public sealed record Reset : LinkFault
 {
     public override string Name => "reset";

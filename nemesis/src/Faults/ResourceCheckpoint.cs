@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Measures what nodes hold while no request is under way.</summary>
+/// <summary>Pauses the clients and records the nodes' resource usage for the leak check.</summary>
 internal sealed record ResourceCheckpoint : Fault
 {
     /// <summary>Time for followers to apply the last writes, and for closed connections to be released.</summary>

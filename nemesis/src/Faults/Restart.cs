@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>SIGTERM, as an operator restarts a node. To a node without a handler for it, this is the same as a kill.</summary>
+/// <summary>Stops a node with SIGTERM and restarts it. Without a signal handler, this equals a kill.</summary>
 public sealed record Restart : NodeFault
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);

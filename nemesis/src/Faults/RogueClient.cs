@@ -10,12 +10,15 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Somebody speaks to the Redis port who cannot speak it, or not to the end. Nobody may die of it, and the node must go on serving others.</summary>
+/// <summary>
+/// Sends malformed and incomplete requests to a node's Redis port. The node must not crash and must keep serving other
+/// clients.
+/// </summary>
 public sealed record RogueClient : NodeFault
 {
     private const int Pipelined = 10_000;
 
-    /// <summary>What is sent, each on a connection of its own, which is closed without a word.</summary>
+    /// <summary>The malformed requests. Each is sent on its own connection, which is then reset.</summary>
     private static readonly (string Name, string? Command, byte[] Bytes)[] Abuses =
     [
         ("SUBSCRIBE followed by a disconnect", "SUBSCRIBE", "*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n"u8.ToArray()),
@@ -76,7 +79,10 @@ public sealed record RogueClient : NodeFault
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    /// <summary>Whether the node took the bytes; that it hangs up before is its right.</summary>
+    /// <summary>
+    /// Sends bytes on a new connection and resets it. Returns false if they could not be sent, which is not a
+    /// violation.
+    /// </summary>
     private static async Task<bool> AbuseAsync(IPEndPoint redis, byte[] bytes, TimeProvider time, CancellationToken cancellationToken)
     {
         using var timer = new CancellationTokenSource(Limit, time);

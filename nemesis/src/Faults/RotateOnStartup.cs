@@ -11,7 +11,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A node is started with <c>--encryption-rotate-on-startup</c> and made the leader; at the end it is started without.
+/// Restarts a node with <c>--encryption-rotate-on-startup</c> and makes it leader, then restarts it without the flag.
 /// </summary>
 public sealed record RotateOnStartup : NodeFault
 {
@@ -37,7 +37,9 @@ public sealed record RotateOnStartup : NodeFault
 
     public override bool TransfersLeadership => true;
 
-    /// <summary>The node takes the next key ids, which the rollout would use.</summary>
+    /// <summary>
+    /// Runs after the rollout's last rotation, because the node would otherwise take key ids that the rollout needs.
+    /// </summary>
     public override string? After => RolloutAction.RotateRaft;
 
     public override ImmutableArray<Witness> Witnesses() =>
@@ -95,7 +97,7 @@ public sealed record RotateOnStartup : NodeFault
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         ChangedStart.RestartAsync(scene, scene.Node(node), new StartChange(), cancellationToken);
 
-    /// <summary>Empty if the node does not say.</summary>
+    /// <summary>Returns the node's active storage and Raft key ids, or an empty array if the call fails.</summary>
     private static async Task<uint[]> ActiveKeysAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
         try

@@ -65,7 +65,9 @@ public sealed record ScatterLeaders : NodeFault
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);
 
-    /// <summary>The writes may have failed for a reason that has passed meanwhile, such as another fault.</summary>
+    /// <summary>
+    /// Scatters the leaders again and checks whether writes still fail, to rule out a transient cause.
+    /// </summary>
     private static async Task<bool> RefusesAgainAsync(
         FaultScene scene, GroupLeaders groups, CancellationToken cancellationToken)
     {

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Every write and flush of a node takes long, again and again. Heartbeats and answers may be late; but what is refused must not be written later, and nothing may be acknowledged before
-/// it is written (D-80, D-182).
+/// Repeatedly stalls a node's disk writes and syncs. Replies may be late, but rejected writes must not appear later and
+/// acknowledged ones must be durable (D-80, D-182).
 /// </summary>
 public sealed record SlowDisk : DiskFault
 {
@@ -29,7 +29,7 @@ public sealed record SlowDisk : DiskFault
 
     public override FaultTraits Traits => base.Traits | FaultTraits.StallsDisks;
 
-    /// <summary>How long it waits at a time, in seconds.</summary>
+    /// <summary>The length of each disk stall in seconds, at most 10.</summary>
     [JsonRequired]
     public double Seconds
     {
@@ -60,7 +60,7 @@ public sealed record SlowDisk : DiskFault
         return null;
     }
 
-    /// <summary>A stall counts if it took at least half of its time.</summary>
+    /// <summary>Stalls the disk once, and counts the stall if it lasted over half the requested time.</summary>
     private async Task StallAsync(FaultScene scene, string node)
     {
         var (start, duration) = (scene.Time.GetTimestamp(), TimeSpan.FromSeconds(Seconds));

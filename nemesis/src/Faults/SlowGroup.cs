@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Only the default group carries keys and cutovers. It is delayed and not cut, because a cutover first polls every
-/// member through the same port.
+/// Delays a follower's default Raft group, which carries keys and cutovers, so that its other groups run ahead. The
+/// link is not cut, because a cutover polls every member on that port.
 /// </summary>
 internal sealed record SlowGroup : NodeFault
 {

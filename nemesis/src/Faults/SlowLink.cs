@@ -8,14 +8,14 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Every byte between the nodes and all others is late.</summary>
+/// <summary>Adds latency to all traffic between the targets and the other nodes.</summary>
 public sealed record SlowLink : LinkFault
 {
     public override string Name => "slow-link";
 
     public override string Summary => "Adds latency between a node and its peers.";
 
-    /// <summary>By how much, in seconds.</summary>
+    /// <summary>The added latency in each direction, serialized in seconds.</summary>
     [JsonRequired]
     public TimeSpan Delay { get; init; }
 

@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A rewrite takes hours in production and a moment here, so nothing would meet one at full speed.</summary>
+/// <summary>
+/// Starts a throttled rewrite of old values, so that later faults overlap it. Unthrottled, it takes hours in production
+/// but only a moment in a test.
+/// </summary>
 internal sealed record SlowRewrite : NodeFault
 {
     private const uint RowsPerSecond = 100;

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Makes a follower need a snapshot, and throttles its links so that the transfer can be disturbed.</summary>
 internal abstract record SlowSnapshotFault : PartitionFault
 {
-    /// <summary>Enough for heartbeats, and too little for a snapshot.</summary>
+    /// <summary>The throttled bandwidth: enough for heartbeats, but slow for a snapshot.</summary>
     protected const int BytesPerSecond = 10_000;
 
     protected const double Seconds = 6;
@@ -33,7 +33,7 @@ internal abstract record SlowSnapshotFault : PartitionFault
         {
             await throttle.BeginAsync(scene, cancellationToken);
 
-            // What waits on the connections holds the entries that the follower lacks.
+            // Drop buffered data, which contains the entries that the follower lacks.
             await new Reset { Nodes = Nodes }.BeginAsync(scene, cancellationToken);
             var detail = await base.EndAsync(scene, cancellationToken);
 
@@ -54,7 +54,10 @@ internal abstract record SlowSnapshotFault : PartitionFault
         }
     }
 
-    /// <summary>The follower's log ends at <paramref name="logged"/> until the snapshot has arrived.</summary>
+    /// <summary>
+    /// Disrupts the snapshot transfer. The follower's last index stays at <paramref name="logged"/> until the snapshot
+    /// arrives.
+    /// </summary>
     protected abstract Task DisturbAsync(
         FaultScene scene, INode leader, INode follower, ulong logged, CancellationToken stop);
 }

@@ -10,21 +10,21 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// A follower is cut off until the others have compacted their logs past it: it gets a snapshot, and with it rows under keys that it may never have heard of (H-03, D-61, D-67). What
-/// waited on its connections is lost before they are whole again, for it would hold the entries. Whether a snapshot came is put on record: a run without one has not seen what it does.
+/// Partitions a follower until the log is compacted past it, so that it must install a snapshot whose keys it may not
+/// know (H-03, D-61, D-67). Connections are reset before healing, to drop buffered entries.
 /// </summary>
 public sealed record SnapshotLag : PartitionFault
 {
     /// <summary>The entries between two snapshots of the suite's nodes, in all Raft groups together.</summary>
     private const int SnapshotCount = 500;
 
-    /// <summary>What such nodes hold behind a snapshot.</summary>
+    /// <summary>The number of log entries that nodes retain before a snapshot's index.</summary>
     private const ulong Held = 100;
 
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a snapshot may take to be written, and another time to arrive.</summary>
+    /// <summary>The timeout for taking a snapshot, and separately for installing it.</summary>
     private static readonly TimeSpan SnapshotLimit = TimeSpan.FromSeconds(10);
 
     public override string Name => "snapshot-lag";

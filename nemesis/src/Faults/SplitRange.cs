@@ -24,7 +24,7 @@ public sealed record SplitRange : NodeFault
 
     public override bool InEveryPlan => true;
 
-    /// <summary>Where the new range begins. If one begins there already, zeros are appended.</summary>
+    /// <summary>The split key. If a range already starts there, zeros are appended.</summary>
     public string Key { get; init; } = "r15";
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Unlike a paused node, one that waits for its disk takes requests, and its deadlines expire.</summary>
+/// <summary>
+/// Blocks a node's disk writes until healed. Unlike a paused node, it still accepts requests, and its internal
+/// deadlines expire.
+/// </summary>
 internal sealed record StallDisk : StallFault
 {
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
@@ -64,7 +67,7 @@ internal sealed record StallDisk : StallFault
         }
     }
 
-    /// <summary>A node without deadlines answers only when its disk is back.</summary>
+    /// <summary>Waits for a client to receive a late response, which may come only after the disk resumes.</summary>
     private static async Task<Observation> ObserveLateAnswersAsync(FaultScene scene, CancellationToken stop) =>
         await Repeat.UntilAsync(
             _ => Task.FromResult(scene.LongWaits.LateAnswers > 0), PollInterval, AnswerTimeout, scene.Time, stop)

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Every Raft group has its own port. What peers send there is held back, and arrives afterwards.</summary>
+/// <summary>Holds back peer traffic to one Raft group's port until healed, then delivers it.</summary>
 internal sealed record StallGroup : StallFault
 {
     private ulong?[]? _before;
@@ -22,7 +22,7 @@ internal sealed record StallGroup : StallFault
         "With several Raft groups, holds back the traffic of one while the others go on, and half of the clients wait "
         + "at least 45 s for answers. A transaction must commit in all groups or in none.";
 
-    /// <summary>Counted from 1, which is the default group.</summary>
+    /// <summary>The Raft group to stall, numbered from 1 (the default group).</summary>
     [JsonRequired]
     public int RaftGroup
     {
@@ -49,7 +49,10 @@ internal sealed record StallGroup : StallFault
         this with { Targets = [.. NodeIds.All(chance.Nodes)], RaftGroup = 1 + chance.Random.Next(chance.Groups) },
         TimeSpan.FromSeconds(UsualSeconds));
 
-    /// <summary>The entries that the other groups committed; zero unless this one is known to have none.</summary>
+    /// <summary>
+    /// Counts the entries that other groups committed. Returns 0 unless the stalled group is known to have committed
+    /// none.
+    /// </summary>
     internal long CountEntriesElsewhere(ulong?[] before, ulong?[] after) =>
         before[RaftGroup - 1] is { } stalled && stalled == after[RaftGroup - 1]
             ? after.Zip(before, (last, first) => (long?)last - (long?)first).Sum() ?? 0

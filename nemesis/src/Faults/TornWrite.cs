@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A node crashes while it writes an entry to its log. Nothing of that was acknowledged, so unlike damage it must be survived: the node drops the record and goes on.</summary>
+/// <summary>
+/// Kills a node and leaves a partial record at the end of its WAL. That record was never acknowledged, so the node must
+/// discard it and start.
+/// </summary>
 public sealed record TornWrite : NodeFault
 {
     public override string Name => "torn-write";
@@ -22,7 +25,7 @@ public sealed record TornWrite : NodeFault
 
     public override bool RestartsNodes => true;
 
-    /// <summary>It copies a whole disk twice.</summary>
+    /// <summary>Always true, because this fault is slow: it copies a whole disk twice.</summary>
     public override bool OnlyByName => true;
 
     public override FaultTraits Traits => FaultTraits.SwarmOnly;

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>One process leads twice, and another in between: what it kept from the first time (nonces, leases, the cutover, a queue of proposals) must do for the second.</summary>
+/// <summary>
+/// Transfers leadership away and back, to test the state that a process keeps between its terms: nonces, leases, the
+/// cutover and queued proposals.
+/// </summary>
 public sealed record TransferBack : NodeFault
 {
     public override string Name => "transfer-back";

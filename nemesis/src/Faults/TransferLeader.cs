@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>The leader is asked to hand over, once. There is nothing to undo.</summary>
+/// <summary>Requests one leadership transfer from the current leader.</summary>
 public sealed record TransferLeader : NodeFault
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);

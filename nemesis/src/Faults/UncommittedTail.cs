@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Each client waits for its reply, so a leader that is cut off logs only a few entries. A burst of writes makes its
-/// log longer than that of its successor, and than one message can repair.
+/// Partitions the leader and sends it a burst of writes, leaving an uncommitted tail too long to repair with one
+/// message. Normal clients wait for replies and so add few entries.
 /// </summary>
 internal sealed record UncommittedTail : LinkFault
 {

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
 /// <summary>
-/// Before there are any keys, a node runs as one from before the feature, without a flag of encryption; at the end it is upgraded: stopped, and started with them. Phase 0 of the rollout
-/// is for exactly this.
+/// Simulates the phase 0 upgrade: before the key bootstrap, runs a node without encryption flags and then restarts it
+/// with them.
 /// </summary>
 public sealed record Upgrade : FlaglessFault
 {

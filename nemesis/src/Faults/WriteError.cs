@@ -28,7 +28,7 @@ public sealed record WriteError : DiskFault
         ["sidecar"] = Place.Sidecar,
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>Every part that can fail.</summary>
+    /// <summary>The names of the parts of a node's disk whose writes can be made to fail.</summary>
     public static ImmutableArray<string> Parts { get; } = [.. Places.Keys];
 
     public override string Name => "write-error";
@@ -43,7 +43,7 @@ public sealed record WriteError : DiskFault
 
     public override Place? FailingPlace => Places[Part];
 
-    /// <summary>Where writes fail.</summary>
+    /// <summary>The part of the disk whose writes fail, one of <c>Parts</c>.</summary>
     [JsonRequired]
     public string Part
     {
@@ -79,7 +79,7 @@ public sealed record WriteError : DiskFault
         return await base.RepairAsync(scene, node, cancellationToken) ?? fate;
     }
 
-    /// <summary>A node whose write failed at the last moment is still shutting down, and that exit is expected.</summary>
+    /// <summary>Waits briefly for the node to exit, in case a last failed write is still shutting it down.</summary>
     private static Task<bool> AllowExitAsync(FaultScene scene, INode node, CancellationToken stop) => Repeat.UntilAsync(
         _ => Task.FromResult(node.State == NodeState.Stopped), PollInterval, scene.Profile.ScaleTimeout(ExitTime),
         scene.Time, stop);

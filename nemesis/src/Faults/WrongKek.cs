@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A node is started with a KEK file that is not the right one, or is not kept as it must be (D-96, D-98, D-99).</summary>
+/// <summary>
+/// Starts a node with a wrong, missing, malformed or world-readable KEK file, which it must refuse (D-96, D-98, D-99).
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record WrongKek : MisstartFault
 {
@@ -37,14 +39,16 @@ public sealed record WrongKek : MisstartFault
 
     protected override ImmutableArray<string> Ways => Every;
 
-    /// <summary>Everything that can be wrong with the file.</summary>
+    /// <summary>The names of all supported KEK file defects.</summary>
     public static ImmutableArray<string> Every { get; } = [.. Files.Keys];
 
     protected override string Reason => StartReason.WrongKek;
 
     protected override StartChange ChangeOf(FaultScene scene) => Files[Way](scene.Cluster);
 
-    /// <summary>Once keys are wrapped under the next KEK, that is the right one.</summary>
+    /// <summary>
+    /// Checks that the node's keys have not been rewrapped, after which the next KEK would be the correct one.
+    /// </summary>
     protected override async Task<bool> MustRefuseAsync(FaultScene scene, INode victim, CancellationToken cancellationToken) =>
         await SidecarKeys.ReadAsync(victim, cancellationToken) is { } sidecar && sidecar.IsForeignTo(scene.Cluster.NextKek);
 }

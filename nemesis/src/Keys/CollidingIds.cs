@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>A nonce has only the low 16 bits of a node's id (spec §5.2), so two nodes can share them.</summary>
+/// <summary>Finds a node id whose low 16 bits, the part used in nonces (spec §5.2), collide with another's.</summary>
 internal static class CollidingIds
 {
     public static string Find(string id) => Enumerable.Range(0, int.MaxValue)

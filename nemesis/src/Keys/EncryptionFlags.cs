@@ -11,6 +11,6 @@ internal static class EncryptionFlags
 
     public static ImmutableArray<string> All { get; } = [Enabled, Path, Kek];
 
-    /// <summary>Those without which a node starts on an empty disk, and cannot apply a single key.</summary>
+    /// <summary>The flags to omit to get a node that starts on an empty disk but cannot unwrap any key.</summary>
     public static ImmutableArray<string> OfCapability { get; } = [Enabled, Kek];
 }

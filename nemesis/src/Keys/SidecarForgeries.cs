@@ -7,7 +7,8 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
 /// <summary>
-/// What can be wrong with a <c>keys.json</c> (spec §4.2, §10.2): all but the mode must be refused at the start.
+/// The invalid edits of <c>keys.json</c> (spec §4.2, §10.2). A node must refuse to start with any of them, except the
+/// wrong file mode.
 /// </summary>
 internal static class SidecarForgeries
 {
@@ -27,10 +28,10 @@ internal static class SidecarForgeries
         [NodeTampered.ReadableSidecar] = new(content => content) { Mode = Everybody },
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
-    /// <summary>The names, which say what is wrong.</summary>
+    /// <summary>The descriptive names of all invalid sidecar edits.</summary>
     public static ImmutableArray<string> All { get; } = [.. ByName.Keys];
 
-    /// <summary>What is wrong with a sidecar that has two active keys.</summary>
+    /// <summary>Returns the named edit. It requires a sidecar with active storage and Raft keys.</summary>
     /// <param name="name">One of <see cref="All"/>.</param>
     public static SidecarForgery Get(string name) => ByName[name];
 
@@ -52,7 +53,7 @@ internal static class SidecarForgeries
         (storage["wrapped"], raft["wrapped"]) = (raft["wrapped"]!.ToString(), storage["wrapped"]!.ToString());
     }
 
-    /// <summary>Every key is another one, and wrapped under another KEK.</summary>
+    /// <summary>Replaces every key with a new one wrapped under a different KEK.</summary>
     private static void Rewrap(JsonObject sidecar)
     {
         var kek = new byte[32];
@@ -60,7 +61,10 @@ internal static class SidecarForgeries
             key!["wrapped"] = Convert.ToBase64String(DataKey.Create(uint.Parse(id, System.Globalization.CultureInfo.InvariantCulture), kek).Wrapped.Span);
     }
 
-    /// <summary>Only epochs tell the nodes' sidecars apart (spec §4.2): this is that of a node which was never started again. With it in place of its own, a node would use its nonces twice.</summary>
+    /// <summary>
+    /// Resets all epochs to 0, imitating the sidecar of a node that never restarted (spec §4.2). Accepting it would
+    /// reuse nonces.
+    /// </summary>
     private static void StartedOnce(JsonObject sidecar)
     {
         foreach (var (_, key) in Keys(sidecar))

@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>One thing that is wrong with a <c>keys.json</c>.</summary>
-/// <param name="Edit">Makes it of the sidecar that the node had.</param>
+/// <summary>An edit that makes a <c>keys.json</c> invalid.</summary>
+/// <param name="Edit">Transforms the original content.</param>
 internal sealed record SidecarForgery(Func<byte[], byte[]> Edit)
 {
-    /// <summary>Who may read and write it, if not only the node.</summary>
+    /// <summary>The file mode to set, or null for owner-only access.</summary>
     public UnixFileMode? Mode { get; init; }
 
-    /// <summary>Whether nothing but its epochs is wrong: who has used no later ones need not refuse it.</summary>
+    /// <summary>
+    /// Whether the edit only lowers epochs, so that a node still in its first epoch need not refuse it.
+    /// </summary>
     public bool HasOnlyEarlierEpochs { get; init; }
 }

@@ -9,16 +9,16 @@ namespace Elastickv.Jepsen.Nemesis.Keys;
 /// <summary>Reads a node's <c>keys.json</c>.</summary>
 internal static class SidecarKeys
 {
-    /// <summary>Null if the node has none that can be read.</summary>
+    /// <summary>Reads and parses a node's sidecar. Returns null if it is missing or invalid.</summary>
     public static async Task<Sidecar?> ReadAsync(INode node, CancellationToken cancellationToken) =>
         await node.ReadSidecarAsync(cancellationToken) is { } content
             ? SidecarReader.Read(new DiskFile(SidecarReader.FileName, content.Length, () => new MemoryStream(content)), out _)
             : null;
 
-    /// <summary>Whether no key of it opens under a KEK.</summary>
+    /// <summary>Checks whether the KEK unwraps none of the sidecar's keys.</summary>
     public static bool IsForeignTo(this Sidecar sidecar, ReadOnlyMemory<byte> kek) => sidecar.OpenedBy(kek).IsEmpty;
 
-    /// <summary>The ids of its keys that a KEK opens.</summary>
+    /// <summary>Returns the ids of the sidecar's keys that the KEK unwraps.</summary>
     public static ImmutableArray<uint> OpenedBy(this Sidecar sidecar, ReadOnlyMemory<byte> kek) =>
         [.. sidecar.Keys.Where(key => KeyWrap.Unwrap(kek.Span, key.Value.Wrapped.Span) is not null).Select(key => key.Key)];
 }

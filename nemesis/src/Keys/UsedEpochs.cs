@@ -5,19 +5,19 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
 /// <summary>
-/// A node must refuse a sidecar with epochs that it has left behind, but it knows of them only from the writer registry in its own store (spec §5.5). This sees to it that there is one to
-/// leave behind, and that the node has stored so.
+/// Ensures that a node has a later epoch durably registered, which it needs in order to detect a sidecar with outdated
+/// epochs (spec §5.5).
 /// </summary>
 internal static class UsedEpochs
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
 
-    /// <summary>A registration may need a second attempt, 5 s after the first.</summary>
+    /// <summary>The timeout for a writer registration, allowing for one retry after 5 s.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>From when a node says that it has applied an entry until it has certainly stored so.</summary>
+    /// <summary>The time allowed for a node to persist an entry after reporting it as applied.</summary>
     private static readonly TimeSpan Storing = TimeSpan.FromSeconds(1);
 
     /// <summary>Restarts the running node if it is still in its first epoch, and waits. Returns whether it must refuse the first epoch from now on.</summary>
@@ -60,7 +60,7 @@ internal static class UsedEpochs
         }
         catch (GrpcException)
         {
-            // Whoever does not answer is asked again.
+            // The caller retries.
             return false;
         }
     }

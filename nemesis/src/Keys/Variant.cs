@@ -3,11 +3,11 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>The parameter of a fault that has one of several names.</summary>
+/// <summary>Validates fault parameters that take one of a fixed set of names.</summary>
 internal static class Variant
 {
-    /// <summary>The value itself.</summary>
-    /// <exception cref="PlanException">It is none of them.</exception>
+    /// <summary>Returns <c>value</c> if it is one of the known names.</summary>
+    /// <exception cref="PlanException">The name is unknown.</exception>
     public static string Check(string value, ImmutableArray<string> known) =>
         known.Contains(value)
             ? value

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Links;
 
-/// <summary>What a cluster's links have held back so far: the difference between two of these is the proof that a partition cut something.</summary>
+/// <summary>
+/// Cumulative counts of dropped packets and blocked bytes. An increase proves that a partition had an effect.
+/// </summary>
 internal sealed record HeldBack(long Packets, long Bytes)
 {
     public static HeldBack By(INetwork network)
@@ -12,7 +14,7 @@ internal sealed record HeldBack(long Packets, long Bytes)
         return new HeldBack(traffic.Sum(link => link.DroppedPackets), traffic.Sum(link => link.Blocked));
     }
 
-    /// <summary>For people: what came since an earlier moment. Streams hold bytes back, a packet filter drops packets.</summary>
+    /// <summary>Formats the traffic dropped or blocked since an earlier reading.</summary>
     public string Since(HeldBack earlier) => Packets > earlier.Packets
         ? string.Create(
             CultureInfo.InvariantCulture,

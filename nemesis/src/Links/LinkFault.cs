@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Links;
 
-/// <summary>A fault of the links between its nodes and all others. Clients stay connected to everyone.</summary>
+/// <summary>
+/// Base class for faults on the links between the targets and the other nodes. Client connections are unaffected.
+/// </summary>
 public abstract record LinkFault : Fault
 {
     public override string Group => "network";
@@ -19,11 +21,10 @@ public abstract record LinkFault : Fault
         return null;
     }
 
-    /// <summary>Makes every link between the nodes and all others slow, both ways.</summary>
-    /// <param name="scene">Where it happens.</param>
-    /// <param name="delay">How late every byte is.</param>
-    /// <param name="bytesPerSecond">How many get through; 0 for as many as there are.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>
+    /// Adds latency or a bandwidth limit, in both directions, between the targets and the other nodes.
+    /// </summary>
+    /// <param name="bytesPerSecond">The bandwidth limit; 0 for none.</param>
     protected async Task SlowAsync(FaultScene scene, TimeSpan delay, int bytesPerSecond, CancellationToken cancellationToken)
     {
         foreach (var (inside, outside) in scene.Border(Nodes))

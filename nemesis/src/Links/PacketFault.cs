@@ -6,10 +6,12 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Links;
 
-/// <summary>Something happens to a share of the packets between the nodes and all others, both ways, at random.</summary>
+/// <summary>
+/// Base class for faults that affect a random fraction of the packets between the targets and the other nodes.
+/// </summary>
 public abstract record PacketFault : LinkFault
 {
-    /// <summary>Which part of them, above 0 and below 1.</summary>
+    /// <summary>The fraction of packets affected, strictly between 0 and 1.</summary>
     [JsonRequired]
     public double Share
     {
@@ -24,7 +26,7 @@ public abstract record PacketFault : LinkFault
 
     public sealed override bool IsSporadic => true;
 
-    /// <summary>From what a bad line loses to what TCP can hardly live with.</summary>
+    /// <summary>Plans the fault on a random node, affecting 5% to 40% of its packets.</summary>
     public sealed override Episode PlanEpisode(Chance chance) =>
         Episode.Of(this with { Targets = [chance.AnyNode()], Share = Math.Round(0.05 + chance.Random.NextDouble() * 0.35, 2) }, chance.Seconds(2, 3.5));
 
@@ -39,9 +41,11 @@ public abstract record PacketFault : LinkFault
         return string.Create(CultureInfo.InvariantCulture, $"{Share * 100:0.#}% of packets");
     }
 
-    /// <summary>Why it cannot be done on a machine that has packets; null if it can.</summary>
+    /// <summary>
+    /// Returns why the fault is unsupported on a machine that can filter packets, or null if it is supported.
+    /// </summary>
     private protected virtual Obstacle? ObstacleToPackets(MachineAbilities machine) => null;
 
-    /// <summary>Does it to one directed link.</summary>
+    /// <summary>Injects the fault on one directed link.</summary>
     protected abstract Task HurtAsync(INetwork network, string from, string to, CancellationToken cancellationToken);
 }

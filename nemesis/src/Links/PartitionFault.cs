@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Links;
 
-/// <summary>The nodes are cut off from all others, and what the links held back is told at the end.</summary>
+/// <summary>
+/// Base class for faults that partition the targets from the other nodes. Healing reports how much traffic was blocked.
+/// </summary>
 public abstract record PartitionFault : LinkFault
 {
     private HeldBack? _before;
 
-    /// <summary>Which bytes are lost, as the nodes see them; null for both ways.</summary>
+    /// <summary>The direction of the dropped traffic relative to the targets, or null for both.</summary>
     protected virtual LinkDirection? Lost => null;
 
     public override bool IsSporadic => true;

@@ -3,13 +3,16 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Restarts a node in another way, as an operator does who changes its configuration.</summary>
+/// <summary>Restarts a node with a changed configuration.</summary>
 internal static class ChangedStart
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>Returns what is worth telling, or null.</summary>
+    /// <summary>
+    /// Stops a node gracefully and restarts it with a new configuration. Returns a message if it did not start,
+    /// otherwise null.
+    /// </summary>
     public static async Task<string?> RestartAsync(FaultScene scene, INode node, StartChange change, CancellationToken cancellationToken)
     {
         await scene.Keeper.TakeDownAsync(node, Grace, cancellationToken);

@@ -4,14 +4,19 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Catches the coordinator of two-phase transactions between their phases.</summary>
+/// <summary>Pauses a two-phase commit coordinator between prepare and commit.</summary>
 internal static class Coordinators
 {
-    /// <summary>Each attempt copies the disk, which can take a second on a busy machine.</summary>
+    /// <summary>
+    /// How long to keep trying to catch a prepared transaction. Each attempt copies the disk, which can take a second.
+    /// </summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>Returns the number of locks on the node's disk. The node stays paused if there is one.</summary>
+    /// <summary>
+    /// Pauses and resumes a node until its disk shows a lock, then leaves it paused. Returns the number of locks, or 0
+    /// on timeout.
+    /// </summary>
     public static Task<int> PauseInCommitAsync(
         this FaultScene scene, INode node, string label, CancellationToken stop) =>
         Repeat.UntilAsync(

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>
-/// Before there are keys a node is restarted without flags of encryption, and at the end with them. Once there are keys it must refuse such a start, which is what
-/// the fault dropped-flags is for: then it is left alone.
+/// Base class for faults that run a node without encryption flags before the key bootstrap. They do nothing after it, a
+/// case that the dropped-flags fault covers.
 /// </summary>
 public abstract record FlaglessFault : NodeFault
 {
@@ -19,7 +19,7 @@ public abstract record FlaglessFault : NodeFault
 
     public override bool RestartsNodes => true;
 
-    /// <summary>What is left out, without dashes.</summary>
+    /// <summary>The command-line flags to omit, without dashes.</summary>
     protected abstract ImmutableArray<string> Without { get; }
 
     public override ImmutableArray<Witness> Witnesses() =>
@@ -38,7 +38,9 @@ public abstract record FlaglessFault : NodeFault
         return await ChangedStart.RestartAsync(scene, victim, new StartChange { Without = Without }, cancellationToken) ?? await TryAsync(scene, node, cancellationToken);
     }
 
-    /// <summary>What is tried while the node runs so. Returns what is worth telling, or null.</summary>
+    /// <summary>
+    /// Runs an optional action while the node lacks its flags. Returns a note for the timeline, or null.
+    /// </summary>
     protected virtual Task<string?> TryAsync(FaultScene scene, string node, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
     protected sealed override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>

@@ -7,15 +7,18 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Who belongs to the group changes, one node at a time. Where the others could not agree on it without the node, it stays a member, and that is told.</summary>
+/// <summary>
+/// Base class for faults that remove and re-add one member. They are skipped, with a note, if the others would lack a
+/// quorum.
+/// </summary>
 public abstract record MembershipFault : NodeFault
 {
     private const int LeastNodes = 3;
 
-    /// <summary>How long a node usually takes from an empty disk to a vote.</summary>
+    /// <summary>The typical time for a wiped node to rejoin as a voter.</summary>
     protected static readonly TimeSpan RejoinTime = TimeSpan.FromSeconds(4);
 
-    /// <summary>The same on a very busy machine.</summary>
+    /// <summary>The timeout for a wiped node to rejoin, allowing for a very busy machine.</summary>
     protected static readonly TimeSpan RejoinLimit = TimeSpan.FromSeconds(30);
 
     public override string Group => "membership";
@@ -30,8 +33,8 @@ public abstract record MembershipFault : NodeFault
     ];
 
     /// <summary>
-    /// A node seals what it applies before its epoch is in the writer registry. If it lost its disk then, nobody would
-    /// know of that epoch, and a node that follows the specification would use its nonces again (spec §5.5).
+    /// Waits for the node's current epoch to be registered. Wiping it earlier would make even a correct node reuse that
+    /// epoch's nonces (spec §5.5).
     /// </summary>
     private protected sealed override async Task PrepareAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
@@ -39,7 +42,7 @@ public abstract record MembershipFault : NodeFault
             await UsedEpochs.WaitForRegistrationAsync(scene, node, cancellationToken);
     }
 
-    /// <summary>Removes the node, wipes it and adds it anew. Returns what is worth telling, or null.</summary>
+    /// <summary>Removes, wipes and re-adds a node. Returns a message if it has not rejoined, otherwise null.</summary>
     protected async Task<string?> ReplaceAsync(FaultScene scene, string node, bool asLearner, CancellationToken cancellationToken)
     {
         if (!CanSpare(scene, node))
@@ -49,13 +52,15 @@ public abstract record MembershipFault : NodeFault
         return isMember ? null : $"{node} is not a member yet";
     }
 
-    /// <summary>Whatever is missing to a full member is made up for.</summary>
+    /// <summary>Completes any remaining steps to make the node a running voter.</summary>
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         await scene.Keeper.BringBackAsync(scene.Node(node), RejoinLimit, cancellationToken)
             ? null
             : $"{node} is not a voter yet";
 
-    /// <summary>Whether the others can agree on who belongs to them without the node; if not, that is told.</summary>
+    /// <summary>
+    /// Checks whether the other nodes form a quorum without this one, and records the fault as skipped if not.
+    /// </summary>
     protected bool CanSpare(FaultScene scene, string node)
     {
         if (scene.Cluster.Nodes.Count >= LeastNodes)

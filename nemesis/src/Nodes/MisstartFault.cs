@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>A node is killed and started in a way that it must refuse, without changing anything; then it is started as before.</summary>
+/// <summary>
+/// Base class for faults that restart a node with an invalid configuration, which it must refuse without changing its
+/// files.
+/// </summary>
 public abstract record MisstartFault : NodeFault, IHasWays
 {
     public override string Group => "keys";
@@ -17,7 +20,7 @@ public abstract record MisstartFault : NodeFault, IHasWays
 
     public override string? After => RolloutAction.Bootstrap;
 
-    /// <summary>What is wrong with the start.</summary>
+    /// <summary>The misconfiguration to apply, one of <c>Ways</c>.</summary>
     [JsonRequired]
     public string Way
     {
@@ -25,15 +28,17 @@ public abstract record MisstartFault : NodeFault, IHasWays
         init => field = Variant.Check(value, Ways);
     } = "";
 
-    /// <summary>Everything that can be wrong.</summary>
+    /// <summary>The names of all misconfigurations that this fault supports.</summary>
     protected abstract ImmutableArray<string> Ways { get; }
 
-    /// <summary>Those that random plans draw. Adding one would change the plans of released seeds.</summary>
+    /// <summary>
+    /// The misconfigurations that random plans choose from. Adding one would change the plans of released seeds.
+    /// </summary>
     private protected virtual ImmutableArray<string> DrawnWays => Ways;
 
     ImmutableArray<string> IHasWays.Ways => Ways;
 
-    /// <summary>One of <see cref="Checker.Evidence.StartReason"/>.</summary>
+    /// <summary>The <see cref="Checker.Evidence.StartReason"/> recorded for the misconfigured start.</summary>
     protected abstract string Reason { get; }
 
     public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Misstarted(Reason)];
@@ -56,9 +61,9 @@ public abstract record MisstartFault : NodeFault, IHasWays
         return Way;
     }
 
-    /// <summary>Whether a stopped node that has keys must refuse such a start.</summary>
+    /// <summary>Checks whether the stopped node's state requires it to refuse the misconfigured start.</summary>
     protected virtual Task<bool> MustRefuseAsync(FaultScene scene, INode victim, CancellationToken cancellationToken) => Task.FromResult(true);
 
-    /// <summary>The start that <see cref="Way"/> means.</summary>
+    /// <summary>Returns the startup configuration for the selected <see cref="Way"/>.</summary>
     protected abstract StartChange ChangeOf(FaultScene scene);
 }

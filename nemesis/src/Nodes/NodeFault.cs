@@ -4,16 +4,16 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>A fault that hurts each of its nodes by itself.</summary>
+/// <summary>Base class for faults that are injected into and healed on each target node independently.</summary>
 public abstract record NodeFault : Fault
 {
-    /// <summary>How long a cluster usually takes to take back a node that was started again.</summary>
+    /// <summary>The typical time for a restarted node to rejoin the cluster.</summary>
     protected static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(2);
 
-    /// <summary>The same for a node that refuses first, and whose sidecar is rebuilt.</summary>
+    /// <summary>The typical recovery time of a node that refuses to start until its sidecar is rebuilt.</summary>
     protected static readonly TimeSpan RebuildTime = TimeSpan.FromSeconds(5);
 
-    /// <summary>The same for a follower: nobody waits for an election.</summary>
+    /// <summary>The typical recovery time of a follower whose sidecar is rebuilt, which needs no election.</summary>
     protected static readonly TimeSpan FollowerRebuildTime = TimeSpan.FromSeconds(2.5);
 
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
@@ -30,12 +30,12 @@ public abstract record NodeFault : Fault
     public sealed override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) =>
         OnEachAsync(node => RepairAsync(scene, node, cancellationToken));
 
-    /// <summary>Waits for what must hold before the node is hurt.</summary>
+    /// <summary>Waits for any precondition before the fault is injected into a node.</summary>
     private protected virtual Task PrepareAsync(FaultScene scene, INode node, CancellationToken cancellationToken) => Task.CompletedTask;
 
     protected abstract Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken);
 
-    /// <summary>As a rule, starts the node again, and rebuilds its sidecar if that must be.</summary>
+    /// <summary>Heals the fault on one node. By default, restarts it and rebuilds its sidecar if necessary.</summary>
     protected virtual async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         await scene.Keeper.BringBackAsync(scene.Node(node), scene.Profile.ElectionTimeout(RecoveryLimit), cancellationToken)
             ? null

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Reads how far nodes are in the log, for faults that aim at a moment.</summary>
+/// <summary>Polls nodes' Raft log positions, for faults that need precise timing.</summary>
 internal static class Positions
 {
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
@@ -13,7 +13,7 @@ internal static class Positions
     public static Task<LogPosition?> ReadPositionAsync(this FaultScene scene, INode node, CancellationToken stop) =>
         scene.Control.FindPositionAsync(node, AskTimeout, stop);
 
-    /// <summary>Returns whether a node's position came to meet a condition within so many seconds.</summary>
+    /// <summary>Waits until a node's log position meets a condition. Returns false on timeout.</summary>
     public static Task<bool> WaitForPositionAsync(
         this FaultScene scene, INode node, Func<LogPosition, bool> holds, double seconds, CancellationToken stop) =>
         Repeat.UntilAsync(

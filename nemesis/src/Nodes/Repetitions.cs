@@ -2,22 +2,20 @@ using System.Collections.Concurrent;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>What is done to nodes again and again until it ends.</summary>
+/// <summary>Runs a repeating background action per node until it is stopped.</summary>
 internal sealed class Repetitions
 {
     private readonly ConcurrentDictionary<string, (CancellationTokenSource Over, Task Work)> _running = new(StringComparer.Ordinal);
 
-    /// <param name="node">To whom.</param>
-    /// <param name="act">Does it once; told how many times it was done before.</param>
-    /// <param name="pause">How long it is left alone in between.</param>
-    /// <param name="time">The clock.</param>
+    /// <param name="act">The action, given its zero-based iteration number.</param>
+    /// <param name="pause">The delay between iterations.</param>
     public void Begin(string node, Func<int, Task> act, TimeSpan pause, TimeProvider time)
     {
         var over = new CancellationTokenSource();
         _running[node] = (over, RepeatAsync(act, pause, time, over.Token));
     }
 
-    /// <summary>Returns once it is done no more; nothing to do if it did not begin.</summary>
+    /// <summary>Stops a node's repeating action, if any, and waits for it to finish.</summary>
     public async Task EndAsync(string node)
     {
         if (!_running.TryRemove(node, out var running))

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>The condition of the faults that work on shards.</summary>
+/// <summary>Marks a fault as unsupported unless the cluster has several Raft groups.</summary>
 internal static class SeveralGroups
 {
     public static Obstacle? Require(PlanSettings settings) =>

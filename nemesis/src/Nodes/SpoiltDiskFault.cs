@@ -8,20 +8,20 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
 /// <summary>
-/// A node comes back with files that are not as it left them. It may refuse, at once or when it notices; while it runs it must serve no wrong value. At the end it is replaced, for
-/// nobody can tell any more what it has promised.
+/// Base class for faults that restart a node on corrupted or outdated files. It may refuse to run, but must never serve
+/// a wrong value. Healing replaces it, since its Raft state cannot be trusted.
 /// </summary>
 public abstract record SpoiltDiskFault : MembershipFault
 {
     public sealed override string Group => "disk";
 
-    /// <summary>A sound node need not survive it.</summary>
+    /// <summary>Always true, because even a correct node need not survive disk corruption.</summary>
     public sealed override bool OnlyByName => true;
 
     public override ImmutableArray<Witness> Witnesses() =>
         [ProcessWitness.EndedMeanwhile, ProcessWitness.Started(StartReason.SpoiltDisk, WitnessMoment.Healed)];
 
-    /// <summary>Gives the stopped node other files and starts it. Returns what is worth telling.</summary>
+    /// <summary>Restores a disk image onto the stopped node, tries to start it, and describes the outcome.</summary>
     protected async Task<string> StartWithAsync(FaultScene scene, INode node, DiskImage image, string what, CancellationToken cancellationToken)
     {
         await scene.Keeper.NoteSidecarAsync(node, cancellationToken);

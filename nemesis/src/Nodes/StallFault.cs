@@ -2,19 +2,21 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Holds up a part of its nodes until it is healed, while some clients wait for their answers.</summary>
+/// <summary>
+/// Base class for faults that block a node's disk or one Raft group until healed, while some clients use long timeouts.
+/// </summary>
 internal abstract record StallFault : Fault
 {
     /// <summary>
-    /// Longer than elastickv's deadlines: 5 s to forward a request or verify a leader, 10 s for the clock's lease, and
-    /// 30 s for a Redis command and for the locks of a transaction. Only a script gets more, five minutes.
+    /// The default stall length. It exceeds elastickv's deadlines for forwarding and leader checks (5 s), the clock
+    /// lease (10 s), and Redis commands and locks (30 s), but not for scripts (5 min).
     /// </summary>
     public const double UsualSeconds = 35;
 
     /// <summary>A stall ends by itself after this time, in case the suite cannot end it.</summary>
     protected static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
 
-    /// <summary>For clients to change their timeouts, and for what is under way to come to rest.</summary>
+    /// <summary>The time allowed for clients to switch timeouts and for in-flight work to finish.</summary>
     protected static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(1.5);
 
     private bool _hasBegun;

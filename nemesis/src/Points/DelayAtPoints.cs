@@ -6,10 +6,13 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Points;
 
-/// <summary>Short sleeps before statements, which widen races. <see cref="DelayRotation"/> has the policy.</summary>
+/// <summary>
+/// Injects short sleeps before statements of an instrumented node, to widen race windows. See
+/// <see cref="DelayRotation"/>.
+/// </summary>
 internal sealed record DelayAtPoints : PointFault, IHasPoints
 {
-    /// <summary>More points than this have not been measured.</summary>
+    /// <summary>The maximum number of delayed statements. Larger numbers have not been measured.</summary>
     public const int MaxPoints = 600;
 
     private const string NoSleep = "no node reached any of its statements";
@@ -24,10 +27,14 @@ internal sealed record DelayAtPoints : PointFault, IHasPoints
 
     internal override FaultProof Proof => FaultProof.None;
 
-    /// <summary>The statements, as <see cref="PointTable.FindNear"/> takes them; empty for the disk calls.</summary>
+    /// <summary>
+    /// The statements to delay, in the syntax of <see cref="PointTable.FindNear"/>; empty for all disk calls.
+    /// </summary>
     public ImmutableArray<string> At { get; init; } = [];
 
-    /// <summary>Whether it is enough to report that no node slept, as where only a start executes the points.</summary>
+    /// <summary>
+    /// Whether the fault counts as exercised even if no node slept, as for statements that run only at startup.
+    /// </summary>
     public bool Optional { get; init; }
 
     internal override bool IsHarmless => true;

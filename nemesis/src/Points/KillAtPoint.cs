@@ -7,12 +7,12 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Points;
 
-/// <summary>Arms a kill. The node's supervisor notices the exit, and starts it again at once.</summary>
+/// <summary>
+/// Makes an instrumented node kill itself before a chosen statement. Its supervisor restarts it immediately.
+/// </summary>
 internal sealed record KillAtPoint : PointFault
 {
-    /// <summary>
-    /// The end of the fault waits for a kill until the node has applied so many entries, however busy the machine is.
-    /// </summary>
+    /// <summary>The number of applied entries for which healing waits for a pending kill to fire.</summary>
     private const ulong FiringEntries = 300;
 
     private static readonly TimeSpan FiringTimeout = TimeSpan.FromSeconds(20);
@@ -31,7 +31,9 @@ internal sealed record KillAtPoint : PointFault
 
     public override bool NeedsVolumes => PowerLoss;
 
-    /// <summary>The statement, as <see cref="PointTable.Find"/> takes it; null for any disk call.</summary>
+    /// <summary>
+    /// The statement to crash at, in the syntax of <see cref="PointTable.Find"/>; null for any disk call.
+    /// </summary>
     public string? At { get; init; }
 
     /// <summary>The statement at which the node is killed once more while it starts again.</summary>
@@ -49,7 +51,9 @@ internal sealed record KillAtPoint : PointFault
     /// <summary>Whether the node also loses what it had not synced.</summary>
     public bool PowerLoss { get; init; }
 
-    /// <summary>Whether it is armed before the cluster is started. Its targets must then be node ids.</summary>
+    /// <summary>
+    /// Whether the crash point is armed before the cluster first starts. Targets must then be node ids.
+    /// </summary>
     public bool FirstStart { get; init; }
 
     public override Obstacle? ObstacleOn(MachineAbilities machine) =>

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Points;
 
-/// <summary>Finds out which disk calls the steps inside it reach, for the crash sweep.</summary>
+/// <summary>
+/// Records the disk calls that an instrumented node makes while the fault is active, as input for the crash sweep.
+/// </summary>
 internal sealed record RecordDiskCalls : PointFault
 {
     public override string Name => "record-disk-calls";
@@ -15,7 +17,7 @@ internal sealed record RecordDiskCalls : PointFault
 
     internal override FaultProof Proof => FaultProof.None;
 
-    /// <summary>The name of the record.</summary>
+    /// <summary>The label under which the disk calls are recorded; defaults to the fault's name.</summary>
     public string? Label { get; init; }
 
     internal override bool IsHarmless => true;

@@ -1,15 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>The requests on one group of keys, and what their rows mean.</summary>
+/// <summary>A protocol model that relates the client requests on a group of keys to their stored rows.</summary>
 internal interface IRowModel
 {
     IReadOnlyList<ClientStep> Steps { get; }
 
     /// <summary>
-    /// Whether the node may make this change unasked, as when it merges rows or removes expired ones.
+    /// Checks whether a change is invisible to clients and so needs no request, such as merging rows or removing
+    /// expired ones.
     /// </summary>
-    /// <param name="before">The rows before.</param>
-    /// <param name="after">The rows afterwards.</param>
     /// <param name="time">When it happened at the latest, in nanoseconds of the run.</param>
     bool IsInvisible(RowSet before, RowSet after, long time);
 }

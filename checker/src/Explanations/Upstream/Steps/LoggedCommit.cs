@@ -19,30 +19,33 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
 
     public bool IsTwoPhase => entries[0].Phase == RequestPhase.Commit;
 
-    /// <summary>Whether one log proves that a snapshot included it before it had its locks, or was applied.</summary>
+    /// <summary>
+    /// Whether a Raft group had already applied an equal or higher timestamp when this commit was prepared or applied.
+    /// </summary>
     public bool IsLate => checks.Exists(check => Timestamp <= check.HighestBefore);
 
-    /// <summary>The rows that it stored.</summary>
     public List<Mutation> Stored { get; private init; } =
         [.. entries.SelectMany(entry => entry.Written, (_, one) => one.Row)];
 
-    /// <summary>The rows that it asked for and did not store, where the log shows why.</summary>
+    /// <summary>The rows that the commit proposed but never stored, each with the reason found in the log.</summary>
     public List<(Mutation Row, DropReason Reason)> Dropped { get; private init; } = [];
 
-    /// <summary>Whether another transaction had its identity, so that it may have stored rows of both.</summary>
+    /// <summary>
+    /// Whether another transaction had the same primary key and start timestamp, so that their rows may be mixed.
+    /// </summary>
     public bool IsMixed { get; init; }
 
     public IEnumerable<Mutation> Proposed => Stored.Concat(Dropped.Select(one => one.Row));
 
-    /// <summary>The rows that must not have changed since its snapshot.</summary>
+    /// <summary>The keys in the commit's read and write sets, which are checked for conflicts.</summary>
     public IEnumerable<string> Listed =>
         checks.SelectMany(entry => entry.Rows.Select(row => row.Key).Concat(entry.Reads));
 
-    /// <summary>The clients' keys that it is about.</summary>
+    /// <summary>The client keys that the commit's rows belong to.</summary>
     public HashSet<string> Owners =>
         field ??= Proposed.Select(row => RowName.OwnerOf(row.Key)).ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>All commits of a run, in the order of their timestamps, which decides what a read sees.</summary>
+    /// <summary>Returns all commits of a run in timestamp order.</summary>
     public static List<LoggedCommit> FindAll(LogReplay replay)
     {
         var single = replay.Requests
@@ -56,7 +59,7 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
         return [.. single.Concat(twoPhase).OrderBy(commit => commit.Timestamp)];
     }
 
-    /// <summary>The same commit with only some of its rows.</summary>
+    /// <summary>Returns a copy of the commit with only the matching rows.</summary>
     public LoggedCommit Keep(Predicate<Mutation> isKept) => new(entries, checks)
     {
         Stored = Stored.FindAll(isKept),

@@ -1,13 +1,13 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// The keys on which the trigger of a known bug is proven. There a step may show any mix of what they held and what it
-/// sent. It must still invent no value and store what it sent, and its other keys are checked exactly.
+/// The keys on which a known bug was triggered, and which are therefore checked loosely: a request may return any mix
+/// of stored and sent values, but no others, and must store what it sent.
 /// </summary>
 /// <param name="Owners">The keys.</param>
-/// <param name="Views">What else they held while the step ran.</param>
+/// <param name="Views">The keys' other states while the step ran.</param>
 /// <param name="Cost">What the trigger adds to a <see cref="StepPlacement"/>.</param>
-/// <param name="Faults">What a step that needs it is reported as.</param>
+/// <param name="Faults">The faults reported for a step that passes only loosely.</param>
 internal sealed record LooseKeys(List<string> Owners, List<RowSet> Views, int Cost, params List<WrongStep> Faults)
 {
     public static LooseKeys None { get; } = new([], [], 0);

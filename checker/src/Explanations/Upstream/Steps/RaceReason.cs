@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 [JsonConverter(typeof(JsonStringEnumConverter<RaceReason>))]
 internal enum RaceReason
 {
-    /// <summary>The write is applied below the request's snapshot, after that was taken.</summary>
+    /// <summary>
+    /// The missed write has a timestamp within the request's snapshot, but was applied after the snapshot was taken.
+    /// </summary>
     [JsonStringEnumMemberName("late-commit")]
     LateCommit = 1,
 
@@ -18,11 +20,13 @@ internal enum RaceReason
     [JsonStringEnumMemberName("other-group")]
     OtherGroup,
 
-    /// <summary>Both use one row, but a row with a longer name hides it from the check for conflicts.</summary>
+    /// <summary>Both writes use the same row, but a longer row key hides it from the conflict check.</summary>
     [JsonStringEnumMemberName("longer-name")]
     LongerName,
 
-    /// <summary>Both write the key. One adds no element to a collection, and ignores the key's fence rows.</summary>
+    /// <summary>
+    /// Both requests write the key, but one adds no element and skips the fence rows that would make them conflict.
+    /// </summary>
     [JsonStringEnumMemberName("no-fence")]
     NoFence,
 

@@ -6,16 +6,14 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>Tells from their log entries why two concurrent writes did not conflict.</summary>
+/// <summary>Determines from their log entries why two concurrent writes did not conflict.</summary>
 internal static class RaceReasons
 {
-    /// <summary>Null if no known mechanism fits.</summary>
-    /// <param name="replay">The logs.</param>
+    /// <summary>Returns the known race that let one commit miss another, or null.</summary>
     /// <param name="unaware">The commit that missed a write.</param>
-    /// <param name="missed">The write.</param>
-    /// <param name="function">How the first was sent.</param>
-    /// <param name="keys">The keys of the write that the first used.</param>
-    /// <param name="before">The rows before that write.</param>
+    /// <param name="function">The history function of the request behind <c>unaware</c>.</param>
+    /// <param name="keys">The keys that both commits used.</param>
+    /// <param name="before">The rows before <c>missed</c>.</param>
     public static RaceReason? Find(
         LogReplay replay, LoggedCommit unaware, LoggedCommit missed, string? function, IEnumerable<string> keys,
             RowSet before)
@@ -63,7 +61,10 @@ internal static class RaceReasons
             : null;
     }
 
-    /// <summary>What adds to a list, hash, set or sorted set uses the fences. If it does not, that is new.</summary>
+    /// <summary>
+    /// Checks whether a commit neither uses a key's fence rows nor adds an element. Adding one without fences would be
+    /// a new bug.
+    /// </summary>
     private static bool IgnoresFences(LoggedCommit commit, string key) =>
         !commit.Listed.Any(row => RowName.IsFence(row) && RowName.OwnerOf(row) == key)
         && !commit.Entries.SelectMany(entry => entry.Written).Any(one =>

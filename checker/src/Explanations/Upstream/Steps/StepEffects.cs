@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Explanations.Writes;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>The names of what a step can do wrong. Lists of known issues depend on their spelling.</summary>
+/// <summary>
+/// Labels for the ways in which a request can be executed incorrectly. Known-issue files depend on the exact text.
+/// </summary>
 internal static class StepEffects
 {
     public const string WrongReply = "the reply is wrong";

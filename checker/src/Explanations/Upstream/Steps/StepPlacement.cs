@@ -3,11 +3,12 @@ using Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>What it implies that a step took effect at some place among the commits of its keys.</summary>
+/// <summary>
+/// A hypothesis about where a client request took effect among the commits, with the faults that it implies.
+/// </summary>
 /// <param name="Step">Null for a commit that no step made.</param>
 /// <param name="Commit">Null for a step that stored nothing.</param>
-/// <param name="Cost">How much it assumes to be wrong. The search finds the order that assumes the least.</param>
-/// <param name="Faults">What is wrong then.</param>
+/// <param name="Cost">The penalty that the search minimizes.</param>
 internal sealed record StepPlacement(
     ClientStep? Step, LoggedCommit? Commit, int Cost, params ImmutableArray<WrongStep> Faults)
 {

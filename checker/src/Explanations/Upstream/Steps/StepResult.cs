@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Consistency.Specifications;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>How a step compares with the specification, on given rows.</summary>
+/// <summary>The result of checking one request's reply and stored rows against the protocol specification.</summary>
 internal sealed record StepResult
 {
     public static StepResult Right { get; } = new();
 
-    /// <summary>The first thing that is wrong with it; null if nothing is.</summary>
+    /// <summary>The step's first error, or null if it is correct.</summary>
     public WrongStep? Fault { get; init; }
 
     /// <summary>The positions of the commands whose replies are wrong.</summary>
@@ -16,12 +16,17 @@ internal sealed record StepResult
 
     public bool HasWrongRows { get; init; }
 
-    /// <summary>Whether it needs a deviation, and stored other rows than the model expects after that.</summary>
+    /// <summary>
+    /// Whether the step shows a known deviation from the specification and also stored rows that the model does not
+    /// expect.
+    /// </summary>
     public bool LeavesOtherRows { get; init; }
 
-    /// <summary>Whether a key was checked loosely: under a trigger, or as its rows formed no legal value.</summary>
+    /// <summary>
+    /// Whether a key was checked only loosely, because a known bug was triggered or its rows were inconsistent.
+    /// </summary>
     public bool IsApproximate { get; init; }
 
-    /// <summary>The differences from the specification that the model needs for it.</summary>
+    /// <summary>The deviations from the specification needed to accept the step.</summary>
     public ImmutableArray<Deviation> Deviations { get; init; } = [];
 }

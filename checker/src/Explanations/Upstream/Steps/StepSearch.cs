@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// Matches the steps on some keys with their commits, since a log entry names no client. It is a search for a
-/// linearization whose states are the stored ones, so a wrong step has no effect on the steps after it.
+/// Matches client requests with commits by beam search, since log entries name no client. It seeks a linearization over
+/// the states actually stored, so one wrong request does not invalidate later ones.
 /// </summary>
 internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> steps)
 {
@@ -13,7 +13,7 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
     private readonly List<ClientStep> _open = [];
     private List<Order> _orders = [new(0, [], 0, [])];
 
-    /// <summary>What is wrong in the order that assumes the least.</summary>
+    /// <summary>Finds the lowest-cost order and returns its placements that have a nonzero cost.</summary>
     public IEnumerable<StepPlacement> Run(CancellationToken cancellationToken)
     {
         var events = steps
@@ -50,7 +50,9 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
         ];
     }
 
-    /// <summary>Takes each order as far as is needed for a step to have taken effect.</summary>
+    /// <summary>
+    /// Handles a step's completion by advancing each candidate order until the step has taken effect.
+    /// </summary>
     private void Complete(ClientStep step)
     {
         var (slot, limit) = (_open.IndexOf(step), commits.CountBefore(step.Call.CompleteIndex));
@@ -83,7 +85,9 @@ internal sealed class StepSearch(KeyCommits commits, IReadOnlyList<ClientStep> s
         _orders = Prune(done.Select(order => order with { Since = order.Since.RemoveAt(slot) }));
     }
 
-    /// <summary>Gives the next commit to each open step that can have made it, and to none.</summary>
+    /// <summary>
+    /// Branches on the next commit: one successor per pending step that could have made it, and one for no step.
+    /// </summary>
     private IEnumerable<Order> Advance(Order order)
     {
         var next = order with { Position = order.Position + 1 };

@@ -1,13 +1,15 @@
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>One thing that a step did wrong.</summary>
+/// <summary>An error in how the node executed one client request.</summary>
 /// <param name="Request">The kind of request and the state of its key; null where the log shows the mechanism.</param>
 /// <param name="Effect">One of the <see cref="StepEffects"/>.</param>
-/// <param name="Describe">Makes its proof, which most results of a search never need.</param>
+/// <param name="Describe">Builds the detailed message on demand.</param>
 internal sealed record WrongStep(string? Request, string Effect, Func<string> Describe)
 {
     public string Name => Request is null ? Effect : $"{Request}: {Effect}";
 
-    /// <summary>What a known issue must list to accept it: its proven trigger, or else its name.</summary>
+    /// <summary>
+    /// The name that a known issue must list to match this error: its proven trigger, or else <c>Name</c>.
+    /// </summary>
     public string ListedAs { get => field ?? Name; init; }
 }

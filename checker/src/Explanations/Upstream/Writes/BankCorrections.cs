@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Books money that a bug made or destroyed as a transfer with an extra account, which is added to every read. The
-/// totals and balances then fit only if they are off by exactly the proved amounts, from the proved moments on.
+/// Corrects a bank history by recording money that a known bug created or destroyed as a transfer with an extra
+/// account. Balances then pass only if they are off by exactly the proven amounts.
 /// </summary>
 internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
 {
-    /// <summary>The subsets of so many errors that are concurrent with one read are tried.</summary>
+    /// <summary>The maximum number of balance errors concurrent with a read whose subsets are tried.</summary>
     private const int MaxConcurrent = 8;
 
     private readonly List<(long Amount, HistorySpan Span)> _errors = [];
@@ -17,7 +17,7 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     private string? _bank;
     private long? _opening;
 
-    /// <summary>The first stored balance, without its transfer.</summary>
+    /// <summary>The opening balance, derived from the first stored balance minus its transfer.</summary>
     private long Opening => _opening ??= log.Replay.Requests.SelectMany(request => request.Written)
         .Where(version => version.Previous is null)
         .Select(version => RowValues.NumberIn(version.Row) - AmountOf(version.Row))
@@ -29,7 +29,9 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
             ? transfer
             : null;
 
-    /// <summary>What the row's transfer adds to its account.</summary>
+    /// <summary>
+    /// Returns the signed amount that the row's transfer adds to its account, or null for other rows.
+    /// </summary>
     public long? AmountOf(Mutation row) => TransferOf(row)?.Invocation.Value is { } transfer
         ? transfer[2].Integer * (transfer[0].Text == RowName.Of(row).Name ? -1 : 1)
         : null;
@@ -38,7 +40,7 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
         version.Previous is { } previous ? RowValues.NumberIn(previous.Row) : Opening;
 
     /// <summary>
-    /// Books that an account gained an amount through the request that wrote, or failed to write, its row.
+    /// Adds a compensating transfer for an amount that an account wrongly gained or lost through a request.
     /// </summary>
     public void Book(Corrections corrections, Mutation row, long amount, LoggedRequest request)
     {
@@ -53,7 +55,9 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
         _bank = transfer.Invocation.Key;
     }
 
-    /// <summary>Notes a commit that landed below snapshots in use. A concurrent read may show half of it.</summary>
+    /// <summary>
+    /// Records a transfer that committed below a snapshot already in use, so that a concurrent read may see half of it.
+    /// </summary>
     public void NoteLate(LoggedRequest request)
     {
         if (request.Written.FindAll(version => TransferOf(version.Row) is not null) is not [var first, _] accounts)
@@ -88,8 +92,8 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     private static OperationValue ExtraAccount(int number) => OperationValue.Of($"excused-{number + 1}");
 
     /// <summary>
-    /// The amounts that a read may include, the likely ones first. The last are those of a stale read, which the
-    /// checker then rejects unless another issue explains it.
+    /// Lists the combinations of balance errors that a read may have seen, likeliest first. The last imply a stale
+    /// read, which the checker still reports.
     /// </summary>
     private IEnumerable<long[]> ErrorsSeenBy(Attempt read)
     {
@@ -110,7 +114,7 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     }
 
     /// <summary>
-    /// A read that has one account from before a late transfer and a later one from after it, made whole.
+    /// Yields corrected balances for a read that saw one account before a late transfer and another after it.
     /// </summary>
     private IEnumerable<OperationValue[]> WithWholeTransfer(Attempt read, OperationValue[] balances)
     {

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>The edits with which one explanation makes a history say what the log proves.</summary>
+/// <summary>The operations with which a known-issue rule edits the history to match the Raft log.</summary>
 internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Action<string> decline)
 {
     /// <summary>The operations that were corrected.</summary>
@@ -15,13 +15,17 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
 
     public LogReplay Replay => log.Replay;
 
-    /// <summary>Shared by all explanations, because each read must fit the errors of all of them.</summary>
+    /// <summary>
+    /// The bank workload's corrections. Shared by all rules, because each read must reflect all balance errors.
+    /// </summary>
     public required BankCorrections Bank { get; init; }
 
-    /// <summary>Records why something is not excused.</summary>
+    /// <summary>Records why a finding could not be attributed to the known issue.</summary>
     public void Decline(string reason) => decline(reason);
 
-    /// <summary>Whether the stores agree with the replay of these requests. If not, the verdict says why.</summary>
+    /// <summary>
+    /// Checks whether the stores agree with the replay of these requests, and records the reason if not.
+    /// </summary>
     public bool Confirm(params IEnumerable<LoggedRequest> requests)
     {
         foreach (var request in requests)
@@ -35,7 +39,7 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
         return true;
     }
 
-    /// <summary>The completion with the corrections so far.</summary>
+    /// <summary>Returns an operation's completion event, including corrections.</summary>
     public Operation ResultOf(Attempt attempt) => History[attempt.Completion.Index];
 
     /// <summary>The operations on a row's key that still count as acknowledged, by their completions.</summary>
@@ -44,13 +48,13 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
 
     public void Count(Attempt attempt) => Changed.Add(attempt);
 
-    /// <summary>The operation did not happen, so a read of its value stays a violation.</summary>
+    /// <summary>Marks an acknowledged operation as failed, so that any read of its value is a violation.</summary>
     public void Fail(Attempt attempt) => SetOutcome(attempt, OperationType.Fail);
 
-    /// <summary>The operation may or may not have happened.</summary>
+    /// <summary>Changes an acknowledged operation's outcome to <c>info</c>.</summary>
     public void MakeIndeterminate(Attempt attempt) => SetOutcome(attempt, OperationType.Info);
 
-    /// <summary>No bug explains an invented value, so a reply with one stays.</summary>
+    /// <summary>Removes an operation from the history, unless it returned a value that no client sent.</summary>
     public void Remove(Attempt attempt)
     {
         if (Log.HasUnsent(attempt.Completion.Value))
@@ -88,7 +92,7 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
     }
 
     /// <summary>
-    /// Removes steps of a transaction, chosen as its completion has them. Its other steps still count.
+    /// Removes the matching micro-operations from a transaction's invocation and completion, keeping the rest.
     /// </summary>
     public void RemoveSteps(Attempt attempt, Func<OperationValue, bool> isRemoved)
     {
@@ -108,7 +112,7 @@ internal sealed class Corrections(LoggedWrites log, IHistoryEdits history, Actio
         }
     }
 
-    /// <summary>Adds an operation like another, which the log places within a span.</summary>
+    /// <summary>Adds a successful copy of an operation, with a new value, over the given history interval.</summary>
     public void Add(Attempt like, OperationValue value, HistorySpan span)
     {
         var invocation = like.Invocation with { Index = span.After + 1, Value = value };

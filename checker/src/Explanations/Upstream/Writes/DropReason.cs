@@ -7,24 +7,26 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 public enum DropReason
 {
     /// <summary>
-    /// Its PREPARE is taken for a repeat, because its lock rows have versions at its start timestamp.
+    /// The PREPARE is mistaken for a duplicate, because its lock rows already have versions at its start timestamp.
     /// </summary>
     [JsonStringEnumMemberName("prepare-skipped")]
     PrepareSkipped,
 
-    /// <summary>An ABORT removes its lock in one group, and it still commits.</summary>
+    /// <summary>An ABORT removes the transaction's lock in one group, but the transaction still commits.</summary>
     [JsonStringEnumMemberName("lock-aborted")]
     LockAborted,
 
-    /// <summary>It is taken for a repeat of another write that has its commit timestamp, or its previous one.</summary>
+    /// <summary>
+    /// The write is mistaken for a duplicate of another that has its current or previous commit timestamp.
+    /// </summary>
     [JsonStringEnumMemberName("same-timestamp")]
     SameTimestamp,
 
-    /// <summary>Its COMMIT does not find its lock, because the lock of a longer name sorts before it.</summary>
+    /// <summary>The COMMIT misses its lock, because the lock of a longer key sorts before it.</summary>
     [JsonStringEnumMemberName("lock-hidden")]
     LockHidden,
 
-    /// <summary>Another transaction has its smallest key and start timestamp, and so takes its locks over.</summary>
+    /// <summary>Another transaction with the same primary key and start timestamp takes over the locks.</summary>
     [JsonStringEnumMemberName("shared-identity")]
     SharedIdentity,
 }

@@ -6,13 +6,15 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>Finds the rows that a successful request never wrote, and takes just those out of its operation.</summary>
+/// <summary>
+/// Finds rows that an acknowledged request never stored, and removes just those writes from the history.
+/// </summary>
 internal sealed class DroppedWrites(Corrections corrections)
 {
     private readonly ListCorrections _lists = new(corrections);
     private readonly ModelCorrections _models = new(corrections);
 
-    /// <summary>The versions that the dropped rows would have had, with their keys as findings spell them.</summary>
+    /// <summary>The printable key and commit timestamp of each dropped row.</summary>
     public HashSet<(string? Key, ulong? Version)> Versions { get; } = [];
 
     /// <summary>The keys of the dropped rows, each with the time of its request.</summary>
@@ -20,7 +22,9 @@ internal sealed class DroppedWrites(Corrections corrections)
 
     private LoggedWrites Log => corrections.Log;
 
-    /// <summary>Returns how often the log shows the mechanism.</summary>
+    /// <summary>
+    /// Corrects the history for writes dropped for the given reasons, and returns the number of affected requests.
+    /// </summary>
     public int Correct(IReadOnlyCollection<DropReason> reasons)
     {
         var drops = 0;
@@ -53,8 +57,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     };
 
     /// <summary>
-    /// Whether the version that a retry took for its own may be another operation's: that one wrote other data, or two
-    /// requests had its timestamp.
+    /// Checks whether a retry may have mistaken another operation's version for its own earlier attempt: the data
+    /// differs, or two requests shared that timestamp.
     /// </summary>
     private bool HasRival(LoggedRequest retry)
     {
@@ -66,7 +70,6 @@ internal sealed class DroppedWrites(Corrections corrections)
                 other != found && (other.Primary, other.Commit) == (retry.Primary, retry.PreviousCommit));
     }
 
-    /// <param name="request">The request.</param>
     /// <param name="row">A row that it did not write.</param>
     /// <param name="isAlone">Whether its other rows were written, so that even a lost index or header matters.</param>
     private void Correct(LoggedRequest request, Mutation row, bool isAlone)
@@ -138,7 +141,8 @@ internal sealed class DroppedWrites(Corrections corrections)
     }
 
     /// <summary>
-    /// Without its change of length, a pushed item lies outside its list, and a popped one leaves a hole.
+    /// Corrects the history for a dropped list-length update, which leaves a pushed item outside the list or a popped
+    /// one as a hole.
     /// </summary>
     private void CorrectUncounted(LoggedRequest request, RowName list)
     {

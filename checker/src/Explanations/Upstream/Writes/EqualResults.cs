@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Corrects two concurrent operations that made one change from one state: an increment, a pop or a receive.
+/// Corrects the history when two concurrent increments, pops or receives read the same state and returned the same
+/// result.
 /// </summary>
 internal sealed class EqualResults(Corrections corrections)
 {
@@ -44,7 +45,9 @@ internal sealed class EqualResults(Corrections corrections)
         return second;
     }
 
-    /// <summary>Both pops move the end of the list, so the element that was pushed next is never returned.</summary>
+    /// <summary>
+    /// Finds the push whose element was skipped because two duplicate pops both moved the end of the list.
+    /// </summary>
     private Attempt? SkippedAfter(RowVersion popped)
     {
         var (name, push) = (RowName.Of(popped.Row).Name, popped.Previous!.Writer);

@@ -8,8 +8,8 @@ namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 internal static class IndependentWrites
 {
     /// <summary>
-    /// A request that conflicts with a skipped one may end differently on that replica, and so may those that conflict
-    /// with it in turn. Two-phase commits, commands and deletions depend on earlier rows, so they never count.
+    /// Returns the versions written by requests that do not conflict, even transitively, with a skipped one. Excludes
+    /// two-phase commits, commands and deletions, which depend on earlier rows.
     /// </summary>
     /// <param name="requests">The requests of each group in log order.</param>
     /// <param name="skipped">Those that the replica may have skipped.</param>

@@ -9,7 +9,9 @@ internal sealed class ListCorrections(Corrections corrections)
 {
     private LoggedWrites Log => corrections.Log;
 
-    /// <summary>Takes back the write of one element, and takes it out of the reads that can have seen it.</summary>
+    /// <summary>
+    /// Removes a list element's write from the history, and the element from the reads that may have seen it.
+    /// </summary>
     public void RemoveElement(Mutation row, string canary, Func<Attempt, bool> maySee)
     {
         var writer = Log.WriterOf(canary);
@@ -52,8 +54,7 @@ internal sealed class ListCorrections(Corrections corrections)
     }
 
     /// <summary>
-    /// A lost element still counts in the length of its list. The pop that reaches the empty position claims it in the
-    /// log and returns nothing, although more elements may follow.
+    /// Removes the empty pops caused by a lost element, which still counts in the list's length and so leaves a hole.
     /// </summary>
     public void RemovePopsOfHole(Mutation row)
     {

@@ -5,10 +5,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>Links the replayed log with the history. An entry names no client, so the links are the canaries.</summary>
+/// <summary>
+/// Links replayed log entries to history operations through the unique values (canaries) that they write, since entries
+/// name no client.
+/// </summary>
 internal sealed class LoggedWrites
 {
-    /// <summary>All canaries of a run have one length and begin with the same so many bytes.</summary>
+    /// <summary>The length of the prefix that all canaries of a run share.</summary>
     private const int MarkLength = 4;
 
     private readonly ReadOnlyMemory<byte> _sample;
@@ -84,7 +87,7 @@ internal sealed class LoggedWrites
 
     public IEnumerable<Attempt> WritersOf(string canary) => _writers[canary];
 
-    /// <summary>Null unless exactly one operation sent the canary.</summary>
+    /// <summary>Returns the operation that sent a canary, or null unless there is exactly one.</summary>
     public Attempt? WriterOf(string canary) => _writers[canary].Count() == 1 ? _writers[canary].First() : null;
 
     /// <summary>The operation whose canary a request was the first to store; null if there is none.</summary>
@@ -108,7 +111,7 @@ internal sealed class LoggedWrites
         return name;
     }
 
-    /// <summary>When a request was applied.</summary>
+    /// <summary>Returns the interval of history indexes within which a request was applied.</summary>
     public HistorySpan SpanOf(LoggedRequest request) => _spans[request];
 
     public static IEnumerable<string> KeysOf(Attempt attempt) => attempt.Invocation.Key is { } key
@@ -116,7 +119,10 @@ internal sealed class LoggedWrites
         : (attempt.Invocation.Value.Items ?? []).Where(step => step.Count > 1)
             .Select(step => step[1].ToString()).Distinct(StringComparer.Ordinal);
 
-    /// <summary>An entry follows the invocations of earlier entries, and precedes the replies to later ones.</summary>
+    /// <summary>
+    /// Bounds when each entry was applied: after the invocations of earlier entries and before the replies to later
+    /// ones.
+    /// </summary>
     private void FindSpans(List<LoggedRequest> requests, ILookup<LoggedRequest, Attempt?> operations, long end)
     {
         var (after, before) = (0L, end);

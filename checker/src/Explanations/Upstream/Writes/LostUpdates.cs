@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
 /// <summary>
-/// Finds the transactions that missed a commit which landed below their snapshot. The order of the entries shows only
-/// that they could; what they wrote or returned must show that they did.
+/// Corrects the history for transactions that missed a commit applied late, below their snapshot timestamp. Both the
+/// log order and the values written or returned must show the miss.
 /// </summary>
 internal sealed class LostUpdates(Corrections corrections)
 {
@@ -16,7 +16,7 @@ internal sealed class LostUpdates(Corrections corrections)
 
     private LoggedWrites Log => corrections.Log;
 
-    /// <summary>Returns how often the log shows the mechanism.</summary>
+    /// <summary>Corrects the history for lost updates, and returns the number of racing requests found.</summary>
     public int Correct()
     {
         var readers = corrections.Replay.Requests.Where(request => request.Written.Count > 0).ToList();
@@ -144,7 +144,8 @@ internal sealed class LostUpdates(Corrections corrections)
         && RowName.Of(one.Row).Family == RowFamily.Visibility);
 
     /// <summary>
-    /// A receive that missed another gets the same message. One that missed a deletion brings it back.
+    /// Corrects an SQS receive that missed a concurrent receive (duplicating the message) or deletion (resurrecting
+    /// it).
     /// </summary>
     private void CorrectMessage(RowVersion version, RowVersion missed)
     {

@@ -5,17 +5,16 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>
-/// Corrects the histories that are compared with a model of S3 or SQS. Their requests are arbitrary, so most
-/// corrections only demand less of the one group of keys that was hit.
-/// </summary>
+/// <summary>Corrects S3 and SQS model histories, mostly by relaxing the checks on the affected group of keys.</summary>
 internal sealed class ModelCorrections(Corrections corrections)
 {
     public static bool IsModelled(Attempt attempt) => attempt.Invocation.Function
         is RedisHistory.Command or RedisHistory.Multi or RedisHistory.Script or RedisHistory.Sequence
         or ServiceHistory.Request;
 
-    /// <summary>Whether its key is checked step by step against the rows, and so needs no correction.</summary>
+    /// <summary>
+    /// Checks whether a row's key is covered by <c>StepAnalysis</c>, and so needs no history correction.
+    /// </summary>
     public bool IsCheckedByRows(Mutation row) => corrections.Log.OperationsOn(row)
         .Any(attempt => RowName.TableOf(row.Key) is null ? RedisKeys.AreNamedBy(attempt) : IsModelled(attempt));
 
@@ -39,11 +38,15 @@ internal sealed class ModelCorrections(Corrections corrections)
             corrections.Remove(read);
     }
 
-    /// <summary>Stops checking a group at a request that left it in a state that the model does not have.</summary>
+    /// <summary>
+    /// Stops checking a row's key group from the request that left it in a state the model cannot represent.
+    /// </summary>
     public void Abandon(Mutation row, LoggedRequest request) =>
         Abandon(corrections.Log.OperationsOn(row), corrections.Log.SpanOf(request).After);
 
-    /// <summary>Stops checking the operations of a key after an event.</summary>
+    /// <summary>
+    /// Removes the operations that begin after history index <c>end</c>, and makes those that span it indeterminate.
+    /// </summary>
     public void Abandon(IEnumerable<Attempt> operations, long end)
     {
         var later = operations.Where(attempt => attempt.Completion.Index > end).ToList();
@@ -58,7 +61,7 @@ internal sealed class ModelCorrections(Corrections corrections)
         }
     }
 
-    /// <summary>Gives the send that stored a second message under one deduplication id an id of its own.</summary>
+    /// <summary>Assigns a distinct deduplication id to the SQS send that stored a duplicate message.</summary>
     public void SeparateSend(Mutation deduplication, HistorySpan first)
     {
         var id = $"\"MessageDeduplicationId\":\"{RowName.Of(deduplication).Part}";

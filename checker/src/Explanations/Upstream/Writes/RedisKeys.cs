@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>The keys that an operation of the Redis model names, with one character for each byte.</summary>
+/// <summary>Extracts the keys of a Redis model operation, as strings with one character per byte.</summary>
 internal static class RedisKeys
 {
     /// <summary>Whether an operation consists of Redis commands. The calls of other services have lower case.</summary>

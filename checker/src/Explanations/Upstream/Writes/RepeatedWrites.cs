@@ -11,7 +11,7 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
 {
     private LoggedWrites Log => corrections.Log;
 
-    /// <summary>Returns how often the log shows the mechanism.</summary>
+    /// <summary>Adds the duplicate executions to the history, and returns the number of duplicated writes.</summary>
     public int Correct()
     {
         var canaries = Log.Canaries.CountBy(canary => canary.Operation ?? -1).ToDictionary();
@@ -66,8 +66,8 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
     }
 
     /// <summary>
-    /// Why these copies are not those of a forwarded command; null if they are. A deposed leader forwards the copies
-    /// that it holds in turn, even back to the client's node, so every term since the invocation counts.
+    /// Returns why duplicates cannot be explained by command forwarding, or null if they can. Every term since the
+    /// invocation counts, because deposed leaders forward again.
     /// </summary>
     private string? FindObjection(Attempt write, List<RowVersion> copies, bool isWhole)
     {
@@ -118,7 +118,9 @@ internal sealed class RepeatedWrites(Corrections corrections, int maxCopies)
             values.ForEach(RenameInReads);
     }
 
-    /// <summary>Whether a copy lost its place in a list to a transaction that it had landed below.</summary>
+    /// <summary>
+    /// Checks whether a duplicate's list slot was overwritten by a transaction that missed it as a late commit.
+    /// </summary>
     private bool IsOverwritten(RowVersion copy) => RowName.Of(copy.Row).IsSlot
         && copy.Next is { Row.Value: not null } next
         && corrections.Replay.LandedBelow(copy.Writer, next.Writer);

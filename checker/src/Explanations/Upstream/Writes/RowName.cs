@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>A <see cref="RowKey"/> as the rules see it: all bookkeeping is alike, and has no name.</summary>
+/// <summary>
+/// A simplified <see cref="RowKey"/> for known-issue rules, in which most bookkeeping rows share one family and an
+/// empty name.
+/// </summary>
 /// <param name="Family">What the row holds.</param>
 /// <param name="Name">The client's key, item, object or queue.</param>
 /// <param name="Part">The member, field or position within it.</param>

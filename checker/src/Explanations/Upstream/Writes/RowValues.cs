@@ -28,7 +28,7 @@ internal static class RowValues
             ? rest.Split('"', 2)[0]
             : "";
 
-    /// <summary>The bytes in which a client's value stands verbatim.</summary>
+    /// <summary>Returns a row's value, decoding the base64 body if it is an SQS message.</summary>
     public static byte[] ContentOf(Mutation row) =>
         RowName.Of(row).Family == RowFamily.Message && Member(row, "body") is var body && Base64.IsValid(body)
             ? Convert.FromBase64String(body)
@@ -39,7 +39,7 @@ internal static class RowValues
         long.TryParse(name.Part, CultureInfo.InvariantCulture, out var number) ? number : OperationValue.Of(name.Part);
 
     /// <summary>
-    /// Whether an operation on the row's key, with this result, makes this change. It needs no canary.
+    /// Checks whether an operation's function and result match a row change, for values without a canary.
     /// </summary>
     public static bool IsMadeBy(Mutation row, Operation completion)
     {

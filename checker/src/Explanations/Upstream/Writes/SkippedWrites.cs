@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Writes;
 
-/// <summary>What follows when one replica lacks some committed requests.</summary>
+/// <summary>
+/// Matches the findings and corrects the reads that result from one replica skipping committed requests.
+/// </summary>
 internal sealed class SkippedWrites
 {
     private readonly Corrections _corrections;
@@ -90,7 +92,10 @@ internal sealed class SkippedWrites
             _corrections.SetResult(read, right);
     }
 
-    /// <summary>Later writes of such a key, a counter for example, build on what the replica holds.</summary>
+    /// <summary>
+    /// Stops checking a key from a history index on, because later operations, such as increments, build on the
+    /// diverged value.
+    /// </summary>
     private void StopChecking(Mutation row, List<Attempt> operations, long from)
     {
         foreach (var attempt in operations.Where(attempt => attempt.Completion.Index > from))

@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>The DynamoDB requests on one group of items, and what their rows mean.</summary>
+/// <summary>Checks DynamoDB requests on a group of items against their stored rows.</summary>
 internal sealed class DynamoRowModel : IRowModel
 {
     private const int MaxMixes = 256;
@@ -49,7 +49,9 @@ internal sealed class DynamoRowModel : IRowModel
 
     public bool IsInvisible(RowSet before, RowSet after, long time) => Read(before).Equals(Read(after));
 
-    /// <summary>Leaves out the model's own notes, such as tokens, and its marks of deleted tables.</summary>
+    /// <summary>
+    /// Removes model state that the node does not store as rows, such as idempotency tokens and deleted-table markers.
+    /// </summary>
     private static Rows KeepStored(Rows rows) => rows.Under(DynamoTables.MarkPrefix).Where(mark => mark.Value == 1)
         .Aggregate(rows.Without("\n"), (kept, mark) => kept.With(mark.Key, mark.Value));
 
@@ -119,7 +121,7 @@ internal sealed class DynamoRowModel : IRowModel
         private static Rows KeepTables(Rows rows) =>
             rows.Under(DynamoTables.MarkPrefix).Aggregate(Rows.Empty, (kept, mark) => kept.With(mark.Key, mark.Value));
 
-        /// <summary>Whether it is right if it has read each item from a view of its own.</summary>
+        /// <summary>Checks whether the request is correct if each item was read from a different snapshot.</summary>
         private bool FitsMix(List<Rows> views, Rows stored)
         {
             var mixes = NamesIn(views).Aggregate(views.Take(1), (all, name) => all

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// All that a request can know: what the rows of its keys hold, and what it sends. No bug in how rows are combined
-/// makes it return or store anything else.
+/// The values that a Redis request could legitimately return or store: those in its keys' rows and in its arguments. No
+/// known bug explains any other value.
 /// </summary>
 /// <param name="views">Its keys, in each state that it can have seen.</param>
 internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
@@ -18,7 +18,7 @@ internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
         RedisEntry.Stream,
     ];
 
-    /// <summary>How often each text stands in each view.</summary>
+    /// <summary>The number of occurrences of each string, per possible state of the keys.</summary>
     private readonly ILookup<string, int> _texts = views
         .SelectMany(keys => keys.SelectMany(key => key.Texts)
             .Concat(call.Commands.SelectMany(command => command.Words))
@@ -26,7 +26,7 @@ internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
             .CountBy(Normalize, StringComparer.Ordinal))
         .ToLookup(one => one.Key, one => one.Value, StringComparer.Ordinal);
 
-    /// <summary>What its increments can make of the numbers that it knows.</summary>
+    /// <summary>The numbers that the request's increments can produce from the known values.</summary>
     private HashSet<double> Sums => field ??= call.Commands.Select(IncrementOf).OfType<double>().Aggregate(
         new HashSet<double>(),
         (sums, step) => [.. sums, .. _texts.Select(one => RedisNumbers.ParseScore(one.Key) ?? 0).Concat(sums)
@@ -61,7 +61,10 @@ internal sealed class HeldValues(RedisCall call, List<List<StoredKey>> views)
         : command.HasWrongArity || !command.Form.Contains("INCR", StringComparison.Ordinal) ? null
         : RedisNumbers.ParseScore(command.Words[command.Name == "HINCRBY" ? ^1 : ^2]);
 
-    /// <summary>A large integer may be rounded here, and wrap around in the node.</summary>
+    /// <summary>
+    /// Checks whether the request's increments can produce a number. Accepts anything once a sum reaches 2^53, because
+    /// of rounding and overflow.
+    /// </summary>
     private bool IsSum(double number) => Sums.Any(sum => sum == number || Math.Abs(sum) >= 1L << 53);
 
     private long? FindLimit(RedisCommand command) => command.Name switch

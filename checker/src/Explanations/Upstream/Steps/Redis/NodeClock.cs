@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>Converts stored deadlines, which are dates, into times of the run.</summary>
+/// <summary>Converts stored expiry times from Unix time to time since the start of the run.</summary>
 internal sealed class NodeClock
 {
     private const int Samples = 256;
@@ -15,7 +15,9 @@ internal sealed class NodeClock
     /// <summary>The Unix time at which the run began; null if no request shows it.</summary>
     private readonly long? _origin;
 
-    /// <summary>Takes the origin that fits the most pairs of a requested TTL and a stored deadline.</summary>
+    /// <summary>
+    /// Estimates the run's start in Unix time as the value that fits the most pairs of requested TTL and stored expiry.
+    /// </summary>
     public NodeClock(LoggedWrites log, long clocksUntil)
     {
         var ranges = (

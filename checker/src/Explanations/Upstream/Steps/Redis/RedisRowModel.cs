@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>The Redis commands on one group of keys, and what their rows mean.</summary>
+/// <summary>Checks Redis commands on a group of keys against their stored rows.</summary>
 internal sealed class RedisRowModel : IRowModel
 {
     private const long Millisecond = 1_000_000;

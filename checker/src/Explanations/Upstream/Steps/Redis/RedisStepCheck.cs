@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// Runs one command, transaction or script on stored rows, and compares its replies and the rows that it left. On a
-/// loose key, or one whose rows form no legal value, see <see cref="HeldValues"/> and <see cref="SentValues"/>.
+/// Runs a Redis command, transaction or script on the stored state, and compares the replies and resulting rows. Keys
+/// affected by a known bug are checked only with <see cref="HeldValues"/> and <see cref="SentValues"/>.
 /// </summary>
 internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet before, RowSet after, LooseKeys loose)
 {
@@ -20,7 +20,9 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private readonly List<string> _keys =
         [.. call.Commands.SelectMany(command => command.Keys).Distinct(StringComparer.Ordinal)];
 
-    /// <summary>The loose and damaged keys, and those that a command has changed together with one.</summary>
+    /// <summary>
+    /// The keys that cannot be checked exactly: those affected by a known bug, and those written together with one.
+    /// </summary>
     private readonly HashSet<string> _uncertain = new(StringComparer.Ordinal);
     private readonly List<int> _wrong = [];
 
@@ -64,7 +66,9 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
 
     private bool IsLoose(string key) => loose.Owners.Contains(RedisKeys.ToOwner(key));
 
-    /// <summary>An element that it may have found there already needs no row in its entry.</summary>
+    /// <summary>
+    /// Returns an acknowledged element that is neither stored afterwards nor present in a concurrent state, or null.
+    /// </summary>
     private string? FindMissing(string key) =>
         SentValues.FindMissing(call, key, loose.Views.Append(after).SelectMany(rows => Read(rows, key).Values));
 
@@ -104,7 +108,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         ];
     }
 
-    /// <summary>A single read of intact rows must show one of the key's values, under one of its deadlines.</summary>
+    /// <summary>
+    /// Checks whether a reply is plausible for a damaged key. A single read of intact rows must match one of its values
+    /// and expiry times.
+    /// </summary>
     private bool FitsDamagedKey(CommandStep step, int at)
     {
         if (loose.Views.Count > 0 && step.Command.Keys is [var raced] && IsLoose(raced))
@@ -130,7 +137,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
                 || value.Entry.Type is RedisEntry.List or RedisEntry.Stream);
     }
 
-    /// <summary>A mix of views counts no more than one of them, and a string is one row, which is read whole.</summary>
+    /// <summary>
+    /// Checks whether a reply is plausible during a race: a count may not exceed that of every concurrent state, and a
+    /// string must match one state exactly.
+    /// </summary>
     private bool FitsRace(CommandStep step, int at, string key)
     {
         var (views, reply) = (loose.Views.ConvertAll(rows => Read(rows, key)), call.Steps[at].Reply);
@@ -156,7 +166,10 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
             : step.Describe(path.States[at]).Message) + $" The store held {Old(key)}.");
     }
 
-    /// <summary>Blames the last command that replaced the key's value, or else the last that changed it.</summary>
+    /// <summary>
+    /// Attributes wrong stored rows to the last command that replaced the key's value, or else the last that changed
+    /// it.
+    /// </summary>
     private WrongStep BlameRows(Path path, string key)
     {
         var (expected, stored, owner) = (path.States[^1][key], New(key), RedisKeys.ToOwner(key));
@@ -190,9 +203,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private bool MayHaveExpired(RedisEntry? seen, string key) =>
         (seen is null || seen == Old(key).Entry) && call.Time.Latest >= Old(key).Entry?.Expiry?.Earliest;
 
-    /// <summary>
-    /// Names a command by the state that its key was stored in, since that decides which rows it meets.
-    /// </summary>
+    /// <summary>Labels a command with its key's stored state, as in "SET on an expired key".</summary>
     private string NameRequest(Path path, int at, string key)
     {
         var old = call.Steps[at].Command is { Name: "RENAME", Keys: [var source, _] }
@@ -211,6 +222,6 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         return RedisStepNames.Join(call.Steps[at].Command.Name, call, state);
     }
 
-    /// <summary>One way through the commands, with the contents before the first and after each.</summary>
+    /// <summary>One possible execution of the commands, with the initial state and the state after each.</summary>
     private sealed record Path(ImmutableArray<Keyspace> States, ImmutableArray<Deviation> Deviations);
 }

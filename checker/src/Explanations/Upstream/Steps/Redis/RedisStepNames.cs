@@ -16,7 +16,10 @@ internal static class RedisStepNames
         _ => $"{command} on {state}",
     };
 
-    /// <summary>Each write of a key, alone and after each earlier one, on each state that fits its rows.</summary>
+    /// <summary>
+    /// Lists the trigger names for a request's writes to a key: each command, alone and after each earlier one, with
+    /// every matching key state.
+    /// </summary>
     public static IEnumerable<string> ListTriggers(RedisCall call, string owner, RedisEntry? stored)
     {
         var writes = call.Commands

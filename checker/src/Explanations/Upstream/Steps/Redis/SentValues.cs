@@ -4,17 +4,21 @@ using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>What an acknowledged request must store under a key, whatever the key held or it raced with.</summary>
+/// <summary>
+/// Checks that an acknowledged Redis request stored the elements that it sent, regardless of prior state or races.
+/// </summary>
 internal static class SentValues
 {
-    /// <summary>The writes that keep at least as much of the request's own elements as on an absent key.</summary>
+    /// <summary>
+    /// The commands whose result on an absent key is a lower bound for the sent elements that they must store.
+    /// </summary>
     private static readonly string[] Independent =
     [
         "SET", "SETEX", "EXPIRE", "PEXPIRE", "LPUSH", "RPUSH", "LPOP", "RPOP", "LREM", "XADD", "XTRIM",
         "HSET", "HMSET", "HDEL", "HINCRBY", "SADD", "SREM", "ZADD", "ZREM", "ZINCRBY",
     ];
 
-    /// <summary>The first element that it sent and that none of these values has; null if there is none.</summary>
+    /// <summary>Returns the first element that the request sent and no stored value contains, or null.</summary>
     public static string? FindMissing(RedisCall call, string key, IEnumerable<StoredValue> stored)
     {
         var steps = call.Steps.RemoveAll(step => !step.Command.Keys.Contains(key));
