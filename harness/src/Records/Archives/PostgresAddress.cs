@@ -5,15 +5,15 @@ using Npgsql;
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
 /// <summary>
-/// Understands how people name a PostgreSQL: libpq's URI, <c>postgres://user:password@host:port,host/database?sslmode=require</c>, or a connection string of Npgsql,
-/// <c>Host=…;Username=…</c>. What it leaves out comes from libpq's variables, such as <c>PGHOST</c> and
-/// <c>PGPASSWORD</c>, and from <c>~/.pgpass</c>.
+/// Parses a PostgreSQL address: a libpq URI (<c>postgres://user:password@host:port,host/database?sslmode=require</c>)
+/// or an Npgsql connection string. Missing parts come from libpq's variables, such as <c>PGHOST</c>, and from
+/// <c>~/.pgpass</c>.
 /// </summary>
 public static class PostgresAddress
 {
     private static readonly ImmutableArray<string> Schemes = ["postgres://", "postgresql://"];
 
-    /// <summary>libpq's parameters, and what Npgsql calls them.</summary>
+    /// <summary>Maps libpq parameter names to Npgsql's.</summary>
     private static readonly ImmutableDictionary<string, string> Names = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["host"] = "Host",
@@ -42,7 +42,7 @@ public static class PostgresAddress
         ("target_session_attrs", "PGTARGETSESSIONATTRS"),
     ];
 
-    /// <summary>The parameters that a printed address has in its query. Passwords are not among them.</summary>
+    /// <summary>The query parameters included when an address is printed. Excludes passwords.</summary>
     private static readonly ImmutableArray<string> Printed =
     [
         "sslmode",
@@ -56,7 +56,7 @@ public static class PostgresAddress
         "options"
     ];
 
-    /// <exception cref="ArchiveException">It is neither.</exception>
+    /// <exception cref="ArchiveException">The address is malformed.</exception>
     public static NpgsqlConnectionStringBuilder Parse(string text) => Parse(text, Environment.GetEnvironmentVariable);
 
     internal static NpgsqlConnectionStringBuilder Parse(string text, Func<string, string?> environment)
@@ -72,13 +72,13 @@ public static class PostgresAddress
         }
         catch (Exception e) when (e is ArgumentException or FormatException or OverflowException or InvalidCastException)
         {
-            // The text may hold a password, and so may what the library says of it.
+            // Both the text and the library's message may contain a password.
             var reason = e is FormatException ? $": {e.Message}" : "";
             throw new ArchiveException($"the archive address is not valid{reason}. Write postgres://user:password@host:5432/database or Host=…;Username=…;Database=….", e);
         }
     }
 
-    /// <summary>As a URI that can be used again, without the password.</summary>
+    /// <summary>Formats the connection as a reusable URI without the password.</summary>
     internal static string Describe(NpgsqlConnectionStringBuilder connection)
     {
         var user = connection.Username is { Length: > 0 } name ? $"{Uri.EscapeDataString(name)}@" : "";
@@ -125,7 +125,9 @@ public static class PostgresAddress
             builder.Host = Directory.Exists(Sockets) ? Sockets : "/tmp";
     }
 
-    /// <summary>Several hosts have their ports with them.</summary>
+    /// <summary>
+    /// Formats the host and port for a URI. A host list is returned unchanged, since it includes its ports.
+    /// </summary>
     private static string Hosts(string host, int port) => Uri.CheckHostName(host) switch
     {
         UriHostNameType.IPv6 => $"[{host}]:{port}",

@@ -3,17 +3,16 @@ using Npgsql;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>An archive in PostgreSQL, in the schema <c>elastickv_jepsen</c>, which it makes itself.</summary>
+/// <summary>A run archive in the PostgreSQL schema <c>elastickv_jepsen</c>, which is created on first use.</summary>
 public sealed class PostgresArchive : SqlArchive
 {
     private const string Schema = "elastickv_jepsen";
 
-    /// <summary>Any number that no other program takes for its own locks: "EKVJ" and what it locks.</summary>
+    /// <summary>The advisory lock id for schema migrations: "EKVJ" followed by a lock number.</summary>
     private const long SchemaLock = 0x454b564a_00000001;
 
     private readonly NpgsqlConnectionStringBuilder _connection;
 
-    /// <param name="connection">How to connect, as Npgsql says it.</param>
     public PostgresArchive(NpgsqlConnectionStringBuilder connection)
     {
         // One connection at a time, and then for a moment: a pool would only hold it open.
@@ -41,7 +40,7 @@ public sealed class PostgresArchive : SqlArchive
     private protected override async Task LockAsync(SqlSession session)
     {
         await session.ExecuteAsync("select pg_advisory_xact_lock(@lock)", ("lock", SchemaLock));
-        // Who may not make a schema can still use one that was made for him.
+        // A user without the CREATE privilege can still use an existing schema.
         if (await session.ScalarAsync("select nspname::text from pg_namespace where nspname = @schema", ("schema", Schema)) is null)
             await session.ExecuteAsync($"create schema {Schema}");
     }

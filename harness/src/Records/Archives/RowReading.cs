@@ -2,7 +2,7 @@ using System.Data.Common;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Columns that may be null.</summary>
+/// <summary>Reads nullable columns from a data reader.</summary>
 internal static class RowReading
 {
     public static string? OptionalText(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);

@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Takes from a stored run what an archive keeps.</summary>
+/// <summary>Converts a stored run to its archived form.</summary>
 public static class RunExtract
 {
-    /// <exception cref="StoreException">The run was not judged, or never began.</exception>
+    /// <exception cref="StoreException">The run has no verdict, or never started.</exception>
     public static ArchivedRun Of(StoredRun run, RunVerdict verdict) => new()
     {
         Identity = RunIdentity.Of(run.Folder),

@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>What tells one run from every other, and one judgement of it from the next.</summary>
-/// <param name="Fingerprint">Of the run: it stays when the folder is moved, renamed or judged again.</param>
-/// <param name="Judgement">Of its <c>verdict.json</c>.</param>
+/// <summary>The hashes that identify a run and the version of its verdict.</summary>
+/// <param name="Fingerprint">The run's hash, unchanged by moving or rechecking it.</param>
+/// <param name="Judgement">The hash of <c>verdict.json</c>.</param>
 public sealed record RunIdentity(string Fingerprint, string Judgement)
 {
     private const string AtTheStart = "{\"time\":0,";
 
-    /// <exception cref="StoreException">The folder holds no run, or one that cannot be told from others or was not judged.</exception>
+    /// <exception cref="StoreException">The folder has no plan or verdict, or the run never started.</exception>
     public static RunIdentity Of(RunFolder folder)
     {
         if (!File.Exists(folder.Plan))

@@ -4,14 +4,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>A run as rows of every table but <c>runs</c>.</summary>
+/// <summary>Converts a run to rows of the archive tables that reference <c>runs</c>.</summary>
 internal static class RunParts
 {
-    /// <summary>As histories spell them, in the order of <see cref="OperationType"/>.</summary>
+    /// <summary>The operation type names used in histories, indexed by <see cref="OperationType"/>.</summary>
     private static readonly string[] Types = ["invoke", "ok", "fail", "info"];
 
-    /// <param name="id">The run's row.</param>
-    /// <param name="run">What is kept.</param>
+    /// <param name="id">The run's id in <c>runs</c>.</param>
     public static ImmutableArray<RowSet> Of(long id, ArchivedRun run) =>
     [
         new("results", ["run", "checker", "verdict", "findings"], run.Verdict.Results.Select(result => (object?[])[id, result.Checker, VerdictName.Of(result.Verdict), (long)result.Findings.Length])),

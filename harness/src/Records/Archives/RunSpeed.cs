@@ -1,7 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>A measurement of a run that is in an archive.</summary>
-/// <param name="Started">When the run began.</param>
-/// <param name="Commit">The commit of the node under test; null where nobody knows.</param>
-/// <param name="Speed">What was measured.</param>
+/// <summary>One phase's performance figures from an archived run.</summary>
+/// <param name="Commit">The commit of the build under test; null if unknown.</param>
 public sealed record RunSpeed(DateTimeOffset Started, string? Commit, PhaseSpeed Speed);

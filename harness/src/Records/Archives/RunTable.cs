@@ -5,12 +5,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>The table <c>runs</c>, and of <c>causes</c> what tells them from each other.</summary>
+/// <summary>Reads and writes the archive's <c>runs</c> table, and reads each run's cause summaries.</summary>
 internal static class RunTable
 {
     private const string Newest = "select id from runs order by started desc, id desc limit @most";
 
-    /// <summary>The row of a run that is there with the same result is left alone, and gives no id.</summary>
+    /// <summary>The SQL that inserts or updates a run. It returns no id if the stored result is unchanged.</summary>
     private const string Upsert =
         """
         insert into runs (fingerprint, judgement, folder, started, seconds, seed, workload, scenario, defect, driver, node_commit, nodes, verdict, outcome)

@@ -2,19 +2,17 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Makes the tables of an archive, and brings those of an older build up to date: the files of the folder <c>Schema</c>, in their order, each once.</summary>
+/// <summary>Creates and migrates an archive's tables by applying each script in <c>Schema</c> once, in order.</summary>
 internal static class SchemaVersion
 {
     private const string Prefix = "archive/";
 
-    /// <param name="session">The transaction in which it happens.</param>
-    /// <param name="dialect">What the database understands.</param>
-    /// <param name="takeLock">Keeps others from doing the same at once.</param>
+    /// <param name="takeLock">Takes the lock that prevents concurrent migrations.</param>
     /// <exception cref="ArchiveException">A newer build made the tables.</exception>
     public static async Task BringUpToDateAsync(SqlSession session, SqlDialect dialect, Func<Task> takeLock)
     {
         var steps = Steps();
-        // Who may only read needs no lock.
+        // A current schema needs no lock, so read-only users can proceed.
         if (await ReadAsync(session, dialect) == steps.Count)
             return;
         await takeLock();

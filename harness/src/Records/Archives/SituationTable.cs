@@ -3,13 +3,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>The table <c>situations</c>.</summary>
+/// <summary>Counts how many archived runs reached each coverage situation.</summary>
 internal static class SituationTable
 {
-    /// <summary>Older runs are forgotten, so that what they reached is tried again on newer builds.</summary>
+    /// <summary>
+    /// The number of recent runs counted. Older ones are ignored, so that their situations are retried on newer builds.
+    /// </summary>
     private const long Remembered = 1_000;
 
-    /// <summary>Seeds are stored as text without leading zeros, so a shorter one is smaller.</summary>
+    /// <summary>
+    /// The query that counts runs per situation. Seeds are stored as text, so they are compared by length first.
+    /// </summary>
     private const string Counts =
         """
         select phase, event, role, faults, count(*) from situations

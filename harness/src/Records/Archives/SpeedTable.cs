@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>The table <c>latencies</c>.</summary>
+/// <summary>Reads recent runs' performance figures from the archive's <c>latencies</c> table.</summary>
 internal static class SpeedTable
 {
     private const string Newest =

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>An archive in a relational database. Each call has a connection and a transaction of its own, so that whatever ends in the midst leaves nothing half done.</summary>
+/// <summary>
+/// A run archive in a relational database. Each call uses its own connection and transaction, so it is atomic.
+/// </summary>
 public abstract class SqlArchive : IArchive
 {
     public abstract string Address { get; }
@@ -39,19 +41,18 @@ public abstract class SqlArchive : IArchive
     public Task<IReadOnlyDictionary<Situation, int>> ReadSituationsAsync(string name, ulong belowSeed, CancellationToken cancellationToken) =>
         InTransactionAsync(session => SituationTable.ReadAsync(session, name, belowSeed), cancellationToken);
 
-    /// <summary>Opens a connection.</summary>
     private protected abstract Task<DbConnection> ConnectAsync(CancellationToken cancellationToken);
 
-    /// <summary>Makes the tables findable by their plain names.</summary>
+    /// <summary>Prepares the session so that unqualified table names resolve.</summary>
     private protected abstract Task EnterAsync(SqlSession session);
 
-    /// <summary>Waits until nobody else changes the tables, and keeps others waiting until the transaction ends.</summary>
+    /// <summary>Takes an exclusive schema migration lock until the transaction ends.</summary>
     private protected abstract Task LockAsync(SqlSession session);
 
-    /// <summary>Writes many rows at once.</summary>
+    /// <summary>Bulk-inserts rows into one table.</summary>
     private protected abstract Task WriteAsync(SqlSession session, RowSet rows);
 
-    /// <summary>Runs some statements in a transaction, with the tables as this build knows them.</summary>
+    /// <summary>Runs work in a transaction, after migrating the schema if necessary.</summary>
     /// <exception cref="ArchiveException">The database cannot be reached, or refuses.</exception>
     internal async Task<T> InTransactionAsync<T>(Func<SqlSession, Task<T>> work, CancellationToken cancellationToken)
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>Where databases differ in what they understand.</summary>
-/// <param name="KeyType">A column whose numbers the database gives.</param>
-/// <param name="HasVersion">Answers with something if there is a table <c>schema_version</c>.</param>
+/// <summary>The SQL fragments that differ between databases.</summary>
+/// <param name="KeyType">The type of an auto-generated primary key.</param>
+/// <param name="HasVersion">A query that returns non-null if the <c>schema_version</c> table exists.</param>
 internal sealed record SqlDialect(string KeyType, string HasVersion);

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>What nodes and clients say may hold anything; PostgreSQL takes no text with a zero in it.</summary>
+/// <summary>Sanitizes text from nodes and clients, since PostgreSQL rejects NUL characters.</summary>
 internal static class SqlText
 {
-    /// <summary>The same value; of a text, with a picture of a zero instead of each.</summary>
+    /// <summary>Replaces each NUL in a string with U+2400. Returns other values unchanged.</summary>
     public static object? Clean(object? value) => value is string text ? text.Replace('\0', '\u2400') : value;
 }

@@ -3,8 +3,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Elastickv.Jepsen.Harness.Records.Archives;
 
-/// <summary>An archive in a file of SQLite, which it makes itself.</summary>
-/// <param name="file">The path of the file.</param>
+/// <summary>A run archive in a SQLite file, which is created on first use.</summary>
 public sealed class SqliteArchive(string file) : SqlArchive
 {
     private readonly string _connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false, ForeignKeys = true }.ConnectionString;
@@ -22,7 +21,7 @@ public sealed class SqliteArchive(string file) : SqlArchive
 
     private protected override Task EnterAsync(SqlSession session) => Task.CompletedTask;
 
-    /// <summary>A transaction of this library holds the file's lock from its beginning.</summary>
+    /// <summary>Does nothing, because the transaction already holds the file's write lock.</summary>
     private protected override Task LockAsync(SqlSession session) => Task.CompletedTask;
 
     private protected override async Task WriteAsync(SqlSession session, RowSet rows)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>An earlier campaign, as far as a later one is compared with it.</summary>
+/// <summary>The results of an earlier campaign, against which a later one is compared.</summary>
 public sealed class Baseline
 {
     internal Baseline(string path, ImmutableArray<CauseRecord> causes) => (Path, Causes) = (path, causes);
@@ -12,6 +12,6 @@ public sealed class Baseline
 
     internal ImmutableArray<CauseRecord> Causes { get; }
 
-    /// <summary>Empty if its suite did not report promises.</summary>
+    /// <summary>The earlier campaign's result for each guarantee; empty if that release did not report them.</summary>
     internal ImmutableArray<PromiseRecord> Promises { get; init; } = [];
 }

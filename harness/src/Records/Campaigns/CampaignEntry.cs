@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>What the journal of a campaign keeps of a run that is over.</summary>
+/// <summary>The campaign journal's record of a finished run.</summary>
 /// <param name="Id">See <see cref="CampaignRun.Id"/>.</param>
-/// <param name="Seconds">How long it took, with its verdict.</param>
+/// <param name="Seconds">The duration, including the checks.</param>
 /// <param name="Folder">Where it is stored; null if it failed.</param>
-/// <param name="Error">Why it could not be carried out or judged; null if it was.</param>
+/// <param name="Error">Why the run or its checks could not complete; null if they did.</param>
 public sealed record CampaignEntry(string Id, double Seconds, string? Folder, string? Error);

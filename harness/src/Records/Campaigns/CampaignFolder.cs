@@ -4,13 +4,11 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// Where a campaign keeps what it knows, <c>store/campaigns/&lt;time&gt;</c>: <c>order.json</c>, what it was asked for; <c>runs.jsonl</c>, its journal;
-/// <c>under-way.json</c>, the runs that were begun; <c>shard.json</c> and <c>verdicts/</c>, what a merge needs;
-/// and once it is over <c>verdict.json</c>, <c>junit.xml</c>,
-/// <c>summary.md</c> and <c>summary.txt</c>.
+/// A campaign's folder, <c>store/campaigns/TIME</c>. It holds the request (<c>order.json</c>), the journal
+/// (<c>runs.jsonl</c>), started runs (<c>under-way.json</c>), merge inputs (<c>shard.json</c>, <c>verdicts/</c>), and
+/// the final verdict, JUnit report and summaries.
 /// </summary>
-/// <param name="Root">The folder.</param>
-/// <param name="IsResumed">Whether it was begun before, and not finished.</param>
+/// <param name="IsResumed">Whether the folder already existed.</param>
 public sealed record CampaignFolder(string Root, bool IsResumed)
 {
     /// <summary>The format version in <c>order.json</c> and <c>verdict.json</c>. A folder that names none has version 1.</summary>
@@ -29,12 +27,12 @@ public sealed record CampaignFolder(string Root, bool IsResumed)
 
     public string Summary => Path.Combine(Root, "summary.txt");
 
-    /// <summary>What was asked for, as a JSON object of texts.</summary>
+    /// <summary>The path of <c>order.json</c>, which stores the campaign's request as string pairs.</summary>
     public string Order => Path.Combine(Root, "order.json");
 
     private string Over => Path.Combine(Root, "over");
 
-    /// <summary>Whether the next campaign of the same order begins anew.</summary>
+    /// <summary>Whether the campaign has finished and will not be resumed.</summary>
     public bool IsOver => File.Exists(Over);
 
     /// <summary>Every campaign of a store, the newest first.</summary>
@@ -46,10 +44,9 @@ public sealed record CampaignFolder(string Root, bool IsResumed)
             : [];
     }
 
-    /// <summary>The folder of the newest campaign of the same order that is not over, otherwise a new one.</summary>
+    /// <summary>Opens the newest unfinished campaign with the same request, or creates a new folder.</summary>
     /// <param name="store">The folder of all runs.</param>
-    /// <param name="order">Everything that decides what is run on what: only then is a run worth as much as one that was made before.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="order">All parameters that must match for earlier runs to be reused.</param>
     /// <exception cref="StoreException">The store cannot be written.</exception>
     public static CampaignFolder Open(string store, IReadOnlyDictionary<string, string> order, DateTimeOffset now)
     {
@@ -63,6 +60,6 @@ public sealed record CampaignFolder(string Root, bool IsResumed)
         return opened;
     }
 
-    /// <summary>The next campaign of the same order begins anew.</summary>
+    /// <summary>Marks the campaign as finished, so that it is not resumed.</summary>
     public void Close() => File.WriteAllText(Over, "");
 }

@@ -11,12 +11,11 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>Something that a campaign did not test.</summary>
-/// <param name="Item">What, and why.</param>
-/// <param name="IsWaived">Whether the user allowed that, by its name or by accepting the known issue that avoids it.</param>
+/// <summary>A feature, fault or check that a campaign did not test.</summary>
+/// <param name="IsWaived">Whether the user waived it by name or by accepting the known issue that excludes it.</param>
 public sealed record CampaignGap(Untested Item, bool IsWaived)
 {
-    /// <summary>The gaps of a campaign with these outcomes, each name and reason once.</summary>
+    /// <summary>Computes a campaign's coverage gaps, distinct by name and reason.</summary>
     public static ImmutableArray<CampaignGap> Of(Campaign campaign, IReadOnlyCollection<CampaignOutcome> outcomes)
     {
         var tested = outcomes.SelectMany(Tested).ToHashSet(StringComparer.Ordinal);
@@ -62,7 +61,10 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         select new Untested(
             UntestedReason.Avoided, name, $"a known issue prevented it in {outcome.Run.Name}, with {outcome.Cluster}");
 
-    /// <summary>Such a run has these outcomes only if the faults that it lost are waived.</summary>
+    /// <summary>
+    /// Returns a waived gap for each scenario from which known issues removed faults. Such a run has these outcomes
+    /// only if the faults were waived.
+    /// </summary>
     private static IEnumerable<CampaignGap> FindLostScenarios(IEnumerable<CampaignOutcome> outcomes) =>
         from outcome in outcomes
         where outcome.Outcome.Reason is OutcomeReason.NotTested or OutcomeReason.DecidedElsewhere
@@ -73,7 +75,9 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         let why = $"known issues removed faults of this scenario: {faults}"
         select new CampaignGap(new Untested(UntestedReason.Avoided, lost.Key, why), IsWaived: true);
 
-    /// <summary>Whether what one run lacks is no gap of the campaign.</summary>
+    /// <summary>
+    /// Checks whether an item that one run left untested is covered by another run or irrelevant to the campaign.
+    /// </summary>
     private static bool IsCovered(Untested item, Plan plan, HashSet<string> tested) => item switch
     {
         // A generated plan is not about its waits; the faults and steps that it misses are listed by themselves.
@@ -98,7 +102,7 @@ public sealed record CampaignGap(Untested Item, bool IsWaived)
         .Union(plan.Steps.OfType<RolloutStep>().Select(step => step.Action), StringComparer.Ordinal)
         .Union(plan.Settings.Workload.Split(','), StringComparer.Ordinal);
 
-    /// <summary>Those of them that a run tested at least once.</summary>
+    /// <summary>Returns the planned faults, rollout steps and workloads that a run tested at least once.</summary>
     internal static IEnumerable<string> Tested(CampaignOutcome outcome)
     {
         if (outcome.Judgement is not { } judgement)

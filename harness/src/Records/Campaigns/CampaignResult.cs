@@ -10,12 +10,14 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>What came of a campaign, also of one that was stopped.</summary>
-/// <param name="Campaign">What was to be run.</param>
+/// <summary>The result of a finished or interrupted campaign.</summary>
 /// <param name="Outcomes">Every attempt, in the order of time.</param>
 public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOutcome> Outcomes)
 {
-    /// <summary>The reports ask dozens of times. A field would be copied into a changed result.</summary>
+    /// <summary>
+    /// Caches the gaps, which reports read many times. An instance field would be copied by <c>with</c> and become
+    /// stale.
+    /// </summary>
     private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
@@ -31,30 +33,30 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The folders that were merged; empty if it was not merged.</summary>
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
 
-    /// <summary>What encryption or the change costs; null if the campaign does not measure that.</summary>
+    /// <summary>The performance cost of encryption or of the code change; null if not measured.</summary>
     internal CostReport? Cost { get; init; }
 
-    /// <summary>Whether encryption or the change alters answers; null if the campaign does not compare them.</summary>
+    /// <summary>Whether encryption or the code change alters the node's responses; null if not compared.</summary>
     internal TwinReport? Twins { get; init; }
 
     /// <summary>The bugs that are marked as fixed, with the results of their request files.</summary>
     internal ImmutableArray<FixedBug> Fixed { get; init; } = [];
 
-    /// <summary>The change report and the crash sweep; null for a node without points.</summary>
+    /// <summary>The changed-code coverage and crash sweep results; null for an uninstrumented build.</summary>
     internal PointReport? Points { get; init; }
 
-    /// <summary>Why they make the campaign unknown; null if they do not.</summary>
+    /// <summary>The reason why the instrumentation results make the verdict unknown; null if they do not.</summary>
     internal string? PointObjection => Points?.FindObjection(Campaign.Waivers.Names);
 
-    /// <summary>How much of the code of a coverage build was executed, as lines of the summaries.</summary>
+    /// <summary>Summary lines that report the code coverage of a coverage build.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
 
-    /// <summary>The causes of the campaign that it is compared with; null if there is none.</summary>
+    /// <summary>The earlier campaign to compare with; null for none.</summary>
     public Baseline? Baseline { get; init; }
 
     /// <summary>
-    /// A scenario that lost its faults is not among these, but among the <see cref="Gaps"/>. So is a run that a known
-    /// bug cut short, unless most runs were.
+    /// The runs that make the verdict unknown. Scenarios with excluded faults count as <see cref="Gaps"/> instead, as
+    /// do runs cut short by a known bug, unless most runs were.
     /// </summary>
     internal IEnumerable<CampaignOutcome> Undecided
     {
@@ -72,26 +74,26 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The known issues that may be fixed: they were triggered often enough, and never showed.</summary>
     public ImmutableArray<KnownIssue> Mended => [.. Campaign.KnownIssues.Where(MayBeFixed)];
 
-    /// <summary>Whether not one run could be judged, because the suite failed each time.</summary>
+    /// <summary>Whether every run ended in a suite error without a verdict.</summary>
     public bool IsFailure => !Final.IsEmpty && Final.All(outcome => outcome.Judgement is null);
 
-    /// <summary>The distinct situations that its runs reached.</summary>
+    /// <summary>The distinct coverage situations reached by any run.</summary>
     internal IEnumerable<Situation> Situations => Outcomes.SelectMany(outcome => outcome.Judgement?.Situations ?? []).Distinct();
 
-    /// <summary>What no run tested.</summary>
+    /// <summary>The features, faults and checks that no run tested.</summary>
     public ImmutableArray<CampaignGap> Gaps =>
         [.. KnownGaps.GetValue(this, result => [.. CampaignGap.Of(result.Campaign, result.Outcomes)])];
 
     /// <summary>
-    /// The worst verdict of all runs. A campaign without any run is unknown. So is one that lacks a run which it
-    /// needs, and a complete one that left something untested without a waiver.
+    /// The overall verdict: the worst of the runs' and other checks'. At best unknown if nothing ran, a required run is
+    /// missing, or a complete campaign has an unwaived gap.
     /// </summary>
     public Verdict Verdict => CampaignPolicy.Objections(this).Max(found => (Verdict?)found.Verdict) ?? Verdict.Valid;
 
     /// <summary>Whether a run is missing that the verdict needs.</summary>
     internal bool LacksRuns => Campaign.NeedsEveryRun && !Left.IsEmpty;
 
-    /// <summary>The same runs, each with the comparison that the campaign's folder has for it.</summary>
+    /// <summary>Rebuilds the result with the build comparisons and reports stored in the campaign's folder.</summary>
     public CampaignResult WithComparisons(CampaignFolder folder)
     {
         var comparisons = ComparisonFile.ReadAll(folder.Root);
@@ -120,7 +122,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
                 continue;
             foreach (var found in verdict.Issues.Where(found => found.Id == issue.Id))
             {
-                // What it declined to explain may be the same bug, beyond its bounds.
+                // A finding that the issue declined may be the same bug exceeding its known bounds.
                 if (found.HasSigns || !found.Declined.IsEmpty)
                     return false;
                 if (outcome.Run.Name == issue.Scenario

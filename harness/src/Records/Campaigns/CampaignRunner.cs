@@ -5,28 +5,27 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// Carries out a campaign within a budget, whatever becomes of any single run: the longest first, or by
-/// <see cref="NightOrder"/> if there are more than fit. What the journal has is not run again. An undecided run gets a
-/// second attempt, because most often the machine was busy.
+/// Runs a campaign within a time budget, continuing after failures. Starts the longest runs first, or uses
+/// <see cref="NightOrder"/> if not all fit. Skips journaled runs, and retries inconclusive ones once, since load is the
+/// usual cause.
 /// </summary>
-/// <param name="carryOut">Does one run, from its plan to its verdict.</param>
-/// <param name="journal">What is recorded.</param>
-/// <param name="observer">Is told.</param>
-/// <param name="time">The clock of the budget.</param>
+/// <param name="carryOut">Executes and checks one run.</param>
 public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<JudgedRun>> carryOut, Journal<CampaignEntry> journal, ICampaignObserver observer, TimeProvider time)
 {
     private const int MaxAttempts = 2;
 
-    /// <summary>If so many runs fail before any is judged, all will.</summary>
+    /// <summary>
+    /// The number of suite errors, with no run reaching a verdict, after which the campaign gives up.
+    /// </summary>
     private const int MaxFailures = 3;
 
-    /// <summary>A run is begun only if it should end within the budget; one that is late may overrun it by this part.</summary>
+    /// <summary>The fraction by which a late run may exceed the time budget.</summary>
     private const double Grace = 0.1;
 
     private readonly CampaignTimes _times = new();
     private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
 
-    /// <summary>How many runs go on at the same time. An undecided run is always repeated alone.</summary>
+    /// <summary>The maximum number of concurrent runs. An inconclusive run is always retried alone.</summary>
     public int Jobs { get; init; } = 1;
 
     /// <summary>Work that shares the machine with the first attempts. Repeats wait for its end.</summary>
@@ -35,7 +34,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
 
-    /// <summary>Until all is done, the budget is spent or a person stops it.</summary>
+    /// <summary>Runs the campaign until it completes, exhausts its budget, or is cancelled.</summary>
     public async Task<CampaignResult> RunAsync(Campaign campaign, TimeSpan budget, CancellationToken stop)
     {
         var outcomes = Recorded(campaign);
@@ -87,7 +86,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         ? campaign with { Runs = campaign.Runs.RemoveAll(run => !begun.Contains(run.Id)) }
         : campaign;
 
-    /// <summary>What the runs before a resumption have left of a budget.</summary>
+    /// <summary>Returns the budget that remains after the runs recorded before resuming.</summary>
     private TimeSpan Remaining(TimeSpan budget, List<CampaignOutcome> recorded) =>
         TimeSpan.FromSeconds(Math.Max(0, budget.TotalSeconds - (recorded.Sum(run => run.Entry.Seconds) / Jobs)));
 
@@ -167,7 +166,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         return frequent;
     }
 
-    /// <summary>Null if it was cut off: then there is nothing to record.</summary>
+    /// <summary>Executes a run, converting an exception to a failed outcome. Returns null if cancelled.</summary>
     private async Task<CampaignOutcome?> TryAsync(CampaignRun run, CancellationToken end)
     {
         var began = time.GetTimestamp();
@@ -189,7 +188,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         }
     }
 
-    /// <summary>What was run before the suite was stopped or killed, as far as its verdict is still there.</summary>
+    /// <summary>Loads the journaled outcomes of an interrupted campaign whose verdict files still exist.</summary>
     private List<CampaignOutcome> Recorded(Campaign campaign)
     {
         var outcomes = new List<CampaignOutcome>();

@@ -3,12 +3,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>What all runs of a campaign on one kind of cluster decided of a workload.</summary>
+/// <summary>
+/// How many of a workload's operations were conclusively checked, summed over a campaign's runs on one kind of cluster.
+/// </summary>
 /// <param name="Cluster">See <see cref="CampaignOutcome.Cluster"/>.</param>
 /// <param name="Parts">Its reads and its writes.</param>
 internal sealed record CampaignShare(string Workload, string Cluster, int Runs, ImmutableArray<DecidedShare> Parts)
 {
-    /// <summary>Low, because a stopped node refuses requests much faster than a running one serves them.</summary>
+    /// <summary>
+    /// The minimum percentage of conclusively checked operations. It is low because a stopped node rejects requests
+    /// much faster than a running one serves them.
+    /// </summary>
     private const int MinPercent = 10;
 
     public bool IsEnough => Parts.All(part => part.Decided > 0)

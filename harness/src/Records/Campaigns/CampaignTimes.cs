@@ -3,16 +3,18 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>How long runs take, learnt from those that are over.</summary>
+/// <summary>Estimates run durations, learning from completed runs.</summary>
 public sealed class CampaignTimes
 {
-    /// <summary>A step of a scenario takes about as long as so many writes, with the waits around it.</summary>
+    /// <summary>The approximate duration of a scenario step and its waits, measured in write latencies.</summary>
     private const int WritesPerStep = 30;
 
-    /// <summary>One slow moment of the probe must not keep runs out of the budget.</summary>
+    /// <summary>
+    /// The cap on extra write latency in estimates, so that one slow probe cannot exclude runs from the budget.
+    /// </summary>
     private const double MaxDelaySeconds = 0.04;
 
-    /// <summary>To make a cluster, to heal, read back and capture it, and to judge.</summary>
+    /// <summary>The typical overhead of a run: setup, healing, final reads, capture and checks.</summary>
     private static readonly TimeSpan UsualRest = TimeSpan.FromSeconds(15);
 
     // A generated plan leaves much more to check than a scenario, so each kind has its own mean.
@@ -22,7 +24,7 @@ public sealed class CampaignTimes
     /// <summary>How long one write takes on the node; zero if that was not measured.</summary>
     internal TimeSpan WriteLatency { get; set; }
 
-    /// <summary>Before anything is known about the machine.</summary>
+    /// <summary>Estimates a run's duration without any measurements of this machine.</summary>
     public static TimeSpan Usual(Plan plan) => PlanTimes.Estimate(plan) + UsualRest;
 
     public TimeSpan Expect(Plan plan) => Estimate(plan) + TimeSpan.FromSeconds(RestsOf(plan).Average());
@@ -34,7 +36,10 @@ public sealed class CampaignTimes
         RestsOf(plan).Add(took.TotalSeconds - planned);
     }
 
-    /// <summary>A generated plan follows the clock, but a scenario waits for the node.</summary>
+    /// <summary>
+    /// Estimates a plan's duration without overhead. Adds write latency for scenarios, which wait on the node instead
+    /// of the clock.
+    /// </summary>
     private TimeSpan Estimate(Plan plan)
     {
         var delay = Math.Clamp((WriteLatency - NodeProfile.Assumed.WriteLatency).TotalSeconds, 0, MaxDelaySeconds);

@@ -4,30 +4,32 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>What a later campaign needs to know of a cause, to recognize it and to tell whether it was retested.</summary>
-/// <param name="What">The cause in words.</param>
-/// <param name="Mechanism">Identifies it where there are no signatures, as in old verdicts.</param>
+/// <summary>
+/// A stored failure cause, with enough data for a later campaign to recognize it and tell whether it was retested.
+/// </summary>
+/// <param name="What">A description of the cause.</param>
+/// <param name="Mechanism">The failure mode, which identifies the cause in old verdicts without signatures.</param>
 internal sealed record CauseRecord(string What, string Mechanism)
 {
-    /// <summary>The mechanism of a cause of which only the words are left.</summary>
+    /// <summary>The placeholder failure mode for a cause that has only a description.</summary>
     public const string NoMechanism = "unrecorded";
 
-    /// <summary>More than one only for a known issue.</summary>
+    /// <summary>The signatures that identify the cause. Only a known issue has more than one.</summary>
     public ImmutableArray<string> Signatures { get; init; } = [];
 
     public ImmutableArray<CauseSighting> ShownBy { get; init; } = [];
 
-    /// <summary>The known issue that it belongs to; null for none.</summary>
+    /// <summary>The matching known issue; null for none.</summary>
     public string? Known { get; init; }
 
-    /// <summary>Its consequences that the known issue does not cover.</summary>
+    /// <summary>The consequences that the known issue does not cover.</summary>
     public ImmutableArray<string> NotAccepted { get; init; } = [];
 
     private bool IsAccepted => Known is not null && NotAccepted.IsEmpty;
 
     /// <summary>
-    /// Whether this is a cause of a baseline again. One that an issue does not accept differs from one that it did
-    /// accept, whatever their signatures, as long as the campaign lists that issue.
+    /// Checks whether this cause is a recurrence of a baseline cause. While a known issue is still listed, an
+    /// unaccepted cause never matches one that the issue accepted.
     /// </summary>
     public bool Continues(CauseRecord earlier, Campaign campaign)
     {

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>A run that showed a cause.</summary>
-/// <param name="Run">The subject of a scenario, which any seed repeats; the id of a random plan.</param>
+/// <summary>A run in which a failure cause occurred.</summary>
+/// <param name="Run">A scenario's seed-independent name, or a random plan's run id.</param>
 /// <param name="LeftOut">What the run did not test, and the known issues that it avoided.</param>
 internal sealed record CauseSighting(string Run, ImmutableArray<string> LeftOut)
 {
@@ -17,7 +17,10 @@ internal sealed record CauseSighting(string Run, ImmutableArray<string> LeftOut)
                 .Union(outcome.Run.Plan.Settings.Avoid.Select(avoided => avoided.Issue), StringComparer.Ordinal),
         ]);
 
-    /// <summary>Whether an outcome is of the same run, left out no more than it, and was decided by every checker.</summary>
+    /// <summary>
+    /// Checks whether an outcome retests this run: the same plan, no additional exclusions, and no inconclusive
+    /// checker.
+    /// </summary>
     public bool IsRepeatedBy(CampaignOutcome outcome) =>
         (Run == outcome.Run.Id || Run == outcome.Run.Subject)
         && outcome.Judgement is { Results.IsDefaultOrEmpty: false } judgement

@@ -3,24 +3,24 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>What a campaign found out about a bug that is marked as fixed.</summary>
-/// <param name="Id">The id of its entry.</param>
-/// <param name="Reason">What the verdict rests on, as a clause.</param>
+/// <summary>The regression test result for a bug that is marked as fixed.</summary>
+/// <param name="Id">The known-issue id.</param>
+/// <param name="Reason">A clause that explains the verdict.</param>
 internal sealed record FixedBug(string Id, string Reason)
 {
-    /// <summary>Invalid if it is back; null if the campaign did not try it.</summary>
+    /// <summary>The test's verdict: invalid if the bug has regressed, and null if it was not tested.</summary>
     public Verdict? Verdict { get; init; }
 
-    /// <summary>The name of the runs that try it; null if requests do, or nothing.</summary>
+    /// <summary>The scenario that tests the bug; null if a request file does, or nothing.</summary>
     public string? Scenario { get; init; }
 
-    /// <summary>The places to look at.</summary>
+    /// <summary>The source locations related to the bug.</summary>
     public ImmutableArray<string> Source { get; init; } = [];
 
     /// <summary>The requests and replies that went wrong.</summary>
     public ImmutableArray<string> Details { get; init; } = [];
 
-    /// <summary>The command that tries it again.</summary>
+    /// <summary>The command that repeats the test.</summary>
     public string? Replay { get; init; }
 
     internal bool Fails => Verdict > Checker.Verdicts.Verdict.Valid;
@@ -33,7 +33,7 @@ internal sealed record FixedBug(string Id, string Reason)
         _ => $"the test of the fixed bug {Id} has no result",
     };
 
-    /// <summary>Its result, and for a failure what to do next.</summary>
+    /// <summary>Formats the result. For a failure, adds source locations and the replay command.</summary>
     public IEnumerable<string> ListLines(bool isWhole) => !Fails ? [$"{Title}: {Reason}"] :
     [
         $"{Title}: {Reason}",

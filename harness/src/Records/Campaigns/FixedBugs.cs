@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary><c>fixed-bugs.json</c> of a campaign, and what its runs add to that.</summary>
+/// <summary>Reads and writes a campaign's <c>fixed-bugs.json</c>, and merges it with the runs' results.</summary>
 internal static class FixedBugs
 {
     private const string FileName = "fixed-bugs.json";
@@ -39,7 +39,10 @@ internal static class FixedBugs
         }
     }
 
-    /// <summary>Each bug once, the failures first. One that any run shows is back, even if the base has it.</summary>
+    /// <summary>
+    /// Returns one result per fixed bug, failures first. A bug seen in any run counts as a regression, even if the base
+    /// build has it.
+    /// </summary>
     public static List<FixedBug> List(CampaignResult result)
     {
         var shown =

@@ -8,17 +8,17 @@ using Elastickv.Jepsen.Harness.Records.Situations;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// A cause that keeps spoiling the generated plans of a night, and may hide other bugs. It follows from the finished
-/// runs alone, so a resumed night finds the same, and shards need not agree.
+/// A failure cause that recurs in a nightly campaign's generated plans and may mask other bugs. It is derived only from
+/// finished runs, so resuming or sharding needs no extra state.
 /// </summary>
 /// <param name="Name">Its signature.</param>
-/// <param name="Suspects">The features that predict it best; empty if it shows whatever the plan has.</param>
+/// <param name="Suspects">The plan features that best predict it; empty if it occurs regardless.</param>
 internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Suspects)
 {
     private const int LeastRuns = 3;
 
     /// <param name="outcomes">The finished runs.</param>
-    /// <param name="queue">All runs of the night. What each of them has cannot be avoided.</param>
+    /// <param name="queue">All planned runs. Features common to all of them are not suspects.</param>
     public static List<FrequentCause> FindAll(IEnumerable<CampaignOutcome> outcomes, IEnumerable<CampaignRun> queue)
     {
         var runs = (
@@ -45,14 +45,16 @@ internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Sus
         ];
     }
 
-    /// <summary>A plan with only some of the suspects is welcome: its result tells which of them matter.</summary>
+    /// <summary>
+    /// Checks whether a generated plan has all the suspect features. Plans with only some help to narrow them down.
+    /// </summary>
     public bool Threatens(Plan plan) => plan.Scenario is null && Suspects.IsSubsetOf(ListFeatures(plan));
 
     public string Describe() => Suspects.IsEmpty
         ? $"'{Name}' keeps showing in all kinds of random plans; scenarios get more of the time"
         : $"'{Name}' keeps showing; plans with {string.Join(" + ", Suspects)} go last";
 
-    /// <summary>A known issue spoils a run only if it keeps the run from testing the rest.</summary>
+    /// <summary>Lists a run's causes, including known issues only if they prevented further testing.</summary>
     private static IEnumerable<string> ListCauses(CampaignOutcome outcome) =>
         from cause in outcome.Judgement!.Causes.Select(CauseIdentity.Of)
         where !cause.IsKnown || outcome.Outcome.IsPrevented
@@ -66,7 +68,9 @@ internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Sus
             : "a long log")
         .ToImmutableHashSet(StringComparer.Ordinal);
 
-    /// <summary>Different faults often trigger one bug through what they have in common.</summary>
+    /// <summary>
+    /// Lists a fault's broader categories, since different faults often trigger one bug through a shared effect.
+    /// </summary>
     private static IEnumerable<string> ListKinds(Fault fault)
     {
         yield return $"{fault.Stream} faults";

@@ -1,16 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>Is told how a campaign goes on.</summary>
+/// <summary>Receives a campaign's progress notifications.</summary>
 public interface ICampaignObserver
 {
-    /// <param name="run">What begins.</param>
-    /// <param name="done">How many runs are over.</param>
-    /// <param name="expected">How long it takes as a rule.</param>
+    /// <param name="done">The number of finished attempts.</param>
+    /// <param name="expected">The estimated duration.</param>
     void Begins(CampaignRun run, int done, TimeSpan expected);
 
     void Ended(CampaignOutcome outcome);
 
-    /// <summary>The order of the remaining runs changes, because a cause keeps showing.</summary>
+    /// <summary>Called when the remaining runs are reordered to avoid a recurring failure cause.</summary>
     void Steers(string reason)
     {
     }

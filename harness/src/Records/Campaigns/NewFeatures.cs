@@ -13,8 +13,8 @@ internal static class NewFeatures
         Find(Topic.Flag, flags).Concat(Find(Topic.Call, calls));
 
     /// <summary>
-    /// Whether a valid run was the scenario that a project's line names, or saw that setting in effect. For a flag,
-    /// the run must also have passed it to its nodes.
+    /// Checks whether a valid run exercised the scenario or setting that the project's inventory names for a feature. A
+    /// flag must also have been passed to the nodes.
     /// </summary>
     public static bool IsTested(Untested feature, CampaignOutcome outcome)
     {

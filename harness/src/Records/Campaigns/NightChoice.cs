@@ -4,17 +4,17 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// As many runs of a night as its machines have time for. Where a whole round does not fit, chance picks from it, so that short and long runs, scenarios and random plans all have their nights.
+/// Selects the nightly runs that fit the time budget. Picks pseudo-randomly from a round that does not fit entirely, so
+/// that every kind of run gets its turn.
 /// </summary>
 public static class NightChoice
 {
-    /// <summary>The part of the budget that is given away: runs may take longer than they should.</summary>
+    /// <summary>The fraction of the budget to allocate, leaving slack for overruns.</summary>
     private const double Share = 0.9;
 
-    /// <param name="runs">What may be run. A round of a night has a seed of its own, and the lower ones come first.</param>
-    /// <param name="budget">What each machine has time for.</param>
-    /// <param name="machines">How many there are.</param>
-    /// <returns>The same on each machine.</returns>
+    /// <param name="runs">The candidates. Each seed forms a round, and lower seeds come first.</param>
+    /// <param name="budget">The time available per machine.</param>
+    /// <returns>A deterministic selection, identical on every machine.</returns>
     public static ImmutableArray<CampaignRun> Of(IEnumerable<CampaignRun> runs, TimeSpan budget, int machines)
     {
         var chosen = ImmutableArray.CreateBuilder<CampaignRun>();

@@ -3,27 +3,28 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>The order of a campaign that has more runs than time, such that no part of it is starved.</summary>
+/// <summary>Schedules a campaign that has more runs than time, so that no kind of run is starved.</summary>
 public static class NightOrder
 {
     /// <summary>The part of the time that generated plans get. Scenarios have the rest.</summary>
     private const double GeneratedShare = 0.65;
 
     /// <summary>
-    /// Their part while a scenario has not had its first turn, since most probes are only in scenarios, and once a
-    /// frequent cause threatens all that are left.
+    /// The reduced time share of generated plans, used until every scenario has run once (most probes exist only in
+    /// scenarios), or when all remaining plans risk a recurring failure.
     /// </summary>
     private const double ReducedShare = 0.25;
 
-    /// <summary>Dense runs go first until they have this part. They find the most for their time.</summary>
+    /// <summary>
+    /// The time share up to which high-contention (dense) runs take priority, since they find the most bugs per second.
+    /// </summary>
     private const double DenseShare = 0.2;
 
-    /// <summary>What so many runs have missed gets no further preference.</summary>
+    /// <summary>The number of attempts after which an untested feature stops being prioritized.</summary>
     private const int MostTries = 4;
 
     /// <summary>
-    /// Every scenario once before any comes again, beginning with those that have not run for the longest time.
-    /// Generated plans keep their order.
+    /// Orders scenarios round-robin, least recently run first. Generated plans keep their relative order.
     /// </summary>
     public static ImmutableArray<CampaignRun> LongestWaitingFirst(
         IEnumerable<CampaignRun> runs, IEnumerable<RunOutline> earlier)
@@ -40,8 +41,8 @@ public static class NightOrder
     }
 
     /// <summary>
-    /// Moves ahead the runs with a fault, step or workload that the night has not tested, because no run had it or
-    /// none reached it. Scenarios are moved only for what a run has missed, or no generated plan has.
+    /// Prioritizes runs with a fault, step or workload that is still untested. A scenario is promoted only for features
+    /// that a run has missed or no generated plan has.
     /// </summary>
     internal static IEnumerable<CampaignRun> UntestedFirst(
         List<CampaignRun> candidates, List<CampaignOutcome> outcomes, List<CampaignRun> running)
@@ -65,10 +66,13 @@ public static class NightOrder
         static IEnumerable<string> Planned(CampaignRun run) => CampaignGap.Planned(run.Plan);
     }
 
-    /// <summary>The first candidate of the part that is furthest behind its share; null if there is none.</summary>
+    /// <summary>
+    /// Chooses the next run: a new user scenario, else one from the category furthest below its time share. Returns
+    /// null if there are no candidates.
+    /// </summary>
     /// <param name="candidates">The runs that could begin now, in order.</param>
     /// <param name="spent">The seconds of every run that has begun.</param>
-    /// <param name="frequent">The plans that these threaten go last.</param>
+    /// <param name="frequent">Recurring causes. Plans likely to hit them go last.</param>
     internal static CampaignRun? Next(
         IEnumerable<CampaignRun> candidates,
         IEnumerable<(CampaignRun Run, double Seconds)> spent,

@@ -4,17 +4,16 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>
-/// The runs that a campaign has begun. A suite that is killed once a run is judged, for example while it uploads to a
-/// slow archive, has no line of it in the journal yet. Its verdict counts all the same, above all an invalid one.
+/// Tracks a campaign's started runs, so that a verdict still counts if the suite is killed before journaling it, for
+/// example during a slow archive upload.
 /// </summary>
-/// <param name="folder">The campaign's.</param>
 public sealed class RunUnderWay(CampaignFolder folder)
 {
     private readonly Lock _lock = new();
 
     private string File => Path.Combine(folder.Root, "under-way.json");
 
-    /// <summary>Remembers a run before anything happens in its folder. Several runs may begin at once.</summary>
+    /// <summary>Records that a run has started, before anything is written to its folder. Thread-safe.</summary>
     public void Begin(string id, RunFolder run)
     {
         lock (_lock)
@@ -24,8 +23,10 @@ public sealed class RunUnderWay(CampaignFolder folder)
         }
     }
 
-    /// <summary>Puts one run into the journal that was judged and is not there. What was cut off is run again.</summary>
-    /// <returns>That run, which no archive may have yet; null if there is no more.</returns>
+    /// <summary>
+    /// Appends one run that has a verdict but no journal entry to the journal. Interrupted runs are left to be rerun.
+    /// </summary>
+    /// <returns>That run, which may not be archived yet; null if none remains.</returns>
     /// <exception cref="StoreException">Another process writes the journal.</exception>
     public RunFolder? Settle()
     {
@@ -47,7 +48,7 @@ public sealed class RunUnderWay(CampaignFolder folder)
     internal IEnumerable<CampaignEntry> Unrecorded(IReadOnlyList<CampaignEntry> journal) =>
         Read().Where(begun => begun.Folder is not null && !journal.Any(entry => entry.Folder == begun.Folder));
 
-    /// <summary>Earlier versions stored one run and not a list.</summary>
+    /// <summary>Reads the started runs. Also accepts the single-object format of earlier versions.</summary>
     private CampaignEntry[] Read()
     {
         var text = System.IO.File.Exists(File) ? System.IO.File.ReadAllText(File) : "[]";

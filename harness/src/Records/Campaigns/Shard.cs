@@ -4,15 +4,14 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
 /// <summary>One of several parts of a campaign that run on machines of their own.</summary>
-/// <param name="Number">From 1 on.</param>
-/// <param name="Count">How many parts there are.</param>
+/// <param name="Number">The one-based shard number.</param>
 public sealed record Shard(int Number, int Count)
 {
     private const int MaxCount = 1_000;
 
     public static readonly Shard Whole = new(1, 1);
 
-    /// <summary>Reads <c>2/4</c>; null if the text is no shard.</summary>
+    /// <summary>Parses text such as <c>2/4</c>. Returns null if it is invalid.</summary>
     public static Shard? TryParse(string text) =>
         text.Split('/') is [var first, var second]
         && int.TryParse(first, CultureInfo.InvariantCulture, out var number)
@@ -23,7 +22,7 @@ public sealed record Shard(int Number, int Count)
 
     public override string ToString() => $"{Number}/{Count}";
 
-    /// <summary>Its share: the parts take about the same time, and together they are everything.</summary>
+    /// <summary>Returns this shard's runs from a deterministic partition that balances estimated durations.</summary>
     public ImmutableArray<CampaignRun> Of(IEnumerable<CampaignRun> runs)
     {
         var loads = new TimeSpan[Count];

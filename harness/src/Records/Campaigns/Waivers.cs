@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>The names of what the user allows a campaign to leave untested.</summary>
+/// <summary>The names of the features that the user allows a campaign to leave untested.</summary>
 public sealed record Waivers(ImmutableSortedSet<string> Names)
 {
     public static Waivers None { get; } = new([]);
 
-    /// <summary>A node that cannot rewrite its values cannot do so slowly either, so one waiver covers both.</summary>
+    /// <summary>
+    /// Checks whether a name is waived. Waiving <c>rewrite-values</c> also covers <c>slow-rewrite</c>.
+    /// </summary>
     public bool Cover(string? name) =>
         name is not null && (Names.Contains(name) || (name == "slow-rewrite" && Cover(RolloutAction.RewriteValues)));
 

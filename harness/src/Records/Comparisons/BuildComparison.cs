@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
-/// <summary>What the runs of one plan on a candidate build and on its base showed.</summary>
+/// <summary>The result of running one plan on both a candidate build and its base.</summary>
 /// <param name="Verdict">Invalid if the candidate is worse, valid if it is not, and unknown if that is open.</param>
-/// <param name="Reason">Why, as a clause.</param>
-/// <param name="Causes">The gravest first.</param>
+/// <param name="Reason">A clause that explains the verdict.</param>
+/// <param name="Causes">The compared causes, worst first.</param>
 public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableArray<ComparedCause> Causes)
 {
     /// <summary>The base's binary or image.</summary>
@@ -16,7 +16,7 @@ public sealed record BuildComparison(Verdict Verdict, string Reason, ImmutableAr
 
     public string? BaseDigest { get; init; }
 
-    /// <summary>Whether it is unknown only because no run of the candidate decided every check.</summary>
+    /// <summary>Whether the verdict is unknown only because no candidate run completed every check.</summary>
     public bool Untested { get; init; }
 
     [JsonIgnore]

@@ -1,32 +1,32 @@
 namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 
-/// <summary>What a comparison of two builds says about a cause. Reports list causes in this order.</summary>
+/// <summary>How a failure cause compares between two builds, in report order.</summary>
 public enum CauseStatus
 {
-    /// <summary>Only the candidate shows it.</summary>
+    /// <summary>The cause occurs only on the candidate.</summary>
     New,
 
-    /// <summary>The candidate shows it significantly more often.</summary>
+    /// <summary>The cause is significantly more frequent on the candidate.</summary>
     MoreFrequent,
 
-    /// <summary>The candidate shows it with far more findings.</summary>
+    /// <summary>The cause produces far more findings on the candidate.</summary>
     MoreDamage,
 
-    /// <summary>The candidate was meant to fix it, and shows it.</summary>
+    /// <summary>The candidate should fix the cause but still has it.</summary>
     NotFixed,
 
-    /// <summary>The runs do not tell.</summary>
+    /// <summary>The comparison is inconclusive.</summary>
     Undecided,
 
-    /// <summary>Only the base shows it.</summary>
+    /// <summary>The cause occurs only on the base.</summary>
     Fixed,
 
-    /// <summary>The base shows it too.</summary>
+    /// <summary>The cause occurs on both builds.</summary>
     Shared,
 
-    /// <summary>It is known or rare, and the base showed it under another plan.</summary>
+    /// <summary>The cause is known or rare, and occurred on the base under another plan.</summary>
     SharedElsewhere,
 
-    /// <summary>It is accepted, and too rare to compare or out of the base's reach.</summary>
+    /// <summary>The cause is accepted, and is either too rare to compare or unreachable on the base.</summary>
     Accepted,
 }

@@ -8,10 +8,12 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 /// <summary>One cause in a comparison of two builds.</summary>
 public sealed record ComparedCause(string Signature, CauseStatus Status, Tally Candidate, Tally Base)
 {
-    /// <summary>The folder of the first run that showed it.</summary>
+    /// <summary>The folder of the first run in which the cause occurred.</summary>
     public string? Run { get; init; }
 
-    /// <summary>The known issue that accepts it, as verdicts name it. Several can have one signature.</summary>
+    /// <summary>
+    /// The known issue that covers the cause, as named in verdicts. Several issues can share a signature.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Known { get; init; }
 

@@ -27,7 +27,7 @@ public static class ComparisonFile
 
     internal static bool Exists(RunFolder run) => File.Exists(Path.Combine(run.Root, OfRun));
 
-    /// <summary>Null if the run was not compared.</summary>
+    /// <summary>Reads a run's build comparison, or returns null if it has none.</summary>
     /// <exception cref="StoreException">The file is damaged.</exception>
     public static BuildComparison? Read(RunFolder run) => Parse<BuildComparison>(Path.Combine(run.Root, OfRun));
 

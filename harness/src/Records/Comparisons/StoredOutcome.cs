@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Records.Comparisons;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoredOutcome
 {
-    /// <summary>Null if the run has no verdict.</summary>
+    /// <summary>Reads a stored run's outcome, or returns null if it has no verdict.</summary>
     /// <exception cref="StoreException">Its comparison is damaged.</exception>
     public static RunOutcome? Read(RunFolder run)
     {
@@ -35,11 +35,13 @@ public static class StoredOutcome
     public static IReadOnlyCollection<string> ReadBlamed(RunFolder run) =>
         [.. ReadWorse(run).Select(cause => cause.Signature)];
 
-    /// <summary>The known issues among them, as verdicts name them.</summary>
+    /// <summary>Returns the known issues on which the run's build is worse than its base.</summary>
     internal static HashSet<string?> ReadBlamedIssues(RunFolder run) =>
         [.. ReadWorse(run).Select(cause => cause.Known).Where(known => known is not null)];
 
-    /// <summary>The run's causes in the order of <see cref="CauseIdentity.Rank"/>.</summary>
+    /// <summary>
+    /// Ranks a run's causes by <see cref="CauseIdentity.Rank"/>, after any known issues that regressed.
+    /// </summary>
     internal static ImmutableArray<Cause> RankCauses(RunFolder run, RunVerdict verdict)
     {
         var issues = ReadBlamedIssues(run);

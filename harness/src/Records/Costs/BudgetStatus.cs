@@ -2,16 +2,16 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Costs;
 
-/// <summary>Where the confidence interval of a ratio lies, from the best case to the worst.</summary>
+/// <summary>How a ratio's confidence interval relates to its budget, from best to worst.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum BudgetStatus
 {
-    /// <summary>All of it is within the budget.</summary>
+    /// <summary>The whole interval is within the budget.</summary>
     Kept,
 
-    /// <summary>It includes the limit.</summary>
+    /// <summary>The interval includes the limit.</summary>
     Unresolved,
 
-    /// <summary>All of it is beyond the budget.</summary>
+    /// <summary>The whole interval exceeds the budget.</summary>
     Exceeded,
 }

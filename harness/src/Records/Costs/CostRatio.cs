@@ -4,8 +4,7 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Harness.Records.Costs;
 
 /// <summary>One measure of a candidate, divided by that of its baseline.</summary>
-/// <param name="Name">As <c>--budget</c> takes it.</param>
-/// <param name="Unit">That of the two values.</param>
+/// <param name="Name">The measure's name in <c>--budget</c>.</param>
 /// <param name="Low">The lower end of the ratio's 95% confidence interval.</param>
 /// <param name="High">Its upper end.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -24,10 +23,13 @@ public sealed record CostRatio(string Name, string Unit, double Baseline, double
         : (HigherIsBetter ? High < limit : Low > limit) ? BudgetStatus.Exceeded
         : BudgetStatus.Unresolved;
 
-    /// <summary>If it is unresolved, about how long a measurement would decide it; null for over an hour.</summary>
+    /// <summary>The estimated measuring time needed to resolve an inconclusive ratio; null if over an hour.</summary>
     public double? SecondsToDecide { get; init; }
 
-    /// <summary>Adds digits where rounding would move an end of the interval onto or across the limit.</summary>
+    /// <summary>
+    /// Formats the ratio and its interval, with enough digits that rounding does not move a bound onto or across the
+    /// limit.
+    /// </summary>
     public string FormatRatio()
     {
         const int MaxDigits = 6;

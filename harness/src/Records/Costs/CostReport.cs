@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Costs;
 
-/// <summary><c>cost.json</c>: what encryption, or a change, costs.</summary>
+/// <summary>The measured performance overhead of encryption or a code change, stored as <c>cost.json</c>.</summary>
 /// <param name="Baseline">What the ratios are relative to: <see cref="Clear"/> or <c>base</c>.</param>
 /// <param name="Candidate">What is measured: <c>encrypted</c> or <c>change</c>.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -32,7 +32,7 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     /// <summary>How many rounds were measured. In each, both clusters take two turns at every load.</summary>
     public int Rounds { get; init; }
 
-    /// <summary>How many more rounds were left out because a request failed.</summary>
+    /// <summary>The number of rounds discarded because a request failed.</summary>
     public int FailedRounds { get; init; }
 
     public ImmutableArray<CostRatio> Ratios { get; init; } = [];
@@ -40,7 +40,9 @@ public sealed record CostReport(string Baseline, string Candidate, DateTimeOffse
     /// <summary>Why nothing was measured; null if something was.</summary>
     public string? Failure { get; init; }
 
-    /// <summary>Whether, before that failure, the candidate exceeded a budget or was the only one to fail.</summary>
+    /// <summary>
+    /// Whether, in a failed measurement, the candidate had exceeded a budget or was the only cluster to fail.
+    /// </summary>
     public bool Suspect { get; init; }
 
     /// <summary>The worst status of any budget.</summary>

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
 /// <summary>
-/// Witnesses the admin calls and programs of a scenario. One that failed has not started its feature, which is no
-/// violation, but leaves the run inconclusive.
+/// Checks that a scenario's custom gRPC calls and programs succeeded. A failure makes the run inconclusive, since its
+/// feature was not exercised.
 /// </summary>
 internal sealed class ActionChecker(Plan plan) : IChecker
 {

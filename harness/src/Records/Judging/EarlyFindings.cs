@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>Tells while a run still goes on what its timeline proves by itself: a node that started where it had to refuse, one that died, an admin call that was accepted and must not be.</summary>
+/// <summary>
+/// Reports violations during a run from its timeline alone: a start that should have been refused, a node crash, or an
+/// invalid admin call that was accepted.
+/// </summary>
 public sealed class EarlyFindings
 {
     private static readonly ImmutableArray<IChecker> Checkers = [new RefusalChecker(), new AdminChecker()];
@@ -17,7 +20,10 @@ public sealed class EarlyFindings
     private readonly List<RunEvent> _timeline = [];
     private readonly HashSet<string> _told = new(StringComparer.Ordinal);
 
-    /// <summary>Takes the next event, and returns what is proven since, each in one sentence and once. What is only missing so far is no finding yet.</summary>
+    /// <summary>
+    /// Adds an event and returns the messages of newly proven violations. Events that have not happened yet are not
+    /// reported as missing.
+    /// </summary>
     public ImmutableArray<string> Add(RunEvent happened)
     {
         _timeline.Add(happened);

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>Once the file system of the run is full, nodes fail and files are cut short through no fault of theirs.</summary>
+/// <summary>
+/// Downgrades findings made after the run store's disk filled up, since that causes failures that are not the nodes'
+/// fault.
+/// </summary>
 internal static class FullStore
 {
     /// <summary>How long before the suite notices it the space may have run out, in nanoseconds.</summary>
@@ -35,7 +38,10 @@ internal static class FullStore
         return result with { Findings = findings, Verdict = findings.All(finding => finding.IsDoubt) ? Verdict.Unknown : Verdict.Invalid };
     }
 
-    /// <summary>The operations of a finding on a disk say when a value was written, not when the disk was copied.</summary>
+    /// <summary>
+    /// Checks whether a finding predates a time. Disk findings use the capture time, since their operations only date
+    /// the write.
+    /// </summary>
     private static bool IsEarlier(RunRecord run, Finding finding, long from)
     {
         if (finding.Capture is { } capture)

@@ -3,7 +3,5 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>A run that is over, stored and judged.</summary>
-/// <param name="Folder">Where everything of it stands.</param>
-/// <param name="Verdict">The judgement.</param>
+/// <summary>A finished run's folder and verdict.</summary>
 public sealed record JudgedRun(RunFolder Folder, RunVerdict Verdict);

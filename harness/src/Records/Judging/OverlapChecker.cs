@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
 /// <summary>
-/// Witnesses that each fault or rollout step that was to begin during another did so. A step that did not happen at all
-/// is reported by other checkers. Never answers <see cref="Verdict.Invalid"/>.
+/// Checks that steps planned to overlap actually did. Other checkers report steps that never ran. Never returns
+/// <see cref="Verdict.Invalid"/>.
 /// </summary>
 internal sealed class OverlapChecker(Plan plan) : IChecker
 {

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>Counts the optional settings that were seen to take effect, and lists the others. It decides nothing.</summary>
+/// <summary>Reports which optional settings were observed to take effect. Always returns a valid verdict.</summary>
 internal sealed class SettingChecker(ImmutableArray<SettingRow> rows) : IChecker
 {
     public string Name => "settings";

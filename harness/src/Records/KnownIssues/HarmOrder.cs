@@ -3,28 +3,28 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>The order in which bugs are listed everywhere, and the words for it.</summary>
+/// <summary>Sorts bugs by severity and provides the severity labels for reports.</summary>
 internal static class HarmOrder
 {
-    /// <summary>The worst first. Bugs with one root follow the worst of them.</summary>
+    /// <summary>Sorts issues worst first, keeping those with the same root cause together.</summary>
     public static List<KnownIssue> Sort(IEnumerable<KnownIssue> issues) =>
         [.. GroupByRoot(issues).SelectMany(same => same)];
 
-    /// <summary>By harm, then by how little it takes, then by the number of broken promises.</summary>
+    /// <summary>Orders issues by severity, then ease of triggering, then number of broken guarantees.</summary>
     public static IEnumerable<KnownIssue> Rank(IEnumerable<KnownIssue> issues) =>
         issues.OrderBy(issue => (issue.MainHarm, issue.Needs ?? IssueNeeds.Fault, -issue.Breaks.Length));
 
     public static IEnumerable<IEnumerable<KnownIssue>> GroupByRoot(IEnumerable<KnownIssue> issues) =>
         Rank(issues).GroupBy(issue => (issue.Root, issue.Root is null ? issue.Id : null));
 
-    /// <summary>That of its known issue, or else the worst of its findings.</summary>
+    /// <summary>Returns the severity of a cause's known issue, or else of its worst finding.</summary>
     public static Harm HarmOf(Cause cause, IEnumerable<KnownIssue> issues) =>
         FindIssue(cause, issues)?.MainHarm ?? cause.Consequences.Append(cause.Mechanism).Min(FindingHarms.Of);
 
     public static ImmutableArray<Cause> Sort(IEnumerable<Cause> causes, IEnumerable<KnownIssue> issues) =>
         [.. SortCauses(causes, cause => cause, issues)];
 
-    /// <summary>In the order of their entries. Causes without an entry come first, by their harm.</summary>
+    /// <summary>Sorts items by their cause's known issue. Causes without one come first, by severity.</summary>
     public static IEnumerable<T> SortCauses<T>(
         IEnumerable<T> items, Func<T, Cause> causeOf, IEnumerable<KnownIssue> issues)
     {

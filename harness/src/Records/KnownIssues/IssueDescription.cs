@@ -1,7 +1,7 @@
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>
-/// What the shipped list says about a bug, as inline Markdown. Reports carry it, as their reader may lack the manual.
+/// A shipped known issue's description in inline Markdown, embedded in reports for readers without the manual.
 /// </summary>
 internal sealed record IssueDescription(string Harm, string Trigger, string Effect, string Source, string Reproduction)
 {

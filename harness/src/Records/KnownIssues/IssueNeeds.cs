@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>What it takes to meet a bug, the most likely first.</summary>
+/// <summary>The condition needed to trigger a bug, most likely first.</summary>
 internal enum IssueNeeds
 {
     Requests,

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>The known issue that a cause names.</summary>
+/// <summary>A failure cause's reference to a known issue.</summary>
 /// <param name="Id">Its id, which may have spaces.</param>
 /// <param name="Link">Where it is described; empty for nowhere.</param>
 internal sealed record IssueReference(string Id, string Link)
@@ -9,10 +9,13 @@ internal sealed record IssueReference(string Id, string Link)
     public string? Url =>
         Uri.TryCreate(Link, UriKind.Absolute, out var url) && url.Scheme is "http" or "https" ? url.AbsoluteUri : null;
 
-    /// <summary>What the manual says about it, if that is where the link leads.</summary>
+    /// <summary>The issue's description; null unless it is in the shipped list.</summary>
     public IssueDescription? Description => IssueDescription.Find(Link);
 
-    /// <summary>Where a reader in a terminal learns more. The manual's path means nothing in another checkout.</summary>
+    /// <summary>
+    /// The pointer to print in a terminal: the <c>explain</c> command for a shipped issue, whose manual path may not
+    /// exist locally, and otherwise the link.
+    /// </summary>
     public string Lookup => Description is null ? Link : $"see elastickv-jepsen explain {Id}";
 
     /// <param name="known">The id, a space and the link, as verdicts store them.</param>
@@ -25,7 +28,7 @@ internal sealed record IssueReference(string Id, string Link)
         return space < 0 ? new(known, "") : new(known[..space], known[(space + 1)..]);
     }
 
-    /// <summary>Whether a stored verdict names this entry, whose link may have changed since.</summary>
+    /// <summary>Checks whether a stored reference has this issue's id, regardless of its link.</summary>
     public static bool Names(string? known, KnownIssue issue) =>
         known is not null && Parse(known, [issue]).Id == issue.Id;
 }

@@ -8,28 +8,31 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Tells which causes are known issues, and what that changes.</summary>
+/// <summary>Matches failure causes to known issues, and derives the resulting exclusions and verdicts.</summary>
 public static class KnownCauses
 {
-    /// <summary>The same causes, those that are known with the name of their issue. Nothing is left out.</summary>
+    /// <summary>
+    /// Labels each unexplained cause with the known issue whose symptoms match, if any. Returns all causes.
+    /// </summary>
     public static ImmutableArray<Cause> Name(ImmutableArray<Cause> causes, ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
         var bySymptom = Expected(issues, timeline).RemoveAll(issue => !issue.MatchesBySymptom);
         return [.. causes.Select(cause => cause.Explained is null ? Name(cause, bySymptom) : cause)];
     }
 
-    /// <summary>The issues that the nodes of a run are known to have.</summary>
+    /// <summary>Returns the known issues that apply to the build tested in a run.</summary>
     public static ImmutableArray<KnownIssue> Expected(ImmutableArray<KnownIssue> issues, ImmutableArray<RunEvent> timeline)
     {
         var node = RunSubject.In(timeline) is { } subject ? KnownIssue.Describe(subject) : "";
         return [.. issues.Where(issue => issue.IsExpectedOf(node))];
     }
 
-    /// <summary>What a run avoids, each item with the id of its issue.</summary>
-    /// <param name="issues">The known issues.</param>
+    /// <summary>Returns the exclusions and workarounds that apply to a run, each tagged with its issue's id.</summary>
     /// <param name="node">Text that identifies the node under test: its binary or image, and its commit.</param>
-    /// <param name="scenario">The scenario of the run, or null. The issues that it shows are not avoided, nor those in
-    /// their <see cref="KnownIssue.Despite"/>.</param>
+    /// <param name="scenario">
+    /// The run's scenario, or null. Issues that it reproduces, and those in their <see cref="KnownIssue.Despite"/>, are
+    /// not avoided.
+    /// </param>
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, string node, string? scenario)
     {
         var expected = issues.RemoveAll(issue => !issue.IsExpectedOf(node));
@@ -44,19 +47,22 @@ public static class KnownCauses
         ];
     }
 
-    /// <summary>The same for a node as a run records it.</summary>
+    /// <summary>Returns the exclusions and workarounds that apply to a recorded build.</summary>
     public static ImmutableArray<Avoidance> Avoidances(ImmutableArray<KnownIssue> issues, RunSubject subject, string? scenario) =>
         Avoidances(issues, KnownIssue.Describe(subject), scenario);
 
-    /// <summary>Whether a run is invalid for known issues alone, and none of them has a consequence that its entry does not list.</summary>
+    /// <summary>Checks whether a run is invalid only because of known issues, with no unlisted consequences.</summary>
     public static bool ShowsOnlyKnown(RunVerdict verdict) =>
         new OutcomePolicy().Decide(verdict).Reason == OutcomeReason.KnownNotAccepted;
 
-    /// <summary>The verdict for those who accept what is known: if there is nothing else, what is left is valid, or unknown where something could not be judged.</summary>
+    /// <summary>Returns the run's verdict as if <c>--accept-known</c> were given.</summary>
     public static Verdict Accept(RunVerdict verdict) =>
         new OutcomePolicy { AcceptsKnown = true }.Decide(verdict).Verdict;
 
-    /// <summary>The issues of a run's nodes that have explanations or a quarantine.</summary>
+    /// <summary>
+    /// Returns the applicable known issues that are matched by evidence instead of symptoms, prepared for rechecking
+    /// the run.
+    /// </summary>
     internal static ImmutableArray<ExplainedIssue> Explain(
         ImmutableArray<KnownIssue> issues, Plan plan, ImmutableArray<RunEvent> timeline) =>
     [
@@ -73,8 +79,8 @@ public static class KnownCauses
     ];
 
     /// <summary>
-    /// Release f87a7f5 accepted a checker's inconclusive findings together with its known violations, and later releases
-    /// do not. An entry keeps that rule if its wording, or the run, shows that it dates from that release.
+    /// Applies release f87a7f5's rule to entries or runs from that release: a checker's inconclusive findings are
+    /// accepted along with its known violations.
     /// </summary>
     internal static RunVerdict KeepOldRule(RunVerdict verdict, ImmutableArray<KnownIssue> issues, RunRecord run)
     {

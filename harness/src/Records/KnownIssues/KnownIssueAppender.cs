@@ -24,9 +24,11 @@ public static class KnownIssueAppender
         AllowTrailingCommas = true,
     };
 
-    /// <summary>Leaves out an entry that the list has under any name, and numbers one whose id is taken.</summary>
+    /// <summary>
+    /// Returns the list's text with entries appended. Skips equivalent entries, and adds a number to an id that is
+    /// taken.
+    /// </summary>
     /// <param name="path">The list, which is only read. Null, a missing file or an empty one begins a new list.</param>
-    /// <param name="entries">What to add.</param>
     /// <returns>The new text, and the ids that were added.</returns>
     /// <exception cref="MalformedInputException">The file is not a list of known issues.</exception>
     public static (string Text, IReadOnlyList<string> Added) Append(string? path, IEnumerable<JsonObject> entries)
@@ -48,7 +50,9 @@ public static class KnownIssueAppender
         return (added.Count == 0 ? text : Insert(text, added), added.ConvertAll(entry => $"{entry["id"]}"));
     }
 
-    /// <summary>What an entry accepts, without the fields that its author is expected to change.</summary>
+    /// <summary>
+    /// Returns a key for detecting equivalent entries, which omits the fields that authors usually edit.
+    /// </summary>
     private static string Describe(KnownIssue issue) => JsonSerializer.Serialize(
         issue with { Id = "", Link = "", Summary = null, Scenario = null, Avoid = null, Despite = [] },
         ConfigFile.Options);

@@ -11,13 +11,13 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Reads <c>known-issues.json</c>, a list of <see cref="KnownIssue"/>. The format is in <c>docs/known-issues.md</c>.</summary>
 public static class KnownIssueFile
 {
-    /// <summary>Where it is looked for, if nobody says.</summary>
+    /// <summary>The default file name.</summary>
     public const string Name = "known-issues.json";
 
     /// <summary>The name of the list that is shipped with the suite: the bugs of elastickv d9a031d.</summary>
     public const string Shipped = Provenance.ShippedList;
 
-    /// <summary>The field that holds the list in a file that is an object, so that it can name its schema.</summary>
+    /// <summary>The field that holds the list when the file is an object, a form that allows <c>$schema</c>.</summary>
     public const string ListField = "issues";
 
     private static readonly Lazy<ImmutableArray<KnownIssue>> ShippedList = new(() => Parse(ReadShippedText(), Shipped));
@@ -25,8 +25,9 @@ public static class KnownIssueFile
     /// <summary>The list called <see cref="Shipped"/>, for looking up descriptions.</summary>
     internal static ImmutableArray<KnownIssue> ShippedIssues => ShippedList.Value;
 
-    /// <exception cref="MalformedInputException">It is no such list; the message says where and why.</exception>
-    /// <exception cref="IOException">It cannot be read.</exception>
+    /// <exception cref="MalformedInputException">
+    /// The file is invalid; the message gives the location and reason.
+    /// </exception>
     public static ImmutableArray<KnownIssue> Read(string path) => ReadAll([path == Shipped ? $"./{path}" : path])[0];
 
     /// <summary>Reads the list called <see cref="Shipped"/>.</summary>
@@ -43,8 +44,9 @@ public static class KnownIssueFile
     /// <summary>Reads lists that apply together, so that an entry may name one of another list.</summary>
     /// <param name="sources">Paths, or <see cref="Shipped"/>.</param>
     /// <returns>The issues of each source.</returns>
-    /// <exception cref="MalformedInputException">One is no such list; the message says where and why.</exception>
-    /// <exception cref="IOException">One cannot be read.</exception>
+    /// <exception cref="MalformedInputException">
+    /// A list is invalid; the message gives the location and reason.
+    /// </exception>
     public static ImmutableArray<ImmutableArray<KnownIssue>> ReadAll(IReadOnlyList<string> sources) =>
         ReadAll(sources, ConfigFile.ReadText);
 

@@ -12,14 +12,12 @@ namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 /// <summary>Rejects known issues that would match everything, or, through a misspelt name, nothing.</summary>
 public static class KnownIssueValidator
 {
-    /// <summary>Two texts without a word in common. A pattern that matches both tells no messages apart.</summary>
+    /// <summary>Two unrelated strings, used to detect patterns that match everything.</summary>
     private static readonly ImmutableArray<string> UnrelatedTexts = ["qz 0: xj.", "Vw 9, Kq"];
 
-    /// <summary>Checks the names of scenarios, faults and rollout steps, and the rest of what is to be avoided.</summary>
-    /// <param name="issues">The issues.</param>
+    /// <summary>Validates the issues' scenario, fault and step names, and their exclusion rules.</summary>
     /// <param name="source">Their file, for the message.</param>
     /// <param name="scenarios">The name of every scenario.</param>
-    /// <param name="faults">Every fault.</param>
     /// <exception cref="MalformedInputException">A name is unknown; the message lists the known ones.</exception>
     public static void CheckNames(
         ImmutableArray<KnownIssue> issues,

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>An entry that only declares errors harmless. It is no bug, so it needs neither an id nor a link.</summary>
+/// <summary>
+/// Handles <c>lawful-error</c> entries, which declare errors harmless. They are not bugs and need no id or link.
+/// </summary>
 internal static class LawfulEntry
 {
     private const string Kind = "lawful-error";
@@ -24,7 +26,9 @@ internal static class LawfulEntry
             ? $$"""{"kind": "{{Kind}}", "error": {{Quote(pattern)}}, "means": {{Quote(cause.First.Means ?? "answer")}}}"""
             : null;
 
-    /// <summary>The suggestion with its instruction. It is never wrapped, so that it can be copied.</summary>
+    /// <summary>
+    /// Returns the suggested entry and an instruction, or no lines. Do not wrap them, so that they can be copied.
+    /// </summary>
     public static IEnumerable<string> Advise(Cause cause) => Suggest(cause) is { } entry
         ? [$"If the error is harmless, add this entry to {KnownIssueFile.Name}:", entry]
         : [];
@@ -34,7 +38,7 @@ internal static class LawfulEntry
         && issue.Breaks.IsEmpty
         && issue.Explanations.All(explanation => explanation is LawfulErrorExplanation);
 
-    /// <summary>Turns the short forms among a file's entries into whole ones.</summary>
+    /// <summary>Expands shorthand <c>lawful-error</c> entries in place into full known issues.</summary>
     public static void CompleteAll(JsonNode? entries)
     {
         foreach (var entry in ListItems(entries).OfType<JsonObject>())

@@ -6,32 +6,34 @@ using Elastickv.Jepsen.Harness.Plans;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>
-/// An area that a bug breaks throughout: a kind of plan, and the checkers whose violations prove nothing new there.
-/// A run must meet every condition that is given.
+/// An area that a known bug breaks entirely: in runs that meet all the conditions, the listed checkers' violations
+/// count as not tested.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Quarantine
 {
-    /// <summary>The checkers that are about neither consistency nor availability.</summary>
+    /// <summary>
+    /// The checkers that cannot be quarantined, because they test neither consistency nor availability.
+    /// </summary>
     private static readonly ImmutableArray<string> AlwaysDeciding =
     [
         "canary-scan", "readable-keys", "bytes", "nonces", "writer-registry", "sidecars", "key-operations",
         "refusals", "admin", "rollout", "coverage", "stats", "compaction", "error-codes", "replies",
     ];
 
-    /// <summary>The checkers that the bug spoils, as <c>verdict.json</c> names them.</summary>
+    /// <summary>The quarantined checkers, named as in <c>verdict.json</c>.</summary>
     public ImmutableArray<string> Checkers { get; init; } = [];
 
-    /// <summary>The run has at least so many Raft groups.</summary>
+    /// <summary>The minimum number of Raft groups for the quarantine to apply.</summary>
     public int? MinGroups { get; init; }
 
-    /// <summary>The run has one of these workloads.</summary>
+    /// <summary>The workloads, of which a run must use at least one; empty for any.</summary>
     public ImmutableArray<string> Workloads { get; init; } = [];
 
-    /// <summary>The run injected one of these faults. It is not enough that one was planned.</summary>
+    /// <summary>The faults, of which a run must have actually injected at least one; empty for any.</summary>
     public ImmutableArray<string> Faults { get; init; } = [];
 
-    /// <summary>The run is one of these scenarios.</summary>
+    /// <summary>The scenarios to which the quarantine applies; empty for any.</summary>
     public ImmutableArray<string> Scenarios { get; init; } = [];
 
     /// <summary>Whether a checker may be quarantined. Those of cleartext and nonces, for example, may not.</summary>

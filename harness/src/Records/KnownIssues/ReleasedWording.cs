@@ -4,9 +4,8 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 /// <summary>
-/// Words a finding as earlier releases did, so that a known issue's <c>message</c> keeps matching. For each release,
-/// <c>released-wording.json</c> pairs today's phrases, with <c>{}</c> for each value, with the phrases of that release.
-/// Whoever rewords a violation adds a pair.
+/// Translates findings into earlier releases' wording, so that known issues' <c>message</c> patterns keep matching.
+/// When rewording a violation, add the new and old phrases to <c>released-wording.json</c>, with <c>{}</c> for values.
 /// </summary>
 internal static class ReleasedWording
 {
@@ -16,7 +15,9 @@ internal static class ReleasedWording
     public static IEnumerable<string> Spell(string message) => Releases.Value.Select(phrases =>
         phrases.Aggregate(message, (text, phrase) => Reword(text, phrase.Today, phrase.Released)));
 
-    /// <summary>Long phrases come first, since their values may hold shorter ones.</summary>
+    /// <summary>
+    /// Loads each release's phrase pairs, longest first, since a phrase's values may contain shorter phrases.
+    /// </summary>
     private static List<List<(string[] Today, string Released)>> Read()
     {
         using var file =

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Reads and writes a list of texts, for which a single text may stand.</summary>
+/// <summary>Converts a list of strings that JSON may also give as a single string.</summary>
 internal sealed class TextOrListConverter : JsonConverter<ImmutableArray<string>>
 {
     public override ImmutableArray<string> Read(

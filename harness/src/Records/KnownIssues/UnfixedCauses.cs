@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Names the listed bugs behind causes that fail a run.</summary>
+/// <summary>Labels failure causes with the bugs that have regressed or that <c>repro</c> found still present.</summary>
 internal static class UnfixedCauses
 {
     /// <summary>
-    /// A fixed bug is back if its entry would explain a new cause. Many bugs share a signature, so that takes another
-    /// check. The result only gains names: what is new stays new.
+    /// Labels new causes that a fixed bug's entry would explain. Rechecks the run, since many bugs share a signature.
+    /// The causes still count as new.
     /// </summary>
     /// <param name="verdict">The result without the entries of fixed bugs.</param>
     /// <param name="fixedBugs">Those entries.</param>
@@ -40,7 +40,7 @@ internal static class UnfixedCauses
         }
     }
 
-    /// <summary>Makes the bug that <c>repro</c> looked for fail its run, as it fails the command.</summary>
+    /// <summary>Marks the bug that <c>repro</c> targets as not accepted, so that it fails the run.</summary>
     public static RunVerdict NameSought(RunVerdict verdict, KnownIssue sought) => verdict with
     {
         Causes =

@@ -3,13 +3,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>Says whether two runs show the same cause, and which cause of a run a command is about.</summary>
-/// <param name="Mechanism">As in <c>verdict.json</c>.</param>
+/// <summary>Identifies a failure cause across runs and on the command line.</summary>
+/// <param name="Mechanism">The failure mode, as in <c>verdict.json</c>.</param>
 /// <param name="Signature">Null in old verdicts, where the mechanism must do.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CauseIdentity(string Mechanism, string? Signature)
 {
-    /// <summary>Whether a known issue covers it.</summary>
+    /// <summary>Whether a known issue covers the cause.</summary>
     public bool IsKnown { get; init; }
 
     public string Name => Signature ?? Mechanism;
@@ -19,9 +19,8 @@ public sealed record CauseIdentity(string Mechanism, string? Signature)
     /// <summary>Whether a known issue covers a cause with all its consequences.</summary>
     public static bool IsCovered(Cause cause) => cause.Known is not null && cause.NotAccepted.IsEmpty;
 
-    /// <summary>The causes that a comparison blamed, then the new ones, then the known ones.</summary>
+    /// <summary>Orders causes: regressions against the base build, then new causes, then known ones.</summary>
     /// <param name="causes">The worst first.</param>
-    /// <param name="identify">Gives the identity of one.</param>
     /// <param name="blamed">The names of those in which the build is worse than its base.</param>
     public static IEnumerable<T> Rank<T>(
         IEnumerable<T> causes, Func<T, CauseIdentity> identify, IReadOnlyCollection<string> blamed) =>
@@ -30,12 +29,15 @@ public sealed record CauseIdentity(string Mechanism, string? Signature)
         orderby !blamed.Contains(identity.Name, StringComparer.Ordinal), identity.IsKnown
         select cause;
 
-    /// <summary>Whether a name is its mechanism, its signature, or the part of that before a colon.</summary>
+    /// <summary>
+    /// Checks whether a name is the cause's failure mode, its signature, or a signature prefix that ends before a
+    /// colon.
+    /// </summary>
     public bool IsCalled(string name) =>
         name == Mechanism || name == Name || Name.StartsWith($"{name}: ", StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether another run shows this cause again. A known issue does not reproduce a new cause that looks like it.
+    /// Checks whether another run's cause is the same. A known issue does not reproduce a similar new cause.
     /// </summary>
     public bool IsReproducedBy(CauseIdentity other) => (IsKnown || !other.IsKnown)
         && (Signature is null || other.Signature is null ? Mechanism == other.Mechanism : Signature == other.Signature);

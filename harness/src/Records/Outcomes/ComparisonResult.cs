@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>What a comparison with a base build says about the violations of a run.</summary>
+/// <summary>The result of comparing a run's violations with a base build.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ComparisonResult
 {

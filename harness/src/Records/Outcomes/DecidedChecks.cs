@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>What at least one run of a campaign decided, on one kind of cluster.</summary>
+/// <summary>The checks that were conclusive in at least one of a campaign's runs, on one kind of cluster.</summary>
 /// <param name="Checkers">The checkers that came to a result.</param>
 /// <param name="Subjects">The rollout steps and workloads that were tested.</param>
 internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, ImmutableHashSet<string> Subjects)
 {
     public static DecidedChecks None { get; } = new([], []);
 
-    /// <summary>Whether the campaign may list as not tested what a known bug prevented in every run.</summary>
+    /// <summary>Whether checks that a known bug prevented in every run may be reported as not tested.</summary>
     public bool AllowsGaps { get; init; }
 
     /// <summary>The checkers that came to a result in one run.</summary>
@@ -21,8 +21,8 @@ internal sealed record DecidedChecks(ImmutableHashSet<string> Checkers, Immutabl
             .Except(outcome.Undecided.Select(check => check.Checker), StringComparer.Ordinal);
 
     /// <summary>
-    /// What is left of an undecided check. A step or workload is a check of its own: that its checker passed others
-    /// says nothing of it.
+    /// Returns the parts of an inconclusive check that no run completed. Steps and workloads count individually, not by
+    /// their checker.
     /// </summary>
     public IEnumerable<string> FindMissing(CheckResult undecided) => undecided.Findings
         .Select(doubt => doubt switch

@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>Why a run has its exit code.</summary>
+/// <summary>The reason for a run's verdict and exit code.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum OutcomeReason
 {
@@ -30,7 +30,7 @@ public enum OutcomeReason
     /// <summary>Unknown: a check could not decide.</summary>
     Inconclusive,
 
-    /// <summary>Unknown: a node neither served nor exited when it was started. A repeat does not lift this.</summary>
+    /// <summary>Unknown: a starting node neither served nor exited. A successful retry does not clear this.</summary>
     HungStart,
 
     /// <summary>Unknown: a known issue, a quarantine or a bug that the base shares prevented a check.</summary>

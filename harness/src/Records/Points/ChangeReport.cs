@@ -2,14 +2,14 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Records.Points;
 
-/// <summary>Which statements of a change were executed.</summary>
-/// <param name="OtherFiles">The changed source files that have no points in the node.</param>
+/// <summary>The statement coverage of a code change.</summary>
+/// <param name="OtherFiles">The changed source files without instrumentation points.</param>
 internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements, ImmutableArray<string> OtherFiles)
 {
-    /// <summary>The name under which <c>--allow-skip</c> waives it.</summary>
+    /// <summary>The <c>--allow-skip</c> name that waives change coverage.</summary>
     public const string Subject = "change";
 
-    /// <summary>The changes in files with points that belong to no statement, as <c>FILE:LINES</c>.</summary>
+    /// <summary>The changed lines of instrumented files that belong to no statement, as <c>FILE:LINES</c>.</summary>
     public ImmutableArray<string> Unplaced { get; init; } = [];
 
     public bool IsMissed() => !Statements.IsEmpty && !Statements.Any(statement => statement.Executed);
@@ -22,7 +22,7 @@ internal sealed record ChangeReport(ImmutableArray<ChangedStatement> Statements,
         _ => $"{Statements.Count(one => one.Executed)} of {Statements.Length} changed statements were executed",
     };
 
-    /// <summary>Neighbours that were not executed, as one range each. Error handlers come last.</summary>
+    /// <summary>Merges adjacent unexecuted statements into ranges, with error handlers last.</summary>
     public List<ChangedStatement> ListMissedRanges()
     {
         var ranges = new List<ChangedStatement>();

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Points;
 
-/// <summary>How the crash sweep ends a node at a point.</summary>
+/// <summary>How the crash sweep crashes a node at an instrumentation point.</summary>
 internal enum CrashMode
 {
     Kill,

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Points;
 
-/// <summary>What a crash at a point did, the worst last.</summary>
+/// <summary>The outcome of a crash at an instrumentation point, worst last.</summary>
 internal enum CrashStatus
 {
     NotReached,

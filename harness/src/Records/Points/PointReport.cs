@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Points;
 
-/// <summary>What a campaign did with the points of an instrumented node: its <c>points.json</c>.</summary>
+/// <summary>A campaign's change coverage and crash sweep results, stored as <c>points.json</c>.</summary>
 internal sealed record PointReport
 {
     public const string FileName = "points.json";
@@ -18,31 +18,33 @@ internal sealed record PointReport
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
-    /// <summary>Null without a diff.</summary>
+    /// <summary>The coverage of the code change; null if no diff was given.</summary>
     public ChangeReport? Change { get; init; }
 
     public ImmutableArray<CrashResult> Crashes { get; init; } = [];
 
-    /// <summary>Whether the campaign is only a crash sweep, and so says nothing without a kill.</summary>
+    /// <summary>
+    /// Whether the campaign is only a crash sweep, and therefore inconclusive unless a crash was tested.
+    /// </summary>
     public bool NeedsKills { get; init; }
 
     /// <summary>When this or an earlier nightly last tried each disk call, by name.</summary>
     public ImmutableDictionary<string, DateTimeOffset> Swept { get; init; } = [];
 
-    /// <summary>Null if the folder has none.</summary>
+    /// <summary>Reads a folder's <c>points.json</c>, or returns null if there is none.</summary>
     /// <exception cref="JsonException">The file is damaged.</exception>
     public static PointReport? Read(string folder) => Path.Combine(folder, FileName) is var path && File.Exists(path)
         ? JsonSerializer.Deserialize<PointReport>(File.ReadAllBytes(path), Options)
         : null;
 
-    /// <summary>Adds up the reports of shards, or of nights; null if there are none.</summary>
+    /// <summary>Merges the reports of shards or nightly campaigns. Returns null if there are none.</summary>
     public static PointReport? Merge(IEnumerable<PointReport?> reports) =>
         reports.OfType<PointReport>().Aggregate((PointReport?)null, (sum, next) => sum?.Add(next) ?? next);
 
     public void Write(string folder) =>
         AtomicFile.Write(Path.Combine(folder, FileName), stream => JsonSerializer.Serialize(stream, this, Options));
 
-    /// <summary>Why the campaign is unknown; null if the points give no reason.</summary>
+    /// <summary>Returns why these results make the campaign's verdict unknown, or null if they do not.</summary>
     public string? FindObjection(ImmutableSortedSet<string> waivers) =>
         Change?.IsMissed() == true && !waivers.Contains(ChangeReport.Subject)
             ? $"no changed statement was executed (--allow-skip {ChangeReport.Subject} accepts that)"
@@ -50,7 +52,7 @@ internal sealed record PointReport
                 ? "no kill at a disk call was decided"
                 : null;
 
-    /// <summary>The counts, and every crash that broke the node.</summary>
+    /// <summary>Formats the crash sweep's totals and each crash that broke the node.</summary>
     public IEnumerable<string> ListSweep()
     {
         var worst = Crashes.GroupBy(crash => crash.Point).Select(same => same.Max(crash => crash.Status)).ToList();
@@ -70,7 +72,7 @@ internal sealed record PointReport
         int Count(CrashStatus status) => worst.Count(one => one == status);
     }
 
-    /// <summary>A line for each disk call and trigger.</summary>
+    /// <summary>Formats one result line per disk call and trigger.</summary>
     public IEnumerable<string> ListDiskCalls() =>
         from crash in Crashes
         group crash by (crash.Point, crash.Trigger) into same

@@ -9,15 +9,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Pruning;
 
-/// <summary>Removes old runs from a store. The archive, campaign folders and everything else that is no run stay.</summary>
+/// <summary>Deletes old runs from a store, leaving the archive, campaign folders and other files.</summary>
 /// <param name="root">The folder of the store.</param>
-/// <param name="policy">The limits.</param>
-/// <param name="now">The time.</param>
 public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset now)
 {
     private readonly RunStore _store = new(root);
 
-    /// <summary>Decides on every run, the oldest first, and removes each as it goes.</summary>
+    /// <summary>Applies the policy to each run, oldest first. Runs are deleted as the result is enumerated.</summary>
     /// <exception cref="StoreException">An unfinished campaign's records are damaged, so its runs are not known.</exception>
     public IEnumerable<PruneDecision> Prune(CancellationToken stop)
     {
@@ -38,7 +36,9 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
         }
     }
 
-    /// <summary>A folder that a user named, such as a copy of a run, is not the store's to remove.</summary>
+    /// <summary>
+    /// Checks whether a folder has a generated timestamp name. User-named folders, such as copies, are never pruned.
+    /// </summary>
     private static bool IsMadeByTheSuite(RunFolder run) =>
         Path.GetFileName(run.Root).Split('-') is { Length: <= 2 } parts
         && parts[1..].All(number => number.Length > 0 && number.All(char.IsAsciiDigit))
@@ -98,7 +98,9 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
         }
     }
 
-    /// <summary>A campaign that is resumed reads the verdicts of its runs, and repeats a run whose folder is gone.</summary>
+    /// <summary>
+    /// Returns the labels of unfinished campaigns' runs, which would have to be repeated on resume if deleted.
+    /// </summary>
     private HashSet<string> FindCampaignRuns()
     {
         var labels = new HashSet<string>(StringComparer.Ordinal);

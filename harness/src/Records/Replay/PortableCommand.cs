@@ -2,13 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
-/// <summary>Takes the paths of the machine that made a replay command out of it.</summary>
+/// <summary>Removes machine-specific paths from a replay command.</summary>
 internal static partial class PortableCommand
 {
     private static readonly string[] TakeAFile =
         ["scenario", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
 
-    /// <summary>A file in the checkout keeps its place there; any other is expected in the working directory.</summary>
+    /// <summary>
+    /// Makes a command's file paths relative. Files in the checkout keep their location; others are assumed to be in
+    /// the working directory.
+    /// </summary>
     /// <param name="command">As <see cref="ShellWords"/> formats it.</param>
     /// <param name="checkout">The folder that the reader has a copy of.</param>
     public static string Format(string command, string checkout)

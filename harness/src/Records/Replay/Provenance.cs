@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Replay;
 
-/// <summary>What a run or campaign tested, with what, and when. All its text is plain: reports escape it.</summary>
+/// <summary>The tested builds, suite version and date of a run or campaign. Its text is unescaped.</summary>
 /// <param name="Subjects">One for each driver; empty if an old result does not say.</param>
 internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeOffset? Started)
 {
@@ -17,13 +17,16 @@ internal sealed record Provenance(ImmutableArray<RunSubject> Subjects, DateTimeO
 
     public bool IsReference => Subjects.Any(subject => !subject.IsNamed);
 
-    /// <summary>The build in a few words, to stand beside the verdict.</summary>
+    /// <summary>A short description of the build, shown beside the verdict.</summary>
     public string Build => Join(Name) ?? "an unrecorded build";
 
-    /// <summary>Says that the user has probably tested the wrong node; null if nothing suggests that.</summary>
+    /// <summary>A warning that the wrong build was probably tested; null if nothing suggests that.</summary>
     public string? Warning => Subjects.Select(Warn).FirstOrDefault(warning => warning is not null);
 
-    /// <summary>What a line with the verdict ends in; empty if the verdict is about the user's own build.</summary>
+    /// <summary>
+    /// A suffix for the verdict line that flags the reference node or a build other than the recorded one; otherwise
+    /// empty.
+    /// </summary>
     public string Mark => (IsReference, Subjects.Any(subject => subject.RecordedOn is not null)) switch
     {
         (true, true) => " [reference node, not the recorded build]",

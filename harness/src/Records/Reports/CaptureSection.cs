@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The disks that were captured: when, whose, and how much; and those that the plan wanted and did not get.</summary>
+/// <summary>Formats the summary section that lists disk captures, including skipped and incomplete ones.</summary>
 internal static class CaptureSection
 {
     public static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline) => timeline.Select(Line).OfType<string>();

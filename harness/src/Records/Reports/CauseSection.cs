@@ -7,13 +7,13 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What stands behind the findings: a few lines for each new cause, and one for each known one after them.</summary>
+/// <summary>Formats the summary's failure causes: details for each new one, then one line per known one.</summary>
 internal static class CauseSection
 {
     private const int MaxCauses = 8;
     private const int MaxNames = 4;
 
-    /// <summary>Enough for the whole of a Go error with its advice.</summary>
+    /// <summary>The maximum message length, enough for a full Go error with its advice.</summary>
     private const int MaxMessage = 1000;
 
     public static IEnumerable<string> Lines(ImmutableArray<Cause> causes)

@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What each checker answered, and what it looked at.</summary>
+/// <summary>Formats each checker's verdict and counters for the summary.</summary>
 internal static class CheckerSection
 {
-    /// <summary>A table of many counts is for machines; a person reads those that are not zero.</summary>
+    /// <summary>The number of counters above which zero values are omitted.</summary>
     private const int MostCounts = 12;
 
     public static IEnumerable<string> Lines(RunVerdict verdict) => verdict.Results.Select(result =>

@@ -7,13 +7,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Reads what <c>--baseline</c> names.</summary>
+/// <summary>Loads the earlier campaign given by <c>--baseline</c>.</summary>
 public static class BaselineFile
 {
     private const string VerdictName = "verdict.json";
 
     /// <param name="path">The output of a merge, a campaign's <c>verdict.json</c>, or whatever a merge accepts.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="StoreException">It holds no campaign, or several.</exception>
     public static Baseline Read(string path, ImmutableArray<Fault> faults)
     {
@@ -49,7 +49,9 @@ public static class BaselineFile
         }
     }
 
-    /// <summary>The file that is named, or the only verdict of a merge below a folder.</summary>
+    /// <summary>
+    /// Returns the path itself if it is a file, else the single merged verdict below it, or null if there is none.
+    /// </summary>
     private static string? FindVerdict(string path)
     {
         if (File.Exists(path))

@@ -6,11 +6,11 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Puts the shards of a campaign together, as if one machine had done all their runs.</summary>
+/// <summary>Merges a campaign's shards into one result.</summary>
 public static class CampaignMerge
 {
     /// <param name="paths">Campaign folders, or any folders above them.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="StoreException">There is no campaign, or the folders are not shards of the same one.</exception>
     public static CampaignResult Read(IEnumerable<string> paths, ImmutableArray<Fault> faults)
     {
@@ -52,7 +52,7 @@ public static class CampaignMerge
         };
     }
 
-    /// <summary>The same for an attempt in a folder and in a copy of that folder.</summary>
+    /// <summary>Returns a key that deduplicates attempts across copies of a campaign folder.</summary>
     private static (string, double, string?) Attempt(CampaignOutcome outcome) =>
         (outcome.Run.Id, outcome.Entry.Seconds, outcome.Entry.Folder is { } folder ? RunPlaces.Label(folder) : null);
 
@@ -100,7 +100,9 @@ public static class CampaignMerge
         return keys.Count == 0 ? null : string.Join(", ", keys);
     }
 
-    /// <summary>A waiver or required promise that one shard was given holds for all.</summary>
+    /// <summary>
+    /// Merges the shards' campaign definitions. A waiver or required guarantee in any shard applies to all.
+    /// </summary>
     private static Campaign Combine(List<Campaign> parts) => parts[0] with
     {
         Runs = [.. parts.SelectMany(part => part.Runs).DistinctBy(run => run.Id, StringComparer.Ordinal)],

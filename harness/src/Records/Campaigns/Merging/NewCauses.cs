@@ -14,7 +14,7 @@ public static class NewCauses
         && !File.Exists(new RunFolder(path).Plan)
         && (File.Exists(folder.Order) || (File.Exists(folder.JUnit) && File.Exists(folder.Verdict)));
 
-    /// <summary>The same verdict with only the causes that no known issue covers.</summary>
+    /// <summary>Returns a copy of the verdict without the causes covered by known issues.</summary>
     public static RunVerdict OfRun(RunVerdict verdict) =>
         verdict with { Causes = verdict.Causes.RemoveAll(CauseSection.IsCovered) };
 

@@ -66,7 +66,7 @@ internal static class OldShard
         };
     }
 
-    /// <summary>A run of which only the id is known: its plan has the workload and the seed, and no steps.</summary>
+    /// <summary>Reconstructs a placeholder run from its id, with the workload and seed but no steps.</summary>
     private static CampaignRun Outline(string id)
     {
         if (id.Split(' ') is not [var name, var workload, var driver, "seed", var seed])

@@ -5,7 +5,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Reads the summaries of a campaign folder from before <c>shard.json</c>. The words here are theirs and must stay.</summary>
+/// <summary>
+/// Parses the summaries of campaigns older than <c>shard.json</c>. The matched strings are those of old releases and
+/// must not change.
+/// </summary>
 internal sealed partial class OldSummary(CampaignFolder folder)
 {
     private readonly string[] _markdown = File.Exists(folder.Markdown) ? File.ReadAllLines(folder.Markdown) : [];
@@ -22,7 +25,7 @@ internal sealed partial class OldSummary(CampaignFolder folder)
 
     public ImmutableArray<string> Impossible => Section("Not possible on this machine");
 
-    /// <summary>The verdict that the campaign counted for an attempt, and why.</summary>
+    /// <summary>Returns an attempt's verdict and reason from the Markdown summary, or null if it has no row.</summary>
     public (Verdict Verdict, string Why)? RowOf(CampaignEntry entry)
     {
         var seconds = entry.Seconds.ToString("0", CultureInfo.InvariantCulture);

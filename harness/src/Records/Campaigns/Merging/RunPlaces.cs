@@ -6,14 +6,18 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 /// <summary>Finds the runs of a campaign folder that may have been moved: its journal has paths of another machine.</summary>
 internal static class RunPlaces
 {
-    /// <summary>The journal, and the runs that were checked when the suite was killed but are not in it.</summary>
+    /// <summary>
+    /// Returns the journal's entries, plus runs that got a verdict but were not journaled before the suite was killed.
+    /// </summary>
     public static IEnumerable<CampaignEntry> Entries(CampaignFolder folder)
     {
         var journal = JournalFile.Read<CampaignEntry>(folder.Journal);
         return journal.Concat(new RunUnderWay(folder).Unrecorded(journal).Where(entry => FindVerdict(folder, entry.Folder!) is not null));
     }
 
-    /// <summary>The outcome of an entry, with the path that its run has here. Without its verdict it is undecided.</summary>
+    /// <summary>
+    /// Loads an entry's outcome, resolving its run folder locally. A missing verdict file is recorded as an error.
+    /// </summary>
     public static CampaignOutcome Outcome(CampaignFolder folder, CampaignRun run, CampaignEntry entry)
     {
         if (entry.Folder is not { } recorded)
@@ -34,7 +38,7 @@ internal static class RunPlaces
     public static string VerdictCopy(CampaignFolder folder, string run) =>
         Path.Combine(folder.Root, "verdicts", $"{Label(run).Replace('/', '-')}.json");
 
-    /// <summary>A run's place in its store: name and time.</summary>
+    /// <summary>Returns the <c>NAME/TIME</c> suffix of a run's path.</summary>
     public static string Label(string run) => string.Join('/', run.Split('/', StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
 
     private static string? FindVerdict(CampaignFolder folder, string recorded) =>

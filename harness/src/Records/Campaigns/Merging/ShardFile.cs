@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
 /// <summary>
-/// <c>shard.json</c> and <c>verdicts/</c> of a campaign folder. With the journal they hold all that the campaign's
-/// reports are made from, so that the folder can be merged on another machine and without its runs.
+/// Reads and writes a campaign's <c>shard.json</c> and <c>verdicts/</c>. With the journal, they allow merging on
+/// another machine without the run folders.
 /// </summary>
 public static class ShardFile
 {
@@ -26,10 +26,7 @@ public static class ShardFile
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
-    /// <param name="folder">The campaign's.</param>
-    /// <param name="campaign">What this shard runs.</param>
-    /// <param name="shard">Which part it is.</param>
-    /// <param name="shared">What must be the same in all shards, by a name that a message can use.</param>
+    /// <param name="shared">Values that must match across shards, keyed by display name.</param>
     public static void Write(CampaignFolder folder, Campaign campaign, Shard shard, IReadOnlyDictionary<string, string> shared)
     {
         var content = new Content(
@@ -123,7 +120,10 @@ public static class ShardFile
             Root = issue.Root,
         };
 
-        /// <summary>Older files lack the harm, or also the promises, which the shipped list has for its bugs.</summary>
+        /// <summary>
+        /// Converts back to a known issue. Takes the harms and broken guarantees from the shipped list if an older file
+        /// lacks them.
+        /// </summary>
         public KnownIssue Restore()
         {
             var shipped = KnownIssueFile.ShippedIssues.FirstOrDefault(one => one.Id == Id && one.Link == Link);

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary>Which part of which campaign a folder holds.</summary>
-/// <param name="Shard">The part.</param>
-/// <param name="Shared">What is the same in all shards of the campaign, by a name that a message can use.</param>
+/// <summary>Identifies the shard in a folder and the campaign to which it belongs.</summary>
+/// <param name="Shared">Values that must match across shards, keyed by display name.</param>
 internal sealed record ShardOrigin(Shard Shard, IReadOnlyDictionary<string, string> Shared);

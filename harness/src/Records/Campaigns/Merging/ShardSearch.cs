@@ -24,7 +24,7 @@ internal static class ShardSearch
         return Directory.Exists(path) ? Directory.GetFiles(Path.GetFullPath(path), name, search).Order(StringComparer.Ordinal) : [];
     }
 
-    /// <summary>Whether an exception says that a stored file is not what it should be.</summary>
+    /// <summary>Checks whether an exception indicates a corrupt or unreadable stored file.</summary>
     public static bool IsDamage(Exception exception) => exception
         is JsonException or FormatException or OverflowException or KeyNotFoundException or InvalidOperationException
         or IOException or UnauthorizedAccessException;

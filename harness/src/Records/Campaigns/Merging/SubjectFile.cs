@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
-/// <summary><c>subject.json</c> of a campaign folder: what the campaign tested.</summary>
+/// <summary>Reads and writes a campaign's <c>subject.json</c>, which identifies the tested builds.</summary>
 internal static class SubjectFile
 {
     private static readonly JsonSerializerOptions Options = new()
@@ -23,7 +23,10 @@ internal static class SubjectFile
         PathIn(folder),
         stream => JsonSerializer.Serialize(stream, new Content(tested.Subjects, tested.Started), Options));
 
-    /// <summary>For a folder without the file, returns what its runs or its order say.</summary>
+    /// <summary>
+    /// Reads which builds were tested. Without <c>subject.json</c>, reconstructs this from the runs and
+    /// <c>order.json</c>.
+    /// </summary>
     public static Provenance Read(CampaignFolder folder)
     {
         try
@@ -56,7 +59,9 @@ internal static class SubjectFile
         return new Provenance([.. subjects], runs.Prepend(new RunFolder(folder.Root)).Min(run => run.TimeInName));
     }
 
-    /// <summary>A CI artifact may lack the runs, which alone have the node's name.</summary>
+    /// <summary>
+    /// Describes the tested build from its digest and <c>shard.json</c>, for CI artifacts that lack the run folders.
+    /// </summary>
     private static RunSubject Outline(CampaignFolder folder, string driver, string digest)
     {
         var subject = new RunSubject(driver, Node: "") { IsNamed = true, Digest = digest };

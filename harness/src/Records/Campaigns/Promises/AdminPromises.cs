@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Harness.Records.Campaigns.Promises.CommonEvidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The promises about admin calls and what operators see.</summary>
+/// <summary>The design's guarantees about admin calls, membership, metrics and key operations.</summary>
 internal static class AdminPromises
 {
     public static ImmutableArray<Promise> All { get; } =

@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The promise that the campaign's comparison of answers decides, and no run.</summary>
+/// <summary>
+/// The guarantee that encryption changes no response. It is evaluated by the campaign's differential test instead of by
+/// runs.
+/// </summary>
 internal static class AnswerPromise
 {
     public static Promise Unchanged { get; } = new("answers-unchanged", "§2.7", "Encryption changes no answer.")

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Runs;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The counters that several promises rest on.</summary>
+/// <summary>Checker counters that serve as evidence for several guarantees.</summary>
 internal static class CommonEvidence
 {
     public static readonly PromiseEvidence Rows = new("envelopes", "opened-rows", "rows decrypted");
@@ -13,7 +13,7 @@ internal static class CommonEvidence
     public static readonly PromiseEvidence Starts = new("refusals", "starts", "starts");
     public static readonly PromiseEvidence LiveNodes = new("live", "nodes", "nodes written through afterwards");
 
-    /// <summary>The suite repairs the node after each of these.</summary>
+    /// <summary>The count of starts with tampered files, after each of which the suite repairs the node.</summary>
     public static readonly PromiseEvidence TamperedStarts =
         new("refusals", "tampered-starts", "starts that had to be refused");
 

@@ -4,10 +4,12 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The promises about speed and resources.</summary>
+/// <summary>The design's guarantees about performance and resource usage.</summary>
 internal static class CostPromises
 {
-    /// <summary>No run decides this one, but the campaign's measurement.</summary>
+    /// <summary>
+    /// The guarantee on encryption overhead, evaluated by the campaign's benchmark instead of by runs.
+    /// </summary>
     public static Promise Overhead { get; } =
         new("overhead-within-budget", "§14", "Encryption keeps its budgets of write throughput and latency.")
         {

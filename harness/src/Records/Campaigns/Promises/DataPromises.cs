@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Harness.Records.Campaigns.Promises.CommonEvidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The promises about the data on disks, and what clients see of it.</summary>
+/// <summary>The design's guarantees about data on disk and client-visible consistency.</summary>
 internal static class DataPromises
 {
     public static ImmutableArray<Promise> All { get; } =

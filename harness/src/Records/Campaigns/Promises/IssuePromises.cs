@@ -9,14 +9,16 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The field <c>breaks</c> of known issues.</summary>
+/// <summary>
+/// Derives and validates a known issue's <c>breaks</c> field, which lists the guarantees that it violates.
+/// </summary>
 internal static class IssuePromises
 {
-    /// <summary>The promises that an entry names, and those that its signature implies.</summary>
+    /// <summary>Returns the ids of the guarantees that an issue names or that its signature implies.</summary>
     public static ImmutableArray<string> List(KnownIssue issue) =>
         [.. PromiseCatalogue.All.Where(promise => promise.IsBrokenBy(issue)).Select(promise => promise.Id)];
 
-    /// <summary>Adds to a drafted entry the promises that its occurrences broke.</summary>
+    /// <summary>Sets <c>breaks</c> in a draft known issue to the guarantees that its occurrences violated.</summary>
     public static JsonObject AddToDraft(JsonObject entry, IReadOnlyList<CauseOccurrence> occurrences)
     {
         var broken =
@@ -41,7 +43,8 @@ internal static class IssuePromises
     }
 
     /// <summary>
-    /// Lets newer lists say which promises are broken. Recorded entries stay, since the runs were made with them.
+    /// Updates a campaign's known issues with the summaries, harms and broken guarantees of newer lists. Keeps the
+    /// recorded entries, which the runs used.
     /// </summary>
     public static Campaign Apply(Campaign campaign, IEnumerable<KnownIssue> newer)
     {

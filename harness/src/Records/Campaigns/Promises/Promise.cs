@@ -6,34 +6,41 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>A promise of the design that can be seen from outside. The probes with its id belong to it.</summary>
-/// <param name="Id">Its stable name.</param>
-/// <param name="Section">Where the specification makes it.</param>
+/// <summary>An externally observable guarantee of the encryption design. Probes refer to it by id.</summary>
+/// <param name="Section">The section of the specification.</param>
 /// <param name="Text">One sentence for an operator.</param>
 internal sealed record Promise(string Id, string Section, string Text)
 {
-    /// <summary>What it means for an operator if it is not kept.</summary>
+    /// <summary>The consequence for an operator if the guarantee is violated.</summary>
     public required string Risk { get; init; }
 
-    /// <summary>Where the sentence says more than its evidence can show; null if it does not.</summary>
+    /// <summary>A caveat on how much of the guarantee the tests cover; null for none.</summary>
     public string? Limit { get; init; }
 
-    /// <summary>Whether the suite's repair of a tampered node could make it hold.</summary>
+    /// <summary>Whether the suite's repair of a tampered node could mask a violation.</summary>
     public bool IsHelpedByRepair { get; init; }
 
-    /// <summary>The counters, besides those of its probes, that must all be above zero for it to be kept.</summary>
+    /// <summary>
+    /// The checker counters, besides those of the probes, that must all be positive for the guarantee to count as
+    /// verified.
+    /// </summary>
     public ImmutableArray<PromiseEvidence> Evidence { get; init; } = [];
 
-    /// <summary>The signatures of the findings that break it, or their leading parts.</summary>
+    /// <summary>The signatures, or signature prefixes, of findings that violate the guarantee.</summary>
     public ImmutableArray<string> BrokenBy { get; init; } = [];
 
-    /// <summary>The names under which runs list it as not tested, besides its id and <see cref="After"/>.</summary>
+    /// <summary>
+    /// The features without which the guarantee is untested, besides its own id and <see cref="After"/>.
+    /// </summary>
     public ImmutableArray<string> Needs { get; init; } = [];
 
-    /// <summary>The fault or step that it is about. Only scenarios that have it count then, for or against.</summary>
+    /// <summary>
+    /// The fault or step that the guarantee concerns. If set, only scenarios that include it count as evidence either
+    /// way.
+    /// </summary>
     public string? After { get; init; }
 
-    /// <summary>A planted defect of the reference node that breaks it.</summary>
+    /// <summary>A planted reference node defect that violates the guarantee.</summary>
     public required string Defect { get; init; }
 
     public IEnumerable<PromiseEvidence> AllEvidence => Probes.All
@@ -50,7 +57,10 @@ internal sealed record Promise(string Id, string Section, string Text)
         .AddRange($"{ProbeChecker.Broken}: {Id}", $"{ProbeChecker.WrongReason}: {Id}")
         .Any(prefix => $"{signature}: ".StartsWith($"{prefix}: ", StringComparison.Ordinal));
 
-    /// <summary>An entry need not name a promise that its signature breaks in any kind of run.</summary>
+    /// <summary>
+    /// Checks whether a known issue violates the guarantee, either explicitly or, if <c>After</c> is null, through its
+    /// signatures.
+    /// </summary>
     public bool IsBrokenBy(KnownIssue issue) => issue.Breaks.Contains(Id)
         || (After is null && issue.Signature.Append(issue.Mechanism ?? "").Concat(issue.Consequences).Any(IsBrokenBy));
 

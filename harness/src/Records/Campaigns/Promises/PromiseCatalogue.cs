@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>Every promise of the specification that can be seen from outside.</summary>
+/// <summary>All externally observable guarantees of the specification.</summary>
 internal static class PromiseCatalogue
 {
     public const string UncheckedTitle = "What no run checks";
@@ -18,7 +18,7 @@ internal static class PromiseCatalogue
 
     public static ImmutableArray<string> Ids { get; } = [.. All.Select(promise => promise.Id)];
 
-    /// <summary>The promises that have no row, each with the reason.</summary>
+    /// <summary>The guarantees that the suite does not check, each with the reason.</summary>
     public static ImmutableArray<string> Unchecked { get; } =
     [
         "A failed rotation leaves no key in memory (D-150): not visible from outside.",

@@ -1,7 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>A counter of a checker that proves that a promise was put to the test.</summary>
-/// <param name="Checker">The checker's name.</param>
+/// <summary>A checker counter that shows that a guarantee was exercised.</summary>
 /// <param name="Counter">The counter's name in the checker's result.</param>
-/// <param name="Label">What it counts, for a reader.</param>
+/// <param name="Label">The counter's description in reports.</param>
 internal sealed record PromiseEvidence(string Checker, string Counter, string Label);

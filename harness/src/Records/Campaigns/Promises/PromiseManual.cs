@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The catalogue of promises as the manual shows it.</summary>
+/// <summary>Generates the manual's table of design guarantees.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseManual
 {

@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>What a later campaign needs to know of a promise.</summary>
+/// <summary>A guarantee's stored status, for comparison by a later campaign.</summary>
 internal sealed record PromiseRecord(string Id, PromiseStatus Status);

@@ -7,9 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>One row of a campaign's table of promises. It follows from the verdicts and known issues.</summary>
-/// <param name="Promise">The promise.</param>
-/// <param name="Status">What became of it.</param>
+/// <summary>A campaign's result for one design guarantee, derived from the verdicts and known issues.</summary>
 /// <param name="Why">The causes, known issues or missing evidence; null if it was kept.</param>
 /// <param name="Runs">The runs that break it, or else those with evidence, the one with the most first.</param>
 /// <param name="Counts">The sum of each counter over all runs.</param>
@@ -20,16 +18,19 @@ internal sealed record PromiseRow(
     ImmutableArray<CampaignOutcome> Runs,
     ImmutableArray<(string What, long Count)> Counts)
 {
-    /// <summary>Every report asks for the rows of the same result.</summary>
+    /// <summary>Caches the rows of each result, since every report reads them.</summary>
     private static readonly ConditionalWeakTable<CampaignResult, List<PromiseRow>> Tables = [];
 
-    /// <summary>The ids of the known issues that break it, whether or not they showed.</summary>
+    /// <summary>The ids of the known issues that violate the guarantee, whether or not they occurred.</summary>
     public ImmutableArray<string> Issues { get; init; } = [];
 
-    /// <summary>How many runs tested it, but are no evidence.</summary>
+    /// <summary>
+    /// The number of runs that exercised the guarantee but do not count, because a workaround or exclusion could have
+    /// masked a violation.
+    /// </summary>
     public int Discounted { get; init; }
 
-    /// <summary>Whether it was measured without a clear result.</summary>
+    /// <summary>Whether the guarantee's measurement was inconclusive.</summary>
     public bool IsUnresolved { get; init; }
 
     public bool IsKept => Status is PromiseStatus.Kept or PromiseStatus.Limited;
@@ -95,7 +96,7 @@ internal sealed record PromiseRow(
             evidence.Where(counter => counter != CommonEvidence.Values).Sum(counter => Count(run, counter));
     }
 
-    /// <summary>What the suite did or left out in a run that could have made a promise hold.</summary>
+    /// <summary>Lists a run's workarounds, exclusions and repairs that could have masked a violation.</summary>
     private static IEnumerable<string> ListHelp(Promise promise, CampaignOutcome run)
     {
         foreach (var used in run.Judgement!.Workarounds)
@@ -116,7 +117,7 @@ internal sealed record PromiseRow(
             yield return "on nodes that the suite had repaired";
     }
 
-    /// <summary>An inconclusive checker has not checked what it counted.</summary>
+    /// <summary>Returns a counter's value in a run, ignoring inconclusive checkers.</summary>
     private static long Count(CampaignOutcome run, PromiseEvidence counter) => run.Judgement!.Results
         .Where(result => result.Checker == counter.Checker && result.Verdict != Verdict.Unknown)
         .Sum(result => result.Looked.GetValueOrDefault(counter.Counter));

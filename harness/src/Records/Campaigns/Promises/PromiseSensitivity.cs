@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>Tests the table of promises itself: a promise's planted defect must turn its row red.</summary>
+/// <summary>Verifies that each guarantee is reported as broken when its planted defect is active.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseSensitivity
 {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>What a campaign found out about a promise, in the order in which reports list them.</summary>
+/// <summary>A campaign's result for a design guarantee, in report order.</summary>
 internal enum PromiseStatus
 {
     Broken,
@@ -13,7 +13,7 @@ internal enum PromiseStatus
     /// <summary>The build lacks the feature.</summary>
     Unsupported,
 
-    /// <summary>Kept within the limit that the promise states.</summary>
+    /// <summary>Verified, subject to the guarantee's stated coverage caveat.</summary>
     Limited,
 
     Kept,

@@ -3,7 +3,7 @@ using static Elastickv.Jepsen.Harness.Records.Campaigns.Promises.CommonEvidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
-/// <summary>The promises about the start of a node.</summary>
+/// <summary>The design's guarantees about node startup.</summary>
 internal static class StartPromises
 {
     public static ImmutableArray<Promise> All { get; } =

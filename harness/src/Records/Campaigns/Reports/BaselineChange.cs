@@ -16,14 +16,14 @@ internal sealed record BaselineChange(
     public string Counts =>
         $"{New.Length} new, {StillThere.Length} still there, {Gone.Length} gone, {NotRetested.Length} not tested";
 
-    /// <summary>Each cause after its status.</summary>
+    /// <summary>One report line per cause, prefixed with its status.</summary>
     public IEnumerable<string> Lines =>
         [.. Label("new", New), .. Label("still there", StillThere), .. Absent];
 
     /// <summary>The lines of the causes that only the baseline has.</summary>
     public IEnumerable<string> Absent => [.. Label("gone", Gone), .. Label("not tested", NotRetested)];
 
-    /// <summary>Null if the campaign has no baseline.</summary>
+    /// <summary>Compares a campaign's causes with its baseline. Returns null if it has none.</summary>
     public static BaselineChange? Of(CampaignResult result)
     {
         if (result.Baseline is not { } baseline)
@@ -34,7 +34,7 @@ internal sealed record BaselineChange(
             .ToLookup(IsGone);
         return new BaselineChange([.. present[false]], [.. present[true]], [.. absent[true]], [.. absent[false]]);
 
-        // A cause that is known by its words alone may be there under other words, unless the run shows nothing.
+        // A cause known only by its description may have been reworded, so require a run without any cause.
         bool IsGone(CauseRecord cause) => result.Outcomes.Any(outcome =>
             cause.ShownBy.Any(sighting => sighting.IsRepeatedBy(outcome))
             && (cause.Mechanism != CauseRecord.NoMechanism || outcome.Judgement!.Causes.IsEmpty));

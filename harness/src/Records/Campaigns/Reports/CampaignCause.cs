@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>What stands behind the violations of one or more runs.</summary>
-/// <param name="Cause">As the quickest of these runs shows it.</param>
-/// <param name="Quickest">That run: who repeats it sees the cause soonest.</param>
+/// <summary>A failure cause, aggregated over the campaign runs in which it occurred.</summary>
+/// <param name="Cause">The cause as reported by the representative run.</param>
+/// <param name="Quickest">The representative run: the shortest of those with the worst comparison result.</param>
 /// <param name="Runs">How many runs show it.</param>
 /// <param name="Record">What is compared with a baseline.</param>
 /// <param name="Status">"new" or "still there"; null without a baseline.</param>
@@ -16,7 +16,10 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
 {
     private const string New = "new";
 
-    /// <summary>What is no known issue comes first, then what the baseline lacks, then what is worst.</summary>
+    /// <summary>
+    /// Groups and sorts a campaign's causes: regressions first, then those without a known issue, then those new since
+    /// the baseline, then by severity.
+    /// </summary>
     public static ImmutableArray<CampaignCause> Of(CampaignResult result) =>
     [
         .. from found in HarmOrder.SortCauses(ListByFrequency(result), one => one.Cause, result.Campaign.KnownIssues)
@@ -25,13 +28,13 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
            select found,
     ];
 
-    /// <summary>The gravest result of comparing it with a base build; null if it was not compared.</summary>
+    /// <summary>The worst result of comparing the cause against a base build; null if not compared.</summary>
     public ComparedCause? Compared { get; init; }
 
-    /// <summary>Whether a known issue covers it, and no comparison with a base build holds it against the run.</summary>
+    /// <summary>Whether a known issue covers the cause, and any comparison with a base build passed.</summary>
     public bool IsKnown => CauseIdentity.IsCovered(Cause) && Compared is null or { Verdict: Verdict.Valid };
 
-    /// <summary>One line.</summary>
+    /// <summary>A one-line description with the status, run count and known issue.</summary>
     public string Title => (Status is null ? "" : $"[{Status}] ")
         + (Compared is null ? "" : $"[{Compared.FormatStatus()}] ")
         + ShortText.Of(Cause.What)
@@ -39,7 +42,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         + (Cause.Known is { } issue ? $"; known issue {ShortText.Of(issue)}" : "")
         + (Cause.NotAccepted.IsEmpty ? "" : $"; not accepted: {ShortText.Of(string.Join(", ", Cause.NotAccepted))}");
 
-    /// <summary>Its first evidence, and what preceded it.</summary>
+    /// <summary>The cause's first evidence, prefixed with the preceding event.</summary>
     public string Evidence => $"{(Cause.After is { } after ? $"after {ShortText.Of(after)}: " : "")}{ShortText.Of(Cause.Proof ?? Cause.First.Message)}";
 
     private static IEnumerable<CampaignCause> ListByFrequency(CampaignResult result) =>
@@ -53,7 +56,10 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
         orderby found.Runs descending
         select found;
 
-    /// <summary>Comparisons of older releases name no known issue.</summary>
+    /// <summary>
+    /// Finds a cause's entry in the run's build comparison. Falls back to one without a known issue, as older releases
+    /// wrote.
+    /// </summary>
     private static ComparedCause? FindComparison(Cause cause, CampaignOutcome outcome)
     {
         var alike = outcome.Comparison?.Causes.RemoveAll(compared => compared.Signature != cause.Signature) ?? [];

@@ -7,16 +7,17 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>What a campaign prints last: at most 25 lines, the advice and the verdict at the end.</summary>
+/// <summary>
+/// Formats a campaign's final console summary: at most 25 lines before wrapping, ending with the advice and verdict.
+/// </summary>
 public static class CampaignConclusion
 {
     private const int MaxLines = 25;
     private const int MaxNames = 6;
 
-    /// <summary>For each list below the causes.</summary>
+    /// <summary>The maximum number of lines in each list after the causes.</summary>
     private const int MaxListLines = 3;
 
-    /// <param name="result">The campaign.</param>
     /// <param name="folder">Where its reports are.</param>
     public static string Of(CampaignResult result, string folder)
     {
@@ -52,7 +53,7 @@ public static class CampaignConclusion
             .Select(line => $"{line}\n"));
     }
 
-    /// <summary>A command or a path must stay on one line.</summary>
+    /// <summary>Checks whether a line holds a command or path, which must not be wrapped.</summary>
     private static bool IsCopied(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal);
 
@@ -75,7 +76,9 @@ public static class CampaignConclusion
         yield return hasWarned ? $"{advice.Title}." : $"{advice.Title}. {advice.Reason}";
     }
 
-    /// <summary>The first causes get their evidence and replay command while there is room, the others one line.</summary>
+    /// <summary>
+    /// Formats causes within a line budget. The first ones include their evidence and replay command.
+    /// </summary>
     private static List<string> Causes(List<CampaignCause> causes, int room)
     {
         const int AlwaysDetailed = 2;
@@ -92,7 +95,7 @@ public static class CampaignConclusion
         return lines;
     }
 
-    /// <summary>A few have room for their links. The summary has them all.</summary>
+    /// <summary>Formats the known issues, with links only if there are few.</summary>
     private static IEnumerable<string> KnownIssues(List<IssueReference> issues) => issues.Count <= MaxListLines
         ? issues.Select(issue => $"Known issue: {issue.Id} {issue.Link}".TrimEnd())
         : TextLayout.Wrap("Known issues: ", string.Join(", ", issues.Select(issue => issue.Id)), 2);

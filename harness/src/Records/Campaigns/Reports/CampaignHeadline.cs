@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>The verdict of a campaign as a sentence, with what it rests on.</summary>
+/// <summary>Formats a campaign's verdict and its reasons as one sentence.</summary>
 internal static class CampaignHeadline
 {
-    /// <summary>Each part has the verdict that it accounts for, so that the reason comes first.</summary>
+    /// <summary>Builds the headline, with the most severe reasons first.</summary>
     public static string Of(CampaignResult result)
     {
         var (verdict, gaps) = (result.Verdict, result.Gaps);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>A campaign's <c>report.html</c>: one file, without scripts, that needs no other.</summary>
+/// <summary>Renders a campaign's <c>report.html</c>, a self-contained page without scripts.</summary>
 internal static class CampaignPage
 {
     public const string Name = "report.html";
@@ -16,7 +16,7 @@ internal static class CampaignPage
         return Format(document, document.ListDetails());
     }
 
-    /// <summary>The first screen, followed by some sections.</summary>
+    /// <summary>Renders a page with the campaign overview followed by the given sections.</summary>
     public static string Format(CampaignDocument document, List<ReportSection> sections)
     {
         using var style = new StreamReader(typeof(CampaignPage).Assembly.GetManifestResourceStream("campaign.css")!);
@@ -53,7 +53,9 @@ internal static class CampaignPage
             """;
     }
 
-    /// <summary>The page is the one that has the rows of the known issues; empty for this one.</summary>
+    /// <summary>
+    /// Renders one section. Known-issue links point to <c>page</c>, which is empty for the current page.
+    /// </summary>
     private static string Format(ReportSection section, string page)
     {
         var items = section.Items.Select(item => Format(item, page));

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>
-/// Reduces a finished campaign to what its reader needs. Runs that did not pass stay whole. Of those that passed, only
-/// the report's example of each cause keeps its disks.
+/// Frees disk space after a campaign. Runs that did not pass are kept whole. A passing run keeps its disks only if it
+/// is the report's example of a cause.
 /// </summary>
 internal static class CampaignStorage
 {
@@ -36,7 +36,7 @@ internal static class CampaignStorage
         }
     }
 
-    /// <summary>The final capture is a copy of a node's folder. Its log stays, since reports name it.</summary>
+    /// <summary>Deletes node data that the final capture duplicates. Keeps the logs, to which reports refer.</summary>
     private static void RemoveCapturedNodes(RunFolder run)
     {
         foreach (var node in Directory.Exists(run.Nodes) ? Directory.GetDirectories(run.Nodes) : [])

@@ -12,9 +12,9 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
 /// <summary>
-/// A campaign as JUnit XML: a suite for each scenario, workload and driver, in it a case for the runs, each checker and each expectation,
-/// under names that are the same every night. A violation is a failure; what could not be decided or carried out is an error; what was not
-/// attempted, is unsupported or waived, or is an accepted known issue, is skipped.
+/// Writes a campaign as JUnit XML, with a suite per scenario, workload and driver, and stably named cases per checker
+/// and expectation. Violations are failures, and inconclusive results are errors. Untried, waived and accepted items
+/// are skipped.
 /// </summary>
 public static class JUnitReport
 {
@@ -57,7 +57,10 @@ public static class JUnitReport
         root.Save(xml);
     }
 
-    /// <summary>An error for each reason why a campaign is not whole, so that the file does not pass.</summary>
+    /// <summary>
+    /// Creates a suite whose case has an error if shards or required runs are missing. Returns null for an unmerged
+    /// campaign with all its runs.
+    /// </summary>
     private static XElement? Completeness(CampaignResult result)
     {
         if (result.Sources.IsEmpty && !result.LacksRuns)
@@ -127,7 +130,7 @@ public static class JUnitReport
         return Suite("cost", [Named("cost", "within-budget", problem)], 0);
     }
 
-    /// <summary>A case for each cause, named after its status. None fails: the checkers' cases do that.</summary>
+    /// <summary>Creates a skipped, informational case for each cause's status relative to the baseline.</summary>
     private static XElement? Changes(CampaignResult result)
     {
         const string Subject = "baseline";
@@ -151,14 +154,17 @@ public static class JUnitReport
             seconds);
     }
 
-    /// <summary>The worst result of comparing these runs with a base build, if any was compared.</summary>
+    /// <summary>Creates a case for the worst comparison of these runs with a base build, if any.</summary>
     private static IEnumerable<XElement> Comparisons(string subject, ImmutableArray<CampaignOutcome> outcomes) =>
         from worst in outcomes.Where(run => run.Comparison is not null).OrderByDescending(run => run.Verdict).Take(1)
         let kind = worst.Verdict == Verdict.Valid ? "skipped" : Kind(worst.Verdict, worst)
         let message = new XAttribute("message", Legal(OutcomeText.Reason(worst)))
         select Named(subject, "against-base", new XElement(kind, message));
 
-    /// <summary>The runs themselves. It has their time, for readers add up that of the cases, whatever the suite says.</summary>
+    /// <summary>
+    /// Creates the case for executing the runs. It carries their duration, because JUnit readers sum case times and
+    /// ignore the suite's.
+    /// </summary>
     private static XElement CarriedOut(string subject, double seconds, IEnumerable<XElement> problem) =>
         new("testcase", new XAttribute("classname", subject), new XAttribute("name", "carried-out"), new XAttribute("time", Text(seconds)), problem);
 
@@ -188,7 +194,7 @@ public static class JUnitReport
         return Named(subject, checker, answer.Verdict == Verdict.Valid ? null : Problem(Kind(answer.Verdict, worst), answer, worst));
     }
 
-    /// <summary>One case for each expectation of a scenario. Its message begins with the status, unless that is "held".</summary>
+    /// <summary>Creates one case per scenario expectation, using its worst result across the runs.</summary>
     private static IEnumerable<XElement> Expectations(string subject, ImmutableArray<CampaignOutcome> outcomes) =>
         from outcome in outcomes
         where outcome is { Judgement: not null, Run.Plan.Scenario: not null }
@@ -209,7 +215,9 @@ public static class JUnitReport
         };
     }
 
-    /// <summary>A problem that the campaign accepts, as a known issue or by a waiver, is reported as skipped.</summary>
+    /// <summary>
+    /// Returns the JUnit element name for a verdict. Accepted known issues and waived items are <c>skipped</c>.
+    /// </summary>
     private static string Kind(Verdict verdict, CampaignOutcome outcome) =>
         outcome.Verdict < verdict || outcome.Outcome.Reason == OutcomeReason.NotTested ? "skipped"
         : verdict == Verdict.Invalid ? "failure" : "error";
@@ -228,6 +236,6 @@ public static class JUnitReport
     private static XElement Error(CampaignOutcome outcome) =>
         new("error", new XAttribute("type", "suite"), new XAttribute("message", Legal(OutcomeText.Reason(outcome))), $"replay: {outcome.Run.Command}");
 
-    /// <summary>Nodes may say what XML cannot.</summary>
+    /// <summary>Replaces characters that are illegal in XML with <c>?</c>.</summary>
     private static string Legal(string text) => string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : '?'));
 }

@@ -67,7 +67,9 @@ public static class MarkdownSummary
         text.AppendLine().AppendLine("</details>");
     }
 
-    /// <summary>Messages hold what nodes say: none of it may be taken for markup.</summary>
+    /// <summary>
+    /// Escapes text, which may come from a node, so that it is not interpreted as Markdown, HTML or a mention.
+    /// </summary>
     private static string Escape(string value)
     {
         var escaped = new StringBuilder();

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>A promise whose status differs from the baseline's.</summary>
+/// <summary>A design guarantee whose status differs from the baseline campaign's.</summary>
 internal sealed record PromiseChange(string Id, PromiseStatus Was, PromiseStatus Now)
 {
     public static ImmutableArray<PromiseChange> ListAll(CampaignResult result) => result.Baseline is null ? [] :

@@ -6,13 +6,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>A campaign's table of promises as a page, JSON and one line.</summary>
+/// <summary>Formats a campaign's results for the design guarantees as HTML, JSON or a summary line.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PromiseReport
 {
     public const string PageName = "promises.html";
 
-    /// <param name="result">The campaign.</param>
     /// <param name="folder">Where the page will be; its links are relative to that.</param>
     public static string FormatPage(CampaignResult result, string folder)
     {
@@ -31,7 +30,9 @@ public static class PromiseReport
             document, [new("promises", "Every promise, with its evidence", [.. items]), PromiseSections.Unchecked]);
     }
 
-    /// <summary>Only a complete campaign sets out to test every promise, so only it gets this line.</summary>
+    /// <summary>
+    /// Returns a line that counts guarantees by status, only for a complete campaign, which aims to test them all.
+    /// </summary>
     internal static IEnumerable<string> FormatLine(CampaignResult result) =>
         result.Campaign.IsComplete ? [$"Promises: {PromiseSections.Count(PromiseRow.ListAll(result))}"] : [];
 
@@ -53,7 +54,9 @@ public static class PromiseReport
         row.Runs.FirstOrDefault()?.Entry.Folder,
     });
 
-    /// <summary>A merged shard may have come without the folders of its runs.</summary>
+    /// <summary>
+    /// Returns a relative link to a run's report, or null if it is absent, as in a shard merged without its runs.
+    /// </summary>
     private static string? FindLink(CampaignOutcome? run, string folder) =>
         run?.Entry.Folder is { } place && new RunFolder(place).Report is var report && File.Exists(report)
             ? string.Join('/', Path.GetRelativePath(folder, report).Split('/').Select(Uri.EscapeDataString))

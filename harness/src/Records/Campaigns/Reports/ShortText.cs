@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Messages of any length and kind, for a place where one line fits.</summary>
+/// <summary>Converts a message to one printable line, truncated at 300 characters.</summary>
 internal static class ShortText
 {
     private const int MaxLength = 300;

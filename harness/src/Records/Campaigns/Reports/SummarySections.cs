@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>The plain lists of a campaign's reports.</summary>
+/// <summary>Builds the titled lists shared by a campaign's reports.</summary>
 internal static class SummarySections
 {
-    /// <summary>Each list of <c>summary.txt</c> that has any lines.</summary>
+    /// <summary>Returns the non-empty sections of <c>summary.txt</c>.</summary>
     public static IEnumerable<(string Title, List<string> Lines)> Of(CampaignResult result)
     {
         (string Title, List<string> Lines)[] sections =
@@ -24,7 +24,10 @@ internal static class SummarySections
         return sections.Where(section => section.Lines.Count > 0);
     }
 
-    /// <summary>A brief list only counts the causes that are still there.</summary>
+    /// <summary>
+    /// Returns the sections on changes from the baseline and base build. In brief form, recurring causes are only
+    /// counted.
+    /// </summary>
     public static IEnumerable<(string Title, List<string> Lines)> ListChanges(CampaignResult result, bool isBrief) =>
     [
         ("Since the baseline", BaselineChange.Of(result) is not { } change ? [] :
@@ -50,7 +53,9 @@ internal static class SummarySections
             [.. result.Mended.Select(issue => issue.Summary is null ? $"{issue}" : $"{issue.Id}: {issue.Summary}")]),
     ];
 
-    /// <summary>The runs without a result. A portable list has no paths of the machines that made them.</summary>
+    /// <summary>
+    /// Returns the sections on missing and inconclusive runs. The portable form omits machine-specific paths.
+    /// </summary>
     public static IEnumerable<(string Title, List<string> Lines)> ListMissing(CampaignResult result, bool isPortable)
     {
         var nextSteps =

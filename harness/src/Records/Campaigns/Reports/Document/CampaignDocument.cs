@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>What <c>report.html</c> and <c>summary.md</c> say, in their order.</summary>
+/// <summary>The format-independent content of a campaign's <c>report.html</c> and <c>summary.md</c>.</summary>
 internal sealed class CampaignDocument(CampaignResult result)
 {
-    /// <summary>More required promises than this are only counted.</summary>
+    /// <summary>The maximum number of required guarantees to spell out before showing only a count.</summary>
     private const int MaxRequired = 3;
 
     public Campaign Campaign => result.Campaign;
@@ -26,7 +26,7 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
 
-    /// <summary>Everything below the first screen.</summary>
+    /// <summary>Returns the non-empty sections that follow the overview.</summary>
     public List<ReportSection> ListDetails()
     {
         var gaps = result.Gaps;

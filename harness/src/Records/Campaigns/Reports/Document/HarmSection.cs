@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>Whether data can be lost or exposed, with the worst few bugs, new or listed.</summary>
+/// <summary>
+/// Builds the report section on whether data can be lost or exposed, with the worst new and known bugs.
+/// </summary>
 internal static class HarmSection
 {
     private static readonly (Harm Harm, string Risk, int Named)[] Risks =

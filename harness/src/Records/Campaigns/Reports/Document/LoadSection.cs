@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>How many writes a campaign had acknowledged, and how many of them collided.</summary>
+/// <summary>Builds the report sections on acknowledged writes, write conflicts and checked requests.</summary>
 internal static class LoadSection
 {
     public static ReportSection Describe(CampaignResult result)
@@ -22,7 +22,7 @@ internal static class LoadSection
         return new ReportSection("load", "Writes and collisions", [.. items]) { IsFolded = true };
     }
 
-    /// <summary>How many requests were decided, by workload and kind of cluster.</summary>
+    /// <summary>Builds the section that counts conclusively checked requests by workload and kind of cluster.</summary>
     public static ReportSection DescribeShares(CampaignResult result)
     {
         var items = CampaignShare.Sum(result.Outcomes).Select(share => new ReportItem(

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>The promises in a campaign's report.</summary>
+/// <summary>Builds the report sections on the design guarantees.</summary>
 internal static class PromiseSections
 {
-    /// <summary>More known issues than this are only named in a promise's row.</summary>
+    /// <summary>The maximum number of known issues to summarize in a guarantee's row before listing only ids.</summary>
     private const int MaxDescribed = 2;
 
     public static ReportSection Unchecked { get; } = new(

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>What a campaign's verdict means for a release.</summary>
+/// <summary>The release recommendation derived from a campaign's verdict.</summary>
 internal sealed record ReleaseAdvice(string Title, string Reason, Tone Tone)
 {
     private const string Gate = "gate";

@@ -5,16 +5,16 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 /// <summary>One row of a section. All of it is plain text, which may come from a node.</summary>
 internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Plain)
 {
-    /// <summary>Its anchor in a page.</summary>
+    /// <summary>The item's HTML anchor.</summary>
     public string? Id { get; init; }
 
-    /// <summary>What it means for an operator.</summary>
+    /// <summary>An explanation of the item's impact for operators.</summary>
     public string? Meaning { get; init; }
 
     /// <summary>Evidence, in small print.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
-    /// <summary>The ids of known issues in its label and notes, which a page links to their rows.</summary>
+    /// <summary>The known-issue ids in the label and notes that the HTML report turns into links.</summary>
     public ImmutableArray<string> Issues { get; init; } = [];
 
     public string? Command { get; init; }

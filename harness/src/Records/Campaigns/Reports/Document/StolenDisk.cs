@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>What stays readable on disk: through bugs, and by design.</summary>
+/// <summary>Builds the report section on what a stolen disk reveals, whether through bugs or by design.</summary>
 internal static class StolenDisk
 {
     private static readonly ImmutableArray<string> Essential =

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>How a page colours a label. The label's words must say the same.</summary>
+/// <summary>The colour of a report label. The label's text must convey the same meaning.</summary>
 internal enum Tone
 {
     Plain,

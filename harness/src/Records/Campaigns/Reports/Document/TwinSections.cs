@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>The part of a campaign's report about the comparison of answers.</summary>
+/// <summary>Builds the report sections on the differential test of two clusters' responses.</summary>
 internal static class TwinSections
 {
     public static IEnumerable<ReportSection> List(TwinReport? twins)
