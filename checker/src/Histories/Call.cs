@@ -3,14 +3,20 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// <summary>One operation as a whole: an invocation with its completion.</summary>
 public readonly record struct Call
 {
-    /// <summary><see cref="End"/> of a call that nobody saw end: it may take effect at any later time, or never.</summary>
+    /// <summary>
+    /// The <see cref="End"/> of a call without a successful completion. If indeterminate, it may take effect at any
+    /// later time or never.
+    /// </summary>
     public const int Never = int.MaxValue;
 
     public required string Function { get; init; }
 
     public required string? Key { get; init; }
 
-    /// <summary>What was asked for, and where it certainly happened, what was answered; a read that completed with nothing read nothing.</summary>
+    /// <summary>
+    /// The call's argument, or its result if it succeeded and returns one. For a successful read, nil means that no
+    /// value was present.
+    /// </summary>
     public required OperationValue Value { get; init; }
 
     public required int Process { get; init; }
@@ -20,10 +26,13 @@ public readonly record struct Call
     /// <summary><see cref="OperationType.Ok"/>, <see cref="OperationType.Fail"/> or <see cref="OperationType.Info"/>.</summary>
     public required OperationType Outcome { get; init; }
 
-    /// <summary>Position of the invocation among all events of clients.</summary>
+    /// <summary>The invocation's position among all client events.</summary>
     public required int Start { get; init; }
 
-    /// <summary>Position of the completion among all events of clients, or <see cref="Never"/> if it is not <see cref="OperationType.Ok"/>.</summary>
+    /// <summary>
+    /// The completion's position among all client events, or <see cref="Never"/> unless it is
+    /// <see cref="OperationType.Ok"/>.
+    /// </summary>
     public required int End { get; init; }
 
     /// <summary>The invocation's index in the history.</summary>
@@ -35,16 +44,18 @@ public readonly record struct Call
     /// <summary>Nanoseconds since the start of the run.</summary>
     public required long InvokeTime { get; init; }
 
-    /// <summary>Nanoseconds since the start of the run; of a call without completion, <see cref="long.MaxValue"/>.</summary>
+    /// <summary>
+    /// Nanoseconds since the start of the run, or <see cref="long.MaxValue"/> if the call never completed.
+    /// </summary>
     public required long CompleteTime { get; init; }
 
-    /// <summary>The index by which people find the operation: that of its completion, or of its invocation if it has none.</summary>
+    /// <summary>The history index shown in reports: the completion's, or else the invocation's.</summary>
     public long Index => CompleteIndex >= 0 ? CompleteIndex : InvokeIndex;
 
     public bool IsOk => Outcome == OperationType.Ok;
 
     public bool IsRead => Function is FunctionName.Read;
 
-    /// <summary>Whether this call was over before the other began.</summary>
+    /// <summary>Checks whether this call completed successfully before the other began.</summary>
     public bool Precedes(in Call other) => End < other.Start;
 }

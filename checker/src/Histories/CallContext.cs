@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>What is only asked of a call when it is shown to people, or judged by the clock.</summary>
+/// <summary>The rarely used fields of a call, needed mainly for reports and time-based checks.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct CallContext
 {

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>An event of a history whose names are numbers.</summary>
+/// <summary>A history event with its function, key and node interned as integer ids.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct CallEvent
 {

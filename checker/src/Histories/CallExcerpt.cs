@@ -1,10 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Makes a history of a few calls of one, as if the others had never been.</summary>
+/// <summary>Builds a sub-history that contains only selected calls.</summary>
 internal static class CallExcerpt
 {
-    /// <param name="calls">The calls, which keep the indices by which people find them.</param>
-    /// <param name="needs">What the history tells.</param>
+    /// <param name="calls">The calls, which keep their history indices.</param>
     public static CallTable Of(IEnumerable<Call> calls, HistoryNeeds needs)
     {
         var events = new List<(int Position, bool IsEnd, Operation Event)>();

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The numbers of all names in a history.</summary>
+/// <summary>The interning tables for a history's function, key and node names.</summary>
 internal sealed class CallNames
 {
     public NameTable Functions { get; } = new(FunctionName.Read, FunctionName.Write, FunctionName.Cas, FunctionName.Txn);

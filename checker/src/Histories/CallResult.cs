@@ -1,13 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>What a call that completed is known to have done: its argument is that of the invocation, its result that of the completion.</summary>
+/// <summary>Derives a successful call's value from its invocation and completion.</summary>
 internal static class CallResult
 {
-    /// <summary>The value of the whole call.</summary>
-    /// <param name="function">What it does.</param>
+    /// <summary>Returns the argument for write-like functions, and the result for others.</summary>
     /// <param name="asked">The value of the invocation.</param>
     /// <param name="answered">The value of the completion.</param>
-    /// <exception cref="FormatException">The completion is that of another call.</exception>
+    /// <exception cref="FormatException">The completion does not match the invocation.</exception>
     public static OperationValue Of(string function, OperationValue asked, OperationValue answered)
     {
         if (IsCommand(function))
@@ -23,7 +22,7 @@ internal static class CallResult
         return answered;
     }
 
-    /// <summary>Whether a function is told a value, and says nothing but that it was done.</summary>
+    /// <summary>Checks whether a function takes an argument and returns only an acknowledgement.</summary>
     public static bool IsCommand(string function) =>
         function is FunctionName.Write or FunctionName.Cas or FunctionName.Put or FunctionName.Append
         or FunctionName.Add or FunctionName.Remove or FunctionName.Enqueue or FunctionName.Delete or FunctionName.Transfer

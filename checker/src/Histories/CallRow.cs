@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>What every checker asks of a call, in as few bytes as possible.</summary>
+/// <summary>The frequently used fields of a call, stored compactly.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct CallRow
 {

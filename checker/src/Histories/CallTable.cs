@@ -2,8 +2,10 @@ using System.Collections;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>A history as calls, in the order of their invocations. Takes some 80 bytes a call besides texts and lists.</summary>
-/// <param name="needs">What the history must tell.</param>
+/// <summary>
+/// A history's paired calls in invocation order. It takes about 80 bytes per call, plus strings and lists.
+/// </summary>
+/// <param name="needs">The ordering information that the history must provide.</param>
 public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEvents
 {
     private readonly ChunkedList<CallContext> _contexts = new();
@@ -15,7 +17,6 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
     {
     }
 
-    /// <summary>The number of events of clients that were added.</summary>
     public int EventCount { get; private set; }
 
     public int Count => Rows.Count;
@@ -68,7 +69,9 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
     }
 
     /// <summary>Adds the next event of the history.</summary>
-    /// <exception cref="MalformedHistoryException">A process invokes while it still waits, or completes what it did not invoke, or not as it did.</exception>
+    /// <exception cref="MalformedHistoryException">
+    /// A process has two pending invocations, or a completion matches no invocation.
+    /// </exception>
     public void Add(Operation operation)
     {
         operation = _nameless.Identify(operation);
@@ -77,7 +80,7 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
 
     void ICallEvents.Add(in CallEvent found) => Add(found);
 
-    /// <summary>The same for an event whose names are already known by number.</summary>
+    /// <summary>Adds the next event, with its names already interned.</summary>
     internal void Add(in CallEvent found)
     {
         if (found.Type == OperationType.Invoke)
@@ -87,7 +90,9 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
         EventCount = checked(EventCount + 1);
     }
 
-    /// <summary>Adds a call of another history as a whole, at the same place and under the same numbers. Calls come in the order in which they began.</summary>
+    /// <summary>
+    /// Copies a call from another history, keeping its positions and indices. Calls must be added in invocation order.
+    /// </summary>
     internal void Add(in Call call)
     {
         Rows.Add(new CallRow
@@ -146,7 +151,7 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
 
     private void TakeResult(ref CallRow row, in CallEvent found)
     {
-        // A transaction that does not say what it read is one that may have taken effect.
+        // A transaction that completes without its results is treated as indeterminate.
         if (row.Function == FunctionCode.Txn && found.Value.IsNil && !row.Value.IsNil)
         {
             row.Outcome = OperationType.Info;
@@ -196,7 +201,10 @@ public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEv
         context.CompleteTime = found.Time;
     }
 
-    /// <summary>Whether a call means something without a value; a model of the user's may have any number of those.</summary>
+    /// <summary>
+    /// Checks whether a call's function can do without a value. Unknown functions can, since custom models may define
+    /// them.
+    /// </summary>
     private static bool IsValueless(in Call call) =>
         !CallResult.IsCommand(call.Function) && call.Function is not (FunctionName.Generate or FunctionName.Send);
 }

@@ -2,12 +2,12 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>How a call is named in a sentence.</summary>
+/// <summary>Formats calls and values for messages.</summary>
 internal static class CallText
 {
     private const int MaxValueCharacters = 64;
 
-    /// <summary>For example <c>#12 (read 5 by process 3 at n1)</c>.</summary>
+    /// <summary>Formats a call, such as <c>#12 (read 5 by process 3 at n1)</c>.</summary>
     public static string Of(in Call call)
     {
         var place = AtNode(call.Node);
@@ -17,15 +17,17 @@ internal static class CallText
 
     public static string OfValue(OperationValue value) => Shorten(InFull(value));
 
-    /// <summary>A whole value. A text that could be taken for a number, a keyword or a list is quoted.</summary>
+    /// <summary>
+    /// Formats a value without truncation, quoting strings that could be mistaken for a number, keyword or list.
+    /// </summary>
     public static string InFull(OperationValue value) => PrintableText.Of(Quote(value, inList: false));
 
-    /// <summary>The state of a model.</summary>
+    /// <summary>Formats a model state as printable text.</summary>
     public static string OfState<TState>(TState state)
         where TState : notnull =>
         state is OperationValue value ? InFull(value) : PrintableText.Of(state.ToString() ?? "");
 
-    /// <summary>For example <c> at n1</c>; empty without a node.</summary>
+    /// <summary>Returns a suffix such as <c> at n1</c>, or an empty string if there is no node.</summary>
     public static string AtNode(string? node) => node is null ? "" : $" at {PrintableText.Of(node)}";
 
     public static string Shorten(string text) => text.Length <= MaxValueCharacters ? text : $"{text.AsSpan(0, MaxValueCharacters)}…";

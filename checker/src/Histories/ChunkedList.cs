@@ -1,13 +1,13 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>A list that grows without copying what is large, so that a history of any length takes its own size and no more.</summary>
+/// <summary>A list stored in fixed-size chunks, so that growth never copies or over-allocates large arrays.</summary>
 internal sealed class ChunkedList<T>
     where T : struct
 {
     private const int ChunkBits = 13;
     private const int ChunkSize = 1 << ChunkBits;
 
-    /// <summary>The first chunk grows from here, because many histories are short.</summary>
+    /// <summary>The initial size of the first chunk, kept small because many histories are short.</summary>
     private const int FirstSize = 1 << 4;
 
     private readonly List<T[]> _chunks = [];
@@ -31,7 +31,7 @@ internal sealed class ChunkedList<T>
         Count = checked(Count + 1);
     }
 
-    /// <summary>A piece of the list without gaps, from 0 up.</summary>
+    /// <summary>Returns the filled part of the chunk with the given zero-based index.</summary>
     public Span<T> Chunk(int number) => _chunks[number].AsSpan(0, Math.Min(ChunkSize, Count - (number << ChunkBits)));
 
     public int ChunkCount => _chunks.Count;

@@ -2,7 +2,9 @@ using System.Collections;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>A history as the events that it has, in the order of the file. Takes some 60 bytes an event besides texts and lists.</summary>
+/// <summary>
+/// A history's unpaired events in file order. It takes about 60 bytes per event, plus strings and lists.
+/// </summary>
 internal sealed class EventLog : ICallEvents, IEnumerable<Operation>
 {
     private readonly ChunkedList<CallEvent> _events = new();
@@ -17,7 +19,7 @@ internal sealed class EventLog : ICallEvents, IEnumerable<Operation>
 
     public void Add(in CallEvent found) => _events.Add(found);
 
-    /// <summary>The events without what clients said of their errors.</summary>
+    /// <summary>Enumerates the events. Error messages are not retained.</summary>
     public IEnumerator<Operation> GetEnumerator()
     {
         for (var i = 0; i < _events.Count; i++)

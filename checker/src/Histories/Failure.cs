@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Why a request did not succeed. Rules read this, and the error's text only if the node wrote it.</summary>
+/// <summary>
+/// The reason why a request did not succeed. Checkers use this instead of the error text, unless the node wrote that
+/// text.
+/// </summary>
 internal enum Failure
 {
     /// <summary>The node answered with an error.</summary>
@@ -15,7 +18,7 @@ internal enum Failure
     /// <summary>Not sent, because the node had closed the connection since its last use.</summary>
     ClosedWhileIdle,
 
-    /// <summary>Not sent, because the time was up first.</summary>
+    /// <summary>The request timed out before it was sent.</summary>
     NotSentInTime,
 
     /// <summary>The connection broke before the whole reply came.</summary>
@@ -23,18 +26,18 @@ internal enum Failure
 
     TimedOut,
 
-    /// <summary>The client could not finish an operation of several requests, or cannot tell its effect.</summary>
+    /// <summary>The client could not finish a multi-request operation, or cannot determine its effect.</summary>
     GivenUp,
 
-    /// <summary>An optimistic transaction lost against another write.</summary>
+    /// <summary>An optimistic transaction aborted because of a conflicting write.</summary>
     Aborted,
 
-    /// <summary>The request's own condition did not hold. That is an answer.</summary>
+    /// <summary>The request's own condition was false, which is a valid response rather than an error.</summary>
     Declined,
 
-    /// <summary>The node gave a reply that the request cannot have.</summary>
+    /// <summary>The node's reply is not valid for the request.</summary>
     WrongReply,
 
-    /// <summary>A wrong reply of a type that only another command has.</summary>
+    /// <summary>The reply has a type that only a different command returns.</summary>
     ForeignReply,
 }

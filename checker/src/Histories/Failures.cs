@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The classes of <see cref="Failure"/>, and its names in a history.</summary>
+/// <summary>Classifies <see cref="Failure"/> values and converts them to and from their names in a history.</summary>
 internal static class Failures
 {
     private static readonly string[] Names =
@@ -17,6 +17,9 @@ internal static class Failures
 
     public static string Format(Failure failure) => Names[(int)failure];
 
-    /// <summary>Null for any other name: a history from another tool may have a field of its own there.</summary>
+    /// <summary>
+    /// Parses a kebab-case failure name. Returns null if it is unknown, since other tools may use the field
+    /// differently.
+    /// </summary>
     public static Failure? Parse(string? name) => Array.IndexOf(Names, name) is >= 0 and var at ? (Failure)at : null;
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The names of what operations do, as Jepsen's workloads spell them.</summary>
+/// <summary>The operation names (<c>:f</c>) that Jepsen's workloads use.</summary>
 public static class FunctionName
 {
     public const string Read = "read";
@@ -15,7 +15,7 @@ public static class FunctionName
     /// <summary>Inserts a row, or a comment.</summary>
     public const string Insert = "insert";
 
-    /// <summary>Reads a register that nobody wrote yet.</summary>
+    /// <summary>Reads a register before its first write.</summary>
     public const string ReadInit = "read-init";
 
     /// <summary>Sends messages to a log, or one to a queue.</summary>
@@ -24,10 +24,10 @@ public static class FunctionName
     /// <summary>Polls messages of the logs that a consumer is assigned.</summary>
     public const string Poll = "poll";
 
-    /// <summary>Tells a consumer which logs to poll from now on.</summary>
+    /// <summary>Sets the logs that a consumer polls from now on.</summary>
     public const string Assign = "assign";
 
-    /// <summary>The same, but the store decides.</summary>
+    /// <summary>Subscribes a consumer to logs, leaving their assignment to the store.</summary>
     public const string Subscribe = "subscribe";
 
     public const string Get = "get";
@@ -45,27 +45,25 @@ public static class FunctionName
     /// <summary>Adds 1 to a counter and returns the sum.</summary>
     public const string Incr = "incr";
 
-    /// <summary>Asks for a fresh id.</summary>
+    /// <summary>Requests a unique id.</summary>
     public const string Generate = "generate";
 
     /// <summary>Moves money between the accounts of a bank.</summary>
     public const string Transfer = "transfer";
 
-    /// <summary>Takes a lock.</summary>
     public const string Acquire = "acquire";
 
-    /// <summary>Gives a lock back.</summary>
     public const string Release = "release";
 
     public const string Enqueue = "enqueue";
     public const string Dequeue = "dequeue";
 
-    /// <summary>Returns a message of a queue, which stays there until somebody deletes it.</summary>
+    /// <summary>Returns a queue message without removing it.</summary>
     public const string Receive = "receive";
 
     /// <summary>Deletes a message that was received.</summary>
     public const string Delete = "delete";
 
-    /// <summary>Dequeues all there is; the value is the list.</summary>
+    /// <summary>Dequeues all remaining elements and returns them as a list.</summary>
     public const string Drain = "drain";
 }

@@ -2,7 +2,7 @@ using System.Collections;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The ordered list of everything that clients saw.</summary>
+/// <summary>The ordered list of client invocations and completions.</summary>
 public sealed class History(IReadOnlyList<Operation> operations) : IReadOnlyList<Operation>
 {
     public int Count => operations.Count;
@@ -11,7 +11,10 @@ public sealed class History(IReadOnlyList<Operation> operations) : IReadOnlyList
 
     public IEnumerator<Operation> GetEnumerator() => operations.GetEnumerator();
 
-    /// <summary>The first event from an index on. In a corrected history, indices are not positions.</summary>
+    /// <summary>
+    /// Returns the first event whose index is at least <c>index</c>, or null. Indices can differ from positions once
+    /// events have been inserted.
+    /// </summary>
     internal Operation? FindFrom(long index)
     {
         var (low, high) = (0, Count);

@@ -3,10 +3,10 @@ using System.Collections.Concurrent;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Maps the field names of one history to ours, and remembers the names that it ignores. Other capitals, as in Go's
-/// <c>"Value"</c>, name the same field. May be used from many threads.
+/// Maps a history's field names to the standard ones, case-insensitively (as for Go's <c>"Value"</c>), and records
+/// ignored names. Thread-safe.
 /// </summary>
-/// <param name="renamed">The user's names, each with one of <see cref="Names"/>.</param>
+/// <param name="renamed">Maps custom field names to <see cref="Names"/>.</param>
 internal sealed class HistoryFields(IReadOnlyDictionary<string, string>? renamed = null)
 {
     private const int MaxIgnored = 32;
@@ -25,7 +25,7 @@ internal sealed class HistoryFields(IReadOnlyDictionary<string, string>? renamed
     /// <summary>The first few names that were ignored in clients' operations, sorted.</summary>
     public IReadOnlyList<string> Ignored => [.. _ignored.Keys.Order(StringComparer.Ordinal)];
 
-    /// <summary>The field that is spelled exactly so.</summary>
+    /// <summary>Returns the field with exactly this standard name, or <c>None</c>.</summary>
     public static OperationField Exact(ReadOnlySpan<byte> name) => name switch
     {
         _ when name.SequenceEqual("type"u8) => OperationField.Type,
@@ -55,7 +55,9 @@ internal sealed class HistoryFields(IReadOnlyDictionary<string, string>? renamed
         return OperationField.None;
     }
 
-    /// <summary>Notes what was ignored in an operation.</summary>
+    /// <summary>
+    /// Records an operation's ignored field names, and rejects those that look like a misnamed key or result.
+    /// </summary>
     /// <exception cref="FormatException">The key or the result seems to be in an ignored field.</exception>
     public void Account(in OperationFields fields)
     {

@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// What a question asks of a history besides what was done. Without time, an operation may lack its invocation; without processes, it may lack its
-/// process, also where time counts, as long as it is plain which completion belongs to which invocation.
+/// The ordering information that a check requires of a history. If real time is not required, invocations may be
+/// missing. If processes are not, they may be missing as long as events can be paired.
 /// </summary>
-/// <param name="Time">Whether it counts when operations began.</param>
-/// <param name="Process">Whether it counts who did them.</param>
+/// <param name="Time">Whether real-time order is required.</param>
+/// <param name="Process">Whether process ids are required.</param>
 public readonly record struct HistoryNeeds(bool Time, bool Process)
 {
-    /// <summary>What most questions need.</summary>
+    /// <summary>Requires real-time order but no process ids, as most models do.</summary>
     public static HistoryNeeds OnlyTime => new(Time: true, Process: false);
 
     public static HistoryNeeds OnlyProcess => new(Time: false, Process: true);

@@ -2,14 +2,16 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Reads <c>history.jsonl</c>, also while it is being written and after a crash that tore its last line.</summary>
+/// <summary>
+/// Reads <c>history.jsonl</c>, even while it is being written or after a crash truncated its last line.
+/// </summary>
 public sealed class HistoryReader
 {
     private readonly JsonLinesReader<Operation> _lines;
     private long _position;
 
-    /// <param name="stream">The lines; stays open.</param>
-    /// <param name="source">What errors call it.</param>
+    /// <param name="stream">The input, which is left open.</param>
+    /// <param name="source">The name used in error messages.</param>
     public HistoryReader(Stream stream, string source)
         : this(stream, source, () => new OperationParser())
     {
@@ -17,7 +19,7 @@ public sealed class HistoryReader
 
     internal HistoryReader(Stream stream, string source, Func<ILineParser<Operation>> createParser) => _lines = new(stream, source, createParser);
 
-    /// <summary>Whether the last line broke off in the middle and was left out; known once everything has been read.</summary>
+    /// <summary>Whether a truncated last line was skipped. Valid once reading has finished.</summary>
     public bool TornTail => _lines.TornTail;
 
     /// <summary>Reads a whole file into memory.</summary>
@@ -30,7 +32,7 @@ public sealed class HistoryReader
         return new RecordedHistory(history, reader.TornTail);
     }
 
-    /// <summary>Reads the operations one by one.</summary>
+    /// <summary>Streams the operations, numbering those that have no index.</summary>
     /// <exception cref="MalformedInputException">A line is not an operation.</exception>
     public IEnumerable<Operation> ReadAll()
     {

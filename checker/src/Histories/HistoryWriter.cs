@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Writes <c>history.jsonl</c> as the run goes: one operation a line, handed to the operating system before the call returns.
-/// May be used from many threads; the lines stand in the order of the calls.
+/// Writes <c>history.jsonl</c> with one operation per line, flushed to the operating system before each call returns.
+/// Thread-safe; lines appear in call order.
 /// </summary>
 public sealed class HistoryWriter(Stream stream) : IDisposable
 {
@@ -15,7 +15,7 @@ public sealed class HistoryWriter(Stream stream) : IDisposable
 
     public void Append(Operation operation) => _lines.Append([operation]);
 
-    /// <summary>Appends several with one write.</summary>
+    /// <summary>Appends several operations in one write.</summary>
     public void Append(ReadOnlySpan<Operation> operations) => _lines.Append(operations);
 
     public void Dispose() => _lines.Dispose();

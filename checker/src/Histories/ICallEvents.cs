@@ -1,18 +1,20 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Takes a history event by event.</summary>
+/// <summary>A sink that receives a history's events in order.</summary>
 internal interface ICallEvents
 {
-    /// <summary>What the numbers of events stand for.</summary>
+    /// <summary>The tables that map the events' integer ids to names.</summary>
     CallNames Names { get; }
 
     int EventCount { get; }
 
-    /// <summary>False if no event has a value, although some need one.</summary>
+    /// <summary>
+    /// Whether the history has values. False only if no event has one although some operations require one.
+    /// </summary>
     bool HasValues { get; }
 
     void Add(Operation operation);
 
-    /// <summary>The same for an event whose names are already known by number.</summary>
+    /// <summary>Adds an event whose names are already interned.</summary>
     void Add(in CallEvent found);
 }

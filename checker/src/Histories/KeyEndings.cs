@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Some keys have an awkward ending after their number, as in <c>r9.d|1</c>. It has no meaning.</summary>
+/// <summary>
+/// Strips the meaningless special-character suffix that some generated keys carry, as in <c>r9.d|1</c>.
+/// </summary>
 internal static partial class KeyEndings
 {
     [GeneratedRegex(@"(?<=[a-z][0-9]+)\.\w?[|/*%+][0-9]*", RegexOptions.None, Timeout.Infinite)]

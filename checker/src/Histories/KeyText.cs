@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// How keys are named, so that different ones have different names: numbers, keywords and other words as they are written, and a text as it is,
-/// unless it could be taken for one of these: then it stands in quotes. The key 1 is <c>1</c>, and the text "1" is <c>"1"</c>.
+/// Converts keys to unambiguous strings. A string is quoted only if it could be mistaken for a number, keyword or list:
+/// the number 1 is <c>1</c>, and the string is <c>"1"</c>.
 /// </summary>
 internal static class KeyText
 {
@@ -13,12 +13,15 @@ internal static class KeyText
 
     public static string OfText(string text) => IsPlain(text) ? text : $"\"{text}\"";
 
-    /// <summary>Whether the beginning of a text tells that it can be taken for nothing else; false if that takes a closer look.</summary>
+    /// <summary>
+    /// Checks quickly, from its first bytes, whether a string key needs no quotes. False means that the full check is
+    /// needed.
+    /// </summary>
     public static bool IsSurelyPlain(ReadOnlySpan<byte> text) =>
         !text.IsEmpty && (text[0] is >= (byte)'A' and <= (byte)'Z' or (byte)'_' or (>= (byte)'a' and <= (byte)'z' and not ((byte)'t' or (byte)'f' or (byte)'n')))
         && !BeginsAsNamedNumber(text);
 
-    /// <summary>What a key is that has such a name.</summary>
+    /// <summary>Converts a formatted key back to its value.</summary>
     public static OperationValue Parse(string name)
     {
         if (name.Length > 1 && name[0] == '"')
@@ -28,7 +31,7 @@ internal static class KeyText
         return IsPlain(name) ? OperationValue.Of(name) : OperationValue.Of(new Word(name));
     }
 
-    /// <summary>NaN and Infinity are numbers, in capitals or not.</summary>
+    /// <summary>Checks whether a text starts like NaN or Infinity, which parse as numbers in any case.</summary>
     private static bool BeginsAsNamedNumber(ReadOnlySpan<byte> text) =>
         text.Length >= 3 && (Ascii.EqualsIgnoreCase(text[..3], "nan"u8) || Ascii.EqualsIgnoreCase(text[..3], "inf"u8));
 

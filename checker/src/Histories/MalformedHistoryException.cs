@@ -2,9 +2,9 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Operations that are readable one by one but cannot be a history.</summary>
+/// <summary>Thrown when individually valid operations do not form a valid history.</summary>
 public sealed class MalformedHistoryException(long index, string reason) : FormatException(MalformedInputException.OneLine($"operation {index}: {reason}"))
 {
-    /// <summary>The index of the operation at which it shows.</summary>
+    /// <summary>The index of the operation at which the problem was detected.</summary>
     public long Index => index;
 }

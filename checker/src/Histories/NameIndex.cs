@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Finds the numbers of names by their UTF-8 bytes, without making a text of them.</summary>
+/// <summary>Maps UTF-8 names to ids without allocating strings.</summary>
 internal sealed class NameIndex
 {
     public const int Missing = -1;
@@ -19,7 +19,7 @@ internal sealed class NameIndex
         return _slots[Place(_slots, hash, name)].Number;
     }
 
-    /// <summary>Adds a name that is not there.</summary>
+    /// <summary>Adds a name, which must not already be present.</summary>
     public void Add(ReadOnlySpan<byte> name, int number)
     {
         if (++_count * 2 > _slots.Length)

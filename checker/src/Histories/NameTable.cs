@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Numbers the names of functions, keys or nodes in the order in which they first appear. No name has the number <see cref="None"/>.</summary>
+/// <summary>
+/// Interns function, key or node names as consecutive ids. A null name has the id <see cref="None"/>.
+/// </summary>
 internal sealed class NameTable
 {
     public const int None = -1;
@@ -25,7 +27,7 @@ internal sealed class NameTable
 
     public bool Contains(string name) => _ids.ContainsKey(name);
 
-    /// <summary>Makes one name stand for another.</summary>
+    /// <summary>Makes <c>alias</c> resolve to the same id as <c>name</c>.</summary>
     public void Alias(string alias, string name) => _ids[alias] = IdOf(name);
 
     public int IdOf(string? name)
@@ -43,7 +45,7 @@ internal sealed class NameTable
         return _lastId;
     }
 
-    /// <summary>The same by the UTF-8 bytes of a name.</summary>
+    /// <summary>Returns the id of a UTF-8 name, adding it if it is new.</summary>
     public int IdOf(ReadOnlySpan<byte> name)
     {
         var id = _byBytes.Find(name);

@@ -1,14 +1,18 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Gives each operation that names no process one of its own, and finds the invocation of each completion among them.</summary>
+/// <summary>
+/// Assigns synthetic process ids to operations that lack one, matching completions to their invocations.
+/// </summary>
 internal sealed class NamelessCalls(HistoryNeeds needs)
 {
     private readonly List<Operation> _open = [];
 
-    /// <summary>Real processes are numbered from 0 on.</summary>
+    /// <summary>The last synthetic process id. These are negative, to avoid real ids.</summary>
     private int _last;
 
-    /// <exception cref="MalformedHistoryException">The process counts, or nobody can tell what is completed.</exception>
+    /// <exception cref="MalformedHistoryException">
+    /// The model needs process ids, or a completion is ambiguous.
+    /// </exception>
     public Operation Identify(Operation operation)
     {
         if (operation.Process != Operation.NoProcess)

@@ -6,10 +6,12 @@ namespace Elastickv.Jepsen.Checker.Histories;
 /// </summary>
 public sealed record Operation
 {
-    /// <summary>The <see cref="Index"/> of an operation whose text names none, until its position is known.</summary>
+    /// <summary>
+    /// The placeholder <see cref="Index"/> of an operation read without one, until its position is known.
+    /// </summary>
     internal const long Unnumbered = -1;
 
-    /// <summary>The <see cref="Process"/> of an operation whose text names none.</summary>
+    /// <summary>The <see cref="Process"/> of an operation read without one.</summary>
     internal const int NoProcess = int.MinValue;
 
     /// <summary>Position in the history, from 0.</summary>
@@ -23,21 +25,21 @@ public sealed record Operation
 
     public required OperationType Type { get; init; }
 
-    /// <summary>What is done: <c>read</c>, <c>write</c>, <c>cas</c>, <c>txn</c>, …</summary>
+    /// <summary>The operation name, such as <c>read</c>, <c>write</c>, <c>cas</c> or <c>txn</c>.</summary>
     public required string Function { get; init; }
 
-    /// <summary>The key it is done to; null where the operation is not about one key.</summary>
+    /// <summary>The target key; null if the operation has no single key.</summary>
     public string? Key { get; init; }
 
     public OperationValue Value { get; init; }
 
-    /// <summary>Why it failed or is indeterminate, as the client saw it.</summary>
+    /// <summary>The error that the client saw, for a failed or indeterminate operation.</summary>
     public string? Error { get; init; }
 
     /// <summary>The node whose address the client used.</summary>
     public string? Node { get; init; }
 
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The error's category, recorded or inferred from its text; null if there is no error.</summary>
     internal Failure? Failure => Error is null ? null : RecordedFailure ?? ReleasedFailures.Read(Error);
 
     /// <summary>The field <c>failure</c>, which older histories lack.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>What was found of an operation so far, while its text is being read.</summary>
+/// <summary>The fields of an operation collected so far during parsing.</summary>
 internal struct OperationFields
 {
     public long? Index;
@@ -16,20 +16,24 @@ internal struct OperationFields
     public Failure? Failure;
     public string? Node;
 
-    /// <summary>The fields that a general reader met.</summary>
+    /// <summary>The fields that the general parser has encountered.</summary>
     public OperationField Seen;
 
-    /// <summary>The names of the fields that it ignored.</summary>
+    /// <summary>The unrecognized field names that the parser skipped.</summary>
     public List<string>? Ignored;
 
-    /// <summary>The process is a name: a nemesis, not a client.</summary>
+    /// <summary>Whether the process is a name, such as the nemesis, instead of a client number.</summary>
     public bool IsNotClient;
 
-    /// <summary>Whether a checker looks at the value: not for a nemesis, nor for a completion that is not ok.</summary>
+    /// <summary>
+    /// Whether checkers use the value. They ignore it for nemesis, <c>fail</c> and <c>info</c> events.
+    /// </summary>
     public readonly bool IsValueJudged => !IsNotClient && Type is not (OperationType.Fail or OperationType.Info);
 
-    /// <summary>Takes the process: a number, also one written as a text; any other text or word is a nemesis.</summary>
-    /// <exception cref="FormatException">It is neither.</exception>
+    /// <summary>
+    /// Sets the process from a number or numeric string. Any other string or keyword marks a non-client event.
+    /// </summary>
+    /// <exception cref="FormatException">The value is neither a 32-bit integer nor a name.</exception>
     public void SetProcess(OperationValue process)
     {
         if ((process.Integer ?? Number(process)) is { } number)
@@ -41,9 +45,12 @@ internal struct OperationFields
             throw new FormatException("the process is neither an integer nor a name");
     }
 
-    /// <summary>The operation, or null if the line is not a client's. Elle's histories leave out that a list of steps is a transaction.</summary>
-    /// <param name="missing">What is said of something that is missing; a star stands for its name.</param>
-    /// <exception cref="FormatException">Something is missing.</exception>
+    /// <summary>
+    /// Builds the operation, or returns null for a non-client event. A list value without <c>f</c> is a transaction, as
+    /// in Elle's histories.
+    /// </summary>
+    /// <param name="missing">The error message for a missing field, with <c>*</c> for its name.</param>
+    /// <exception cref="FormatException">A required field is missing.</exception>
     public readonly Operation? ToOperation(string missing)
     {
         if (IsNotClient)

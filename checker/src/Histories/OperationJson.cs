@@ -6,10 +6,10 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The JSON line of an <see cref="Operation"/>, as its summary shows it. Properties may stand in any order; unknown ones are skipped.</summary>
+/// <summary>Writes an <see cref="Operation"/> as JSON, and converts operation values to and from JSON.</summary>
 internal static class OperationJson
 {
-    /// <summary>Up to 2^53 a real number is a whole one in one way only.</summary>
+    /// <summary>The bound, 2^53, below which a double represents every integer exactly.</summary>
     private const double MaxExact = 1L << 53;
     private static readonly OperationValue True = OperationValue.Of(new Word("true"));
     private static readonly OperationValue False = OperationValue.Of(new Word("false"));
@@ -66,7 +66,10 @@ internal static class OperationJson
         }
     }
 
-    /// <summary>Reads any value. A number that is no whole one of 64 bits, and a boolean, is a word of its own; an object is a list of pairs.</summary>
+    /// <summary>
+    /// Reads any JSON value. Booleans and numbers other than 64-bit integers become literal tokens, and objects become
+    /// lists of pairs.
+    /// </summary>
     public static OperationValue ReadValue(ref Utf8JsonReader reader) => reader.TokenType switch
     {
         JsonTokenType.String => OperationValue.Of(reader.GetString()!),
@@ -80,7 +83,7 @@ internal static class OperationJson
         _ => OperationValue.Nil,
     };
 
-    /// <summary>In JSON 1.0 is 1.</summary>
+    /// <summary>Reads a number, treating integral values such as 1.0 as integers.</summary>
     private static OperationValue ReadNumber(ref Utf8JsonReader reader)
     {
         if (reader.TryGetInt64(out var number))

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Turns lines into operations. Keeps one copy of each function, key and node, because a history names the same few a million times.
-/// A process that is a name (Jepsen's nemesis) is no client and is skipped.
+/// Parses JSON lines into operations, interning repeated names. Events of named processes, such as Jepsen's nemesis,
+/// are skipped.
 /// </summary>
 internal sealed class OperationParser : ILineParser<Operation>
 {
@@ -16,7 +16,7 @@ internal sealed class OperationParser : ILineParser<Operation>
     private readonly OperationScanner _scanner;
     private readonly HistoryFields? _fields;
 
-    /// <param name="fields">Understands other field names; without it they are skipped.</param>
+    /// <param name="fields">Resolves non-standard field names, which are otherwise skipped.</param>
     public OperationParser(HistoryFields? fields = null) => (_scanner, _fields) = (new OperationScanner(_names), fields);
 
     public Operation? Parse(ReadOnlySpan<byte> line)
@@ -36,7 +36,10 @@ internal sealed class OperationParser : ILineParser<Operation>
         return fields.ToOperation(Missing);
     }
 
-    /// <summary>Any other value leaves the field to the user, who may have renamed it.</summary>
+    /// <summary>
+    /// Consumes a <c>failure</c> property if its value is a known failure name. Otherwise leaves it, since it may be a
+    /// user's field.
+    /// </summary>
     private static bool TryReadFailure(ref Utf8JsonReader reader, ref OperationFields fields)
     {
         if (!reader.ValueTextEquals("failure"u8))
@@ -103,7 +106,7 @@ internal sealed class OperationParser : ILineParser<Operation>
             _ => null,
         };
 
-    /// <summary>RFC 3339 allows a space in place of the T.</summary>
+    /// <summary>Parses an RFC 3339 date, with either a T or a space before the time.</summary>
     private static bool TryGetDate(ref Utf8JsonReader reader, out DateTimeOffset date)
     {
         const int DayLength = 10;
@@ -113,7 +116,10 @@ internal sealed class OperationParser : ILineParser<Operation>
             && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out date);
     }
 
-    /// <summary>Another spelling of an optional field may mean something else.</summary>
+    /// <summary>
+    /// Checks whether a loosely matched optional field has the expected JSON type, since it may otherwise mean
+    /// something else.
+    /// </summary>
     private static bool Fits(OperationField field, ref Utf8JsonReader reader) => field switch
     {
         OperationField.Time when reader.TokenType == JsonTokenType.String => ReadDate(ref reader) is not null,
@@ -122,7 +128,7 @@ internal sealed class OperationParser : ILineParser<Operation>
         _ => true,
     };
 
-    /// <summary>Jepsen's errors are often lists: whatever it is, it is only shown.</summary>
+    /// <summary>Reads an error for display. Non-string values, such as Jepsen's lists, are kept as raw JSON.</summary>
     private static string? ReadError(ref Utf8JsonReader reader)
     {
         if (reader.TokenType is JsonTokenType.String or JsonTokenType.Null)

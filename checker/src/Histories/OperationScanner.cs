@@ -3,14 +3,16 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Reads the lines that <see cref="HistoryWriter"/> writes several times faster than a general reader: no white space between tokens, no
-/// escapes, nothing but ASCII, only known properties. Anything else it leaves to <see cref="OperationParser"/>, also what is wrong.
+/// A fast scanner for lines in <see cref="HistoryWriter"/>'s format: ASCII, with no whitespace, escapes or unknown
+/// properties. Other lines, including malformed ones, are left to <see cref="OperationParser"/>.
 /// </summary>
 internal sealed class OperationScanner(Utf8Names names)
 {
     private readonly ValueScanner _values = new();
 
-    /// <summary>False if the line is of no such form; then what was found is of no use.</summary>
+    /// <summary>
+    /// Scans one line. Returns false if it needs the general parser, in which case the output must be discarded.
+    /// </summary>
     public bool TryScan(ReadOnlySpan<byte> text, ref OperationFields fields)
     {
         var at = 0;

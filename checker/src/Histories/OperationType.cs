@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>What one event of a process says about an operation, in Jepsen's terms.</summary>
+/// <summary>Jepsen's event types: an invocation and three kinds of completion.</summary>
 public enum OperationType
 {
     /// <summary>The process is about to send the operation.</summary>
@@ -12,6 +12,8 @@ public enum OperationType
     /// <summary>The operation certainly did not happen, and never will.</summary>
     Fail,
 
-    /// <summary>Nobody knows: it may have happened, may happen later, or never. The process retires.</summary>
+    /// <summary>
+    /// The outcome is indeterminate: the operation may have happened, may happen later, or never. The process retires.
+    /// </summary>
     Info,
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>The names of the types of events, in Jepsen's words.</summary>
+/// <summary>Converts event types to and from Jepsen's names.</summary>
 internal static class OperationTypeName
 {
     public static ReadOnlySpan<byte> Of(OperationType type) => type switch

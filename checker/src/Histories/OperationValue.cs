@@ -6,9 +6,8 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// The argument or result of an operation: nothing, a whole number, a text, another word such as a keyword, or a list of these (a cas pair, a
-/// transaction).
-/// Numbers, alone or in lists, are kept without a box each, because histories hold many millions.
+/// The argument or result of an operation: nil, an integer, a string, a literal such as a keyword, or a list of these.
+/// Integers are stored unboxed, because histories hold millions.
 /// </summary>
 public readonly record struct OperationValue
 {
@@ -28,12 +27,15 @@ public readonly record struct OperationValue
 
     public bool IsNil => _content is null;
 
-    /// <summary>A text, or the name of a keyword.</summary>
+    /// <summary>The string or the keyword's name; null for other values.</summary>
     public string? Text => _content as string ?? (_content as Word)?.Name;
 
     public long? Integer => ReferenceEquals(_content, Number) ? _number : null;
 
-    /// <summary>The list; null if it is none. Makes a copy of a list of numbers: loops should use <see cref="Count"/> and the indexer.</summary>
+    /// <summary>
+    /// The list's items, or null for a non-list. Integer lists are copied, so loops should use <see cref="Count"/> and
+    /// the indexer.
+    /// </summary>
     public ImmutableArray<OperationValue>? Items => _content switch
     {
         OperationValue[] items => ImmutableCollectionsMarshal.AsImmutableArray(items),
@@ -41,7 +43,7 @@ public readonly record struct OperationValue
         _ => null,
     };
 
-    /// <summary>The length of the list; -1 if it is none.</summary>
+    /// <summary>The list's length, or -1 for a non-list.</summary>
     public int Count => _content switch
     {
         OperationValue[] items => items.Length,
@@ -49,10 +51,9 @@ public readonly record struct OperationValue
         _ => -1,
     };
 
-    /// <summary>The list, if it is one of whole numbers only and not empty.</summary>
+    /// <summary>The items of an all-integer list; empty for other values.</summary>
     internal ReadOnlySpan<long> Numbers => _content as long[];
 
-    /// <summary>An item of the list.</summary>
     public OperationValue this[int index] => _content switch
     {
         OperationValue[] items => items[index],
@@ -60,8 +61,8 @@ public readonly record struct OperationValue
         _ => throw new InvalidOperationException("not a list"),
     };
 
-    /// <summary>Reads a value as people write it: a number, a keyword, <c>nil</c>, a text with or without quotes, a list.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <summary>Parses a user-typed value: a number, keyword, <c>nil</c>, quoted or bare string, or list.</summary>
+    /// <exception cref="FormatException">The text is not a single value.</exception>
     public static OperationValue Parse(string text)
     {
         var reader = new EdnText(Encoding.UTF8.GetBytes(text), new EdnWords());
@@ -89,10 +90,10 @@ public readonly record struct OperationValue
         return new OperationValue(numbers);
     }
 
-    /// <summary>A list of whole numbers. The array belongs to the value from now on.</summary>
+    /// <summary>Creates an integer list, taking ownership of the array.</summary>
     internal static OperationValue OfNumbers(long[] numbers) => numbers.Length == 0 ? new OperationValue(Array.Empty<OperationValue>()) : new OperationValue(numbers);
 
-    /// <summary>A list. The array belongs to the value from now on; it must not be of whole numbers only.</summary>
+    /// <summary>Creates a list, taking ownership of the array, which must not consist only of integers.</summary>
     internal static OperationValue OfItems(OperationValue[] items) => new(items);
 
     public bool Equals(OperationValue other)
@@ -139,7 +140,9 @@ public readonly record struct OperationValue
         _ => _number.ToString(System.Globalization.CultureInfo.InvariantCulture),
     };
 
-    /// <summary>Whether it is neither a text nor a number nor a list, but something.</summary>
+    /// <summary>
+    /// Whether the value is a literal token, such as a keyword, symbol, boolean or non-integer number.
+    /// </summary>
     internal bool IsWord => _content is Word;
 
     internal bool IsListOrNil => IsNil || Count >= 0;

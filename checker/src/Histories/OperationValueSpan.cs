@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Questions about several values.</summary>
 internal static class OperationValueSpan
 {
     public static bool ContainsAnyExceptNumbers(this ReadOnlySpan<OperationValue> values)

@@ -1,17 +1,19 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>How the suite's own words begin where an operation's <see cref="Operation.Error"/> is none that a node said.</summary>
+/// <summary>
+/// The prefixes of <see cref="Operation.Error"/> texts that the suite writes itself rather than receives from a node.
+/// </summary>
 public static class OwnWords
 {
-    /// <summary>Not one byte left the client.</summary>
+    /// <summary>The error prefix for a request of which no byte was sent.</summary>
     public const string NotSent = "not sent: ";
 
-    /// <summary>Something was sent, and no complete answer came.</summary>
+    /// <summary>The error prefix for a request that was sent but got no complete reply.</summary>
     public const string NoAnswer = "no answer: ";
 
-    /// <summary>A reply came, but of a kind that the command never has.</summary>
+    /// <summary>The error prefix for a reply of a type that the command never returns.</summary>
     public const string ForeignReply = "foreign reply: ";
 
-    /// <summary>The node ran a transfer and rightly declined it.</summary>
+    /// <summary>The error for a bank transfer that was declined for insufficient funds.</summary>
     public const string NotEnoughMoney = "EVAL found not enough money";
 }

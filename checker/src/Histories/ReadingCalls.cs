@@ -1,10 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Tells operations that change nothing from those that may.</summary>
+/// <summary>Classifies operations by whether they are read-only and whether they observe state.</summary>
 public static class ReadingCalls
 {
-    /// <param name="function">What the operation does.</param>
-    /// <param name="value">Its value: of a transaction the steps say it.</param>
+    /// <param name="value">Used to inspect a transaction's steps.</param>
     public static bool OnlyReads(string function, OperationValue value) => function switch
     {
         FunctionName.Read or FunctionName.Get => true,
@@ -12,7 +11,7 @@ public static class ReadingCalls
         _ => false,
     };
 
-    /// <summary>Whether an operation that completed says something about the state.</summary>
+    /// <summary>Checks whether a completed operation's result reveals anything about the state.</summary>
     /// <inheritdoc cref="OnlyReads"/>
     public static bool Shows(string function, OperationValue value) => function switch
     {

@@ -3,23 +3,23 @@ using System.Runtime.Intrinsics;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Short lists within lists that were read a moment ago, looked up by their bytes: of the balances of a bank or the members of a set, most are as they were when somebody last read them.
+/// A direct-mapped cache of recently parsed short nested lists, keyed by their bytes. Most entries, such as bank
+/// balances, repeat between reads.
 /// </summary>
 internal sealed class RecentLists
 {
     private const int Bits = 11;
     private const uint Multiplier = 0x9E3779B9;
 
-    /// <summary>Lists with longer texts are not kept. Behind a shorter one stand zeros, which no text has.</summary>
+    /// <summary>The longest list text that is cached, in bytes. Shorter ones are padded with zeros.</summary>
     private static readonly int MaxLength = Vector256<byte>.Count;
 
     private readonly (Vector256<byte> Text, OperationValue List)[] _recent = new (Vector256<byte> Text, OperationValue List)[1 << Bits];
 
-    /// <summary>Takes the list that begins here if it is known.</summary>
-    /// <param name="text">From its first bracket on.</param>
-    /// <param name="key">To <see cref="Keep"/> it by if it is not; zeros if it is too long.</param>
-    /// <param name="list">The list.</param>
-    /// <param name="length">How long its text is.</param>
+    /// <summary>Looks up the list at the start of the text in the cache.</summary>
+    /// <param name="text">Starts at the opening bracket.</param>
+    /// <param name="key">The cache key for <see cref="Keep"/>; zero if the list is too long.</param>
+    /// <param name="length">The list's length in bytes.</param>
     public bool TryFind(ReadOnlySpan<byte> text, out Vector256<byte> key, out OperationValue list, out int length)
     {
         (key, list) = (default, default);
@@ -35,8 +35,7 @@ internal sealed class RecentLists
         return recent.Text == key;
     }
 
-    /// <param name="key">What <see cref="TryFind"/> made of its text.</param>
-    /// <param name="list">What stands there.</param>
+    /// <param name="key">The key returned by <see cref="TryFind"/>.</param>
     public void Keep(Vector256<byte> key, OperationValue list)
     {
         if (key != default)

@@ -4,8 +4,8 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// The texts that were read a moment ago, looked up by their bytes. The value of a write stands in its invocation, in its completion and in what others read soon after: so it need not
-/// become a text of its own each time.
+/// A direct-mapped cache of recently parsed strings. It saves allocations, since a written value recurs in its
+/// completion and in later reads.
 /// </summary>
 internal sealed class RecentTexts
 {
@@ -14,7 +14,7 @@ internal sealed class RecentTexts
 
     private readonly string?[] _recent = new string?[1 << Bits];
 
-    /// <param name="text">Nothing but ASCII.</param>
+    /// <param name="text">Must be ASCII.</param>
     public string Get(ReadOnlySpan<byte> text)
     {
         ref var recent = ref _recent[PlaceOf(text)];
@@ -23,7 +23,9 @@ internal sealed class RecentTexts
         return recent;
     }
 
-    /// <summary>By the length and the last bytes, in which texts of a history differ most.</summary>
+    /// <summary>
+    /// Computes a cache slot from the text's length and last bytes, where history values differ most.
+    /// </summary>
     private static int PlaceOf(ReadOnlySpan<byte> text)
     {
         var last = (ulong)text.Length;

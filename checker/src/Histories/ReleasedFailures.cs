@@ -3,14 +3,15 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// Earlier releases recorded only the text of a failure. This table has their words, and does not follow the clients.
+/// Infers a <see cref="Failure"/> from the error texts of earlier releases, which recorded no category. The table is
+/// frozen and does not track current client messages.
 /// </summary>
 internal static partial class ReleasedFailures
 {
-    /// <summary>What the entries of known issues call a timeout of the client.</summary>
+    /// <summary>The text by which known-issue entries match a client timeout.</summary>
     public const string Timeout = "no answer: timeout";
 
-    /// <summary>The first row that begins the text decides.</summary>
+    /// <summary>Error prefixes and their categories. The first match wins.</summary>
     private static readonly (string Start, Failure Failure)[] Rows =
     [
         ("not sent: connect: timeout", Failure.NotSentInTime),
@@ -40,7 +41,7 @@ internal static partial class ReleasedFailures
         ("EXEC was answered with [-", Failure.NodeError),
     ];
 
-    /// <summary>Null if there is no error.</summary>
+    /// <summary>Classifies an error text, defaulting to a node error. Returns null for null.</summary>
     public static Failure? Read(string? error)
     {
         if (error is null)

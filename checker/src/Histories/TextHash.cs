@@ -3,7 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>A fast hash of texts by their bytes; its upper half is the better one. Not for texts that somebody chooses to collide.</summary>
+/// <summary>
+/// A fast byte hash whose upper 32 bits are the best mixed. It does not resist deliberate collisions.
+/// </summary>
 internal static class TextHash
 {
     private const ulong Multiplier = 0x9E3779B97F4A7C15;

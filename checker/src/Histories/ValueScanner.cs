@@ -3,12 +3,14 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories;
 
-/// <summary>Reads the values of compact JSON: null, whole numbers without sign, plain texts, and lists of these. Anything else it leaves alone.</summary>
+/// <summary>
+/// A fast scanner for compact JSON values: null, unsigned integers, unescaped strings and lists of these.
+/// </summary>
 internal sealed class ValueScanner
 {
     private const int MaxDepth = 32;
 
-    /// <summary>As many digits as surely fit into 64 bits.</summary>
+    /// <summary>The most decimal digits that always fit in a 64-bit integer.</summary>
     private const int MaxDigits = 18;
 
     private readonly RecentTexts _texts = new();
@@ -16,7 +18,7 @@ internal sealed class ValueScanner
     private readonly List<OperationValue> _items = [];
     private long[] _numbers = new long[64];
 
-    /// <summary>False if the value is of no such form; then the line is of no use to a scanner.</summary>
+    /// <summary>Scans one value. Returns false if the line needs the general parser.</summary>
     public bool TryScan(ReadOnlySpan<byte> text, ref int at, out OperationValue value) => TryScan(text, ref at, MaxDepth, out value);
 
     private bool TryScan(ReadOnlySpan<byte> text, ref int at, int depth, out OperationValue value)
@@ -54,7 +56,7 @@ internal sealed class ValueScanner
         var begin = at;
         if (!TryList(text, ref at, depth, out value))
             return false;
-        // The first bracket that closes may have been within a text, or within a list in this one.
+        // The first closing bracket may have belonged to a string or nested list.
         if (at - begin == length)
             _lists.Keep(key, value);
         return true;
@@ -82,7 +84,7 @@ internal sealed class ValueScanner
         return isWhole;
     }
 
-    /// <summary>A list of whole numbers to its end. If it turns out to be something else, nothing is taken.</summary>
+    /// <summary>Scans the rest of an all-integer list. Returns false, without advancing, for any other list.</summary>
     private bool TryNumbers(ReadOnlySpan<byte> text, ref int at, out OperationValue value)
     {
         value = OperationValue.Nil;

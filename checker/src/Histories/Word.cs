@@ -3,14 +3,14 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Histories;
 
 /// <summary>
-/// A value that is neither a text nor a whole number of 64 bits, as it is written: a keyword with its colon, <c>true</c>, <c>1.5</c>, a larger
-/// number, a symbol. It differs from the text of the same letters.
+/// A literal token other than a string or 64-bit integer, kept as written: a keyword, symbol, boolean or other number.
+/// It never equals a string.
 /// </summary>
 internal sealed partial record Word(string Text)
 {
     public bool IsKeyword => Text.Length > 1 && Text[0] == ':';
 
-    /// <summary>Whether JSON can say it without quotes.</summary>
+    /// <summary>Whether the token is a valid JSON boolean or number.</summary>
     public bool IsJson => Text is "true" or "false" || JsonNumber().IsMatch(Text);
 
     /// <summary>A keyword without colon and namespace; null for anything else.</summary>

@@ -11,24 +11,23 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>
-/// Asks whether transactions behaved as a consistency model promises. An <c>info</c> transaction may have taken effect at any later time or
-/// never; one of which something was read did. Unknown when no read completed, when a limit is hit, or when a value was written twice.
+/// Checks a transactional history against a consistency model, as Elle does. An <c>info</c> transaction counts as
+/// committed only if one of its writes was read. The verdict is unknown if no read completed, a limit is reached, or a
+/// value was written twice.
 /// </summary>
-/// <param name="model">What the keys are.</param>
 /// <param name="consistency">One of the names of <see cref="ConsistencyModels"/>.</param>
-/// <param name="limits">What it may use.</param>
-/// <param name="clock">Measures the time it takes.</param>
-/// <param name="options">What is known, or asked, besides.</param>
 public sealed class TransactionChecker(
     TransactionModel model, string consistency = TransactionChecker.UsualConsistency, SearchLimits? limits = null, TimeProvider? clock = null, TransactionOptions? options = null) : IChecker
 {
-    /// <summary>What is asked for where nothing else is.</summary>
+    /// <summary>The consistency model that is checked by default.</summary>
     public const string UsualConsistency = "strict-serializable";
 
-    /// <summary>How long it is looked for weaker models that do not hold either: a more precise name is not worth a longer wait.</summary>
+    /// <summary>
+    /// The time limit for finding weaker models that are also violated, which only refines the report.
+    /// </summary>
     private static readonly TimeSpan TimeToFindWeaker = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long it is looked for what of an anomaly is needed to prove it.</summary>
+    /// <summary>The time limit for minimizing anomalies.</summary>
     private static readonly TimeSpan TimeToProve = TimeSpan.FromSeconds(3);
 
     private readonly ConsistencyModel _model =
@@ -37,19 +36,19 @@ public sealed class TransactionChecker(
 
     private readonly ForbiddenAnomalies _forbidden = new(ConsistencyModels.Find(consistency)!, options ?? new TransactionOptions());
 
-    /// <summary>What the answer is called in the verdict; the model's name if not said.</summary>
+    /// <summary>The checker name in the result. Defaults to the transaction model's name.</summary>
     public string Name { get; init; } = model.Name();
 
-    /// <summary>Whether the anomalies shall name what proves them and nothing else, which takes a moment.</summary>
+    /// <summary>Whether to spend extra time reducing each anomaly to the transactions that prove it.</summary>
     public bool Explains { get; init; } = true;
 
-    /// <summary>What a history must tell so that it can be judged.</summary>
+    /// <summary>The ordering information (real time, process order) that the history must provide.</summary>
     public HistoryNeeds Needs => _forbidden.Needs;
 
-    /// <summary>What was asked for, in words.</summary>
+    /// <summary>The requested consistency model or anomaly list, for messages.</summary>
     private string Asked => options is { IsOnlyAnomalies: true } ? string.Join(", ", options.Anomalies) : consistency;
 
-    /// <summary>Judges the transactions of a run; other operations are left out.</summary>
+    /// <summary>Checks a run's transactions, ignoring its other operations.</summary>
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
     {
         try
@@ -85,7 +84,7 @@ public sealed class TransactionChecker(
     private static Analysis Analyse(TransactionTable table, ForbiddenAnomalies forbidden, CheckBudget budget) =>
         table.Model == TransactionModel.ListAppend ? new AppendAnalysis(table, forbidden, budget) : new RegisterAnalysis(table, forbidden, budget);
 
-    /// <summary>The anomalies by which weaker models do not hold either.</summary>
+    /// <summary>Returns the anomalies that violate weaker models, if the requested model is violated.</summary>
     private List<AnomalyLog> FindWeaker(TransactionTable table, AnomalyLog log, CancellationToken cancellationToken)
     {
         var names = log.Counts.Keys.Where(_forbidden.Contains).ToArray();
@@ -96,7 +95,7 @@ public sealed class TransactionChecker(
         return new WeakerModels((forbidden, within) => Analyse(table, forbidden, within), budget, options ?? new TransactionOptions()).Find(_model, names);
     }
 
-    /// <summary>The anomalies as small as they can be, the gravest first.</summary>
+    /// <summary>Sorts the anomalies most severe first, and minimizes them if explanations are enabled.</summary>
     private ImmutableArray<Anomaly> Prove(TransactionTable table, AnomalyLog log, CancellationToken cancellationToken)
     {
         var anomalies = log.Kept.OrderByDescending(anomaly => ConsistencyModels.ViolatedBy([anomaly.Name]).Length).ToImmutableArray();
@@ -106,7 +105,10 @@ public sealed class TransactionChecker(
         return new SmallestProofs(new KeyIndex(table), ContradictedBy, Analyse, budget).Of(anomalies, _forbidden);
     }
 
-    /// <summary>What the model forbids that is there to forbid an anomaly, or else the weakest one that it contradicts.</summary>
+    /// <summary>
+    /// Returns the anomalies forbidden by the model that directly prohibits the given one, or else by the weakest model
+    /// that it violates.
+    /// </summary>
     private ForbiddenAnomalies ContradictedBy(string anomaly) =>
         options is not { IsOnlyAnomalies: true } && ConsistencyModels.Opposing(anomaly) is { } model
             ? new ForbiddenAnomalies(model, new TransactionOptions { KeyOrder = options?.KeyOrder ?? OrderLevel.Data })

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
-/// <summary>What the keys of a transactional history are.</summary>
+/// <summary>The data type of the keys in a transactional history.</summary>
 public enum TransactionModel
 {
     /// <summary>Lists that transactions append unique elements to: <c>[append k v]</c>, <c>[r k [v …]]</c>. Every read shows the order of the writes before it.</summary>

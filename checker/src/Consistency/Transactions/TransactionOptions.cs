@@ -3,18 +3,21 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
-/// <summary>What is known, or asked, of transactions besides a consistency model; as Elle's options have it.</summary>
+/// <summary>Additional assumptions and requirements for a transaction check, modelled on Elle's options.</summary>
 public sealed record TransactionOptions
 {
-    /// <summary>What the versions of each register follow whatever the transactions do: the order of each process (sequential keys) or time (linearizable keys).</summary>
+    /// <summary>
+    /// The order that each register's versions are assumed to follow: process order (sequential keys) or real time
+    /// (linearizable keys).
+    /// </summary>
     public OrderLevel KeyOrder { get; init; }
 
-    /// <summary>The order that transactions must keep, where the model asks for less.</summary>
+    /// <summary>An order that transactions must respect even if the consistency model does not require it.</summary>
     public OrderLevel TransactionOrder { get; init; }
 
-    /// <summary>Anomalies that are wrong whether the model forbids them or not; the names of <see cref="Anomalies.AnomalyName"/>.</summary>
+    /// <summary>Additional anomalies to forbid, named as in <see cref="Anomalies.AnomalyName"/>.</summary>
     public ImmutableArray<string> Anomalies { get; init; } = [];
 
-    /// <summary>Whether only these are wrong.</summary>
+    /// <summary>Whether to forbid only the listed anomalies and ignore the consistency model.</summary>
     public bool IsOnlyAnomalies { get; init; }
 }

@@ -6,11 +6,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
-/// <summary>What <see cref="TransactionChecker"/> answers.</summary>
-/// <param name="Result">The verdict for the model that was asked for.</param>
-/// <param name="Anomalies">The forbidden anomalies found, the gravest first; only the first few of each name.</param>
-/// <param name="Violated">The weakest consistency models that these contradict.</param>
-/// <param name="AlsoViolated">The stronger ones that therefore do not hold either.</param>
+/// <summary>
+/// The verdict of a <see cref="TransactionChecker"/>, with the anomalies found and the models that they violate.
+/// </summary>
+/// <param name="Anomalies">A few forbidden anomalies of each type, most severe first.</param>
+/// <param name="Violated">The weakest violated consistency models.</param>
+/// <param name="AlsoViolated">The stronger models, which are violated by implication.</param>
 public sealed record TransactionReport(
     CheckResult Result,
     ImmutableArray<Anomaly> Anomalies,
@@ -19,7 +20,7 @@ public sealed record TransactionReport(
 {
     private const int ExplainedAnomalies = 4;
 
-    /// <summary>Some of the anomalies in words; null if there is none.</summary>
+    /// <summary>The text and picture for up to four anomalies; null if there are none.</summary>
     public Explanation? Explanation
     {
         get
@@ -37,7 +38,9 @@ public sealed record TransactionReport(
         }
     }
 
-    /// <summary>The gravest and the shortest, and then others; one of each name says more than several of one.</summary>
+    /// <summary>
+    /// Selects the anomalies to explain: the most severe, the shortest, and then the shortest of each type.
+    /// </summary>
     private IEnumerable<Anomaly> Explained()
     {
         var shortestOfEach = Anomalies.GroupBy(anomaly => anomaly.Name, (_, all) => all.MinBy(anomaly => anomaly.Operations.Length)!).ToArray();

@@ -6,20 +6,18 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions;
 
 /// <summary>
-/// Finds out which weaker models a history contradicts that contradicts one: a write skew is not only no strict, but no serializability at all. Goes down
-/// from the model that was asked for, and does not look below one that holds.
+/// Finds the weaker consistency models that an invalid history also violates; write skew, for example, breaks plain as
+/// well as strict serializability. It descends from the requested model and stops at models that hold.
 /// </summary>
-/// <param name="analyse">Looks for what a model forbids.</param>
-/// <param name="budget">What all of it may take; beyond that the answer is only less precise.</param>
-/// <param name="options">What else is known of the transactions.</param>
+/// <param name="budget">When this runs out, the result is merely less precise.</param>
 internal sealed class WeakerModels(Func<ForbiddenAnomalies, CheckBudget, Analysis> analyse, CheckBudget budget, TransactionOptions options)
 {
     private readonly HashSet<string> _holds = new(StringComparer.Ordinal);
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
 
-    /// <summary>The logs of the weaker models that do not hold either.</summary>
-    /// <param name="asked">The model that does not hold.</param>
-    /// <param name="found">The anomalies that contradict it.</param>
+    /// <summary>Returns the anomaly logs of the weaker models that are also violated.</summary>
+    /// <param name="asked">The violated model.</param>
+    /// <param name="found">The anomalies that violate it.</param>
     public List<AnomalyLog> Find(ConsistencyModel asked, IEnumerable<string> found)
     {
         var logs = new List<AnomalyLog>();

@@ -2,12 +2,15 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>What is known of the bytes of one file.</summary>
+/// <summary>The byte ranges of a file that its format accounts for.</summary>
 internal sealed class FileAccount
 {
-    /// <summary>What the file's format reads.</summary>
+    /// <summary>The ranges that parse as valid content.</summary>
     public ByteRanges Parsed { get; } = new();
 
-    /// <summary>What its format lawfully leaves behind: the rest of an older log in a file that is used again, the torn end of one or of a snapshot, free pages of a database.</summary>
+    /// <summary>
+    /// The ranges of legitimate residue: old data in a recycled log, the torn tail of a log or snapshot, and free
+    /// database pages.
+    /// </summary>
     public ByteRanges LeftBehind { get; } = new();
 }

@@ -8,14 +8,14 @@ using Elastickv.Jepsen.Checker.Formats.Wal;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>Accounts for the bytes of every file that a node has by spec §12.5, each by its format.</summary>
+/// <summary>Determines which bytes of a node's files (spec §12.5) are explained by their formats.</summary>
 internal static class FileAccounts
 {
     private const string SqliteIndexSuffix = "-shm";
 
-    /// <summary>What is known of a file; nothing if its format is not.</summary>
+    /// <summary>Returns the explained byte ranges of a file, which are empty if its format is unknown.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    /// <exception cref="InvalidDataException">It is not what it seems to be.</exception>
+    /// <exception cref="InvalidDataException">The file is malformed.</exception>
     public static FileAccount Of(DiskImage image, DiskFile file)
     {
         var account = new FileAccount();
@@ -56,7 +56,9 @@ internal static class FileAccounts
             account.LeftBehind.Add(segment.Stop.Offset, file.Length);
     }
 
-    /// <summary>One that is damaged is explained up to its last whole row; if it was not written to its end, the rest is the beginning of another row.</summary>
+    /// <summary>
+    /// Accounts for a snapshot up to its last complete row. If it is truncated, the remainder counts as residue.
+    /// </summary>
     private static void OfSnapshot(DiskFile file, FileAccount account)
     {
         var hasChecksum = Places.Of(file.Path) == Place.Snapshots || SnapshotFile.IsIntact(file);

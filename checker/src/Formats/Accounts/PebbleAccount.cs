@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>Accounts for Pebble's logs, manifests (which have the form of logs) and tables.</summary>
+/// <summary>Finds the explained byte ranges of Pebble WALs, manifests and SSTables.</summary>
 internal static class PebbleAccount
 {
-    /// <summary>A file that is used again holds behind its log what is left of an older one: whole chunks, and before them the rest of the one that the new log cut.</summary>
+    /// <summary>
+    /// Accounts for a log's chunks, and for the remains of an older log after them if the file was recycled.
+    /// </summary>
     public static void AddLog(DiskFile file, FileAccount account)
     {
         var log = new LogFile(file);
@@ -17,7 +19,10 @@ internal static class PebbleAccount
             account.LeftBehind.Add(start, end);
     }
 
-    /// <summary>Blocks stand one behind the other: a table without damage has nothing else.</summary>
+    /// <summary>
+    /// Accounts for all of an undamaged SSTable, whose blocks are contiguous, or for the readable parts of a damaged
+    /// one.
+    /// </summary>
     public static void AddTable(DiskFile file, FileAccount account)
     {
         using var table = new TableFile(file);

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>Accounts for a sidecar: a field that the specification does not know (spec §4.2) is no part of it.</summary>
+/// <summary>
+/// Finds the explained byte ranges of a key sidecar file, excluding JSON fields that spec §4.2 does not define.
+/// </summary>
 internal static class SidecarAccount
 {
     private const int DepthOfKeyFields = 3;
@@ -34,7 +36,10 @@ internal static class SidecarAccount
         account.Parsed.Add(known, file.Length);
     }
 
-    /// <summary>Whether a field is one of a sidecar. Nothing reads when a key was made, so that must at least be a time.</summary>
+    /// <summary>
+    /// Checks whether a JSON property belongs to the sidecar format. <c>created</c> must hold a timestamp, since
+    /// nothing else validates it.
+    /// </summary>
     private static bool IsKnown(Utf8JsonReader reader)
     {
         try
@@ -46,7 +51,7 @@ internal static class SidecarAccount
         }
         catch (InvalidOperationException)
         {
-            // Its name or its time is no Unicode.
+            // The name or timestamp is invalid Unicode.
             return false;
         }
     }

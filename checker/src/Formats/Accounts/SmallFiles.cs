@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
-/// <summary>Small files that every node has, and whose whole content is known: a mark, the list of members, tokens of snapshots, settings of the store.</summary>
+/// <summary>
+/// Validates a node's small metadata files: the engine marker, member list, snapshot tokens and store options.
+/// </summary>
 internal static class SmallFiles
 {
     private const int MaximumLength = 1 << 20;
@@ -13,10 +15,15 @@ internal static class SmallFiles
     private const string Mark = "raft-engine";
     private const string Settings = "OPTIONS-";
 
-    /// <summary>What a file is called until it is whole and flushed. A node that is killed then leaves it behind.</summary>
+    /// <summary>
+    /// The suffix of a file that is not yet complete and flushed. A killed node may leave one behind.
+    /// </summary>
     private const string TemporarySuffix = ".tmp";
 
-    /// <summary>Whether a file has the name of a mark, list or settings, and not their content. Tokens of snapshots are judged with their snapshots.</summary>
+    /// <summary>
+    /// Checks whether an engine marker, member list or options file has invalid content. Snapshot tokens are checked
+    /// with their snapshots.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsDamaged(DiskFile file) =>
         (file.Name is Mark or RaftPeers.FileName || file.Name.StartsWith(Settings, StringComparison.Ordinal)) && !IsKnown(file);
@@ -29,7 +36,7 @@ internal static class SmallFiles
         var finalName = file.Name.EndsWith(TemporarySuffix, StringComparison.Ordinal) ? file.Name[..^TemporarySuffix.Length] : file.Name;
         return finalName switch
         {
-            // The mark is not flushed, so a power loss may leave it empty, or with its length and without its bytes.
+            // The marker is not flushed, so a power loss may leave it empty or zero-filled.
             Mark => Read(file) is var mark && (mark.SequenceEqual("etcd\n"u8) || !mark.ContainsAnyExcept((byte)0)),
             RaftPeers.FileName => RaftPeers.IsWhole(Read(file)),
             var name when name.EndsWith(".snap", StringComparison.Ordinal) => SnapshotToken.IsWhole(Read(file)),
@@ -51,7 +58,7 @@ internal static class SmallFiles
         return bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
     }
 
-    /// <summary>Lines of a name and a value, in sections with a name.</summary>
+    /// <summary>Checks whether the content is an INI-style options file of short ASCII lines.</summary>
     private static bool AreSettings(ReadOnlySpan<byte> content)
     {
         foreach (var range in content.Split((byte)'\n'))

@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Checker.Formats.Sqlite;
 namespace Elastickv.Jepsen.Checker.Formats.Accounts;
 
 /// <summary>
-/// Accounts for the files of a SQLite database. What deleted and moved rows leave behind stays in free pages and in the free space of others until it is overwritten (SQLite file format §1.5, §1.6).
+/// Finds the explained byte ranges of SQLite files. Deleted and moved rows remain in free pages and free space until
+/// overwritten (SQLite file format §1.5, §1.6).
 /// </summary>
 internal static class SqliteAccount
 {
@@ -31,7 +32,7 @@ internal static class SqliteAccount
             account.LeftBehind.Add(pages.Offset(number), pages.Offset(number + 1));
     }
 
-    /// <summary>Accounts for the log of a database, or for the index of that log.</summary>
+    /// <summary>Accounts for a SQLite WAL or its shared-memory index.</summary>
     public static void AddBeside(DiskFile file, bool isIndex, FileAccount account)
     {
         using var opened = new RandomAccessFile(file);
@@ -43,14 +44,14 @@ internal static class SqliteAccount
         account.LeftBehind.Add(log.End, log.EndOfOlder());
     }
 
-    /// <summary>The fourth column of the schema.</summary>
+    /// <summary>Returns the root page number in a schema table row, or 0.</summary>
     private static uint RootOf(SqliteCell cell)
     {
         var columns = new List<ReadOnlyMemory<byte>?>();
         return SqliteRecord.TryRead(cell.Payload, columns) && columns.Count == 5 && columns[3] is { } root ? (uint)SqliteRecord.Integer(root.Span) : 0;
     }
 
-    /// <summary>A chain of trunk pages, each with the numbers of more.</summary>
+    /// <summary>Returns the trunk and leaf pages of the freelist.</summary>
     private static HashSet<uint> FreePages(SqlitePages pages)
     {
         var free = new HashSet<uint>();

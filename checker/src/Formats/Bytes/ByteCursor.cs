@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Reads little pieces from a span. Every read says whether there was enough, and nothing is taken when there was not.</summary>
+/// <summary>Reads binary fields from a span. A failed read returns false and consumes nothing.</summary>
 internal ref struct ByteCursor(ReadOnlySpan<byte> source)
 {
     private const int VarintLimit = 10;
@@ -38,7 +38,7 @@ internal ref struct ByteCursor(ReadOnlySpan<byte> source)
         return false;
     }
 
-    /// <summary>Bytes preceded by their length as a varint.</summary>
+    /// <summary>Reads a byte string prefixed with its varint length.</summary>
     public bool TryPrefixed(out ReadOnlySpan<byte> taken)
     {
         var before = _rest;
@@ -77,7 +77,9 @@ internal ref struct ByteCursor(ReadOnlySpan<byte> source)
         return enough;
     }
 
-    /// <summary>The next field of a protobuf message; false at its end and where it is malformed (then not everything was taken).</summary>
+    /// <summary>
+    /// Reads the next protobuf field. Returns false at the end, or for a malformed field, which stays unconsumed.
+    /// </summary>
     public bool TryField(out ProtoField field)
     {
         field = default;
@@ -104,7 +106,7 @@ internal ref struct ByteCursor(ReadOnlySpan<byte> source)
         return read;
     }
 
-    /// <summary>Bytes that a cursor read from a buffer, without a copy.</summary>
+    /// <summary>Converts a span inside a buffer to the corresponding memory slice, without copying.</summary>
     public static ReadOnlyMemory<byte> Within(ReadOnlyMemory<byte> buffer, ReadOnlySpan<byte> part) =>
         buffer.Span.Overlaps(part, out var offset) ? buffer.Slice(offset, part.Length) : default;
 }

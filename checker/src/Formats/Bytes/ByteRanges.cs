@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Ranges of a file, in any order, also such as overlap.</summary>
+/// <summary>A set of byte ranges in a file, which may be unordered and overlap.</summary>
 internal sealed class ByteRanges
 {
     private readonly List<(long Start, long End)> _ranges = [];
@@ -15,7 +15,7 @@ internal sealed class ByteRanges
 
     public void Add(ByteRanges other) => _ranges.AddRange(other._ranges);
 
-    /// <summary>What of a file of this length is in none of them.</summary>
+    /// <summary>Returns the ranges below <c>length</c> that the set does not cover.</summary>
     public IEnumerable<(long Start, long End)> Gaps(long length)
     {
         var position = 0L;
@@ -30,6 +30,6 @@ internal sealed class ByteRanges
             yield return (position, length);
     }
 
-    /// <summary>How many bytes they cover together.</summary>
+    /// <summary>Returns the number of covered bytes below <c>length</c>.</summary>
     public long LengthIn(long length) => length - Gaps(length).Sum(gap => gap.End - gap.Start);
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>A stream that knows how far it was read, as some decompressors want, though it cannot go back.</summary>
+/// <summary>A non-seekable stream wrapper that reports its position, as some decompressors require.</summary>
 internal sealed class CountedStream(Stream source) : ReadOnlyStream
 {
     private long _position;

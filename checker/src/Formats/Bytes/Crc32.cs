@@ -10,7 +10,7 @@ internal static class Crc32
     private const int Values = 256;
     private static readonly uint[] Tables = CreateTables();
 
-    /// <summary>Continues a checksum over more bytes; 0 begins one.</summary>
+    /// <summary>Extends a checksum with more bytes. Pass 0 to start.</summary>
     public static uint Update(uint crc, ReadOnlySpan<byte> bytes)
     {
         var state = ~crc;

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 /// <summary>CRC-32C (Castagnoli), as the etcd WAL, snapshot footers and Pebble use it.</summary>
 internal static class Crc32C
 {
-    /// <summary>Continues a checksum over more bytes; 0 begins one.</summary>
+    /// <summary>Extends a checksum with more bytes. Pass 0 to start.</summary>
     public static uint Update(uint crc, ReadOnlySpan<byte> bytes)
     {
         var state = ~crc;
@@ -17,6 +17,8 @@ internal static class Crc32C
         return ~state;
     }
 
-    /// <summary>The form in which LevelDB's descendants store it: rotated, so that a checksum of checksums stays meaningful.</summary>
+    /// <summary>
+    /// Masks a CRC as LevelDB and Pebble store it, so that data with embedded CRCs can itself be checksummed.
+    /// </summary>
     public static uint Mask(uint crc) => BitOperations.RotateRight(crc, 15) + 0xA282EAD8;
 }

@@ -4,10 +4,10 @@ using System.IO.Compression;
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
 /// <summary>
-/// Unpacks a gzip file (RFC 1952) and, other than <see cref="GZipStream"/>, notices where it breaks off or goes on with something else: each member
-/// must end with its checksum and length, and nothing may follow but other members and zeros.
+/// Decompresses a gzip file (RFC 1952). Unlike <see cref="GZipStream"/>, it detects truncation and trailing garbage:
+/// each member needs a valid trailer, and only members or zeros may follow.
 /// </summary>
-/// <param name="file">The file; is closed with this.</param>
+/// <param name="file">The input, which is disposed with this stream.</param>
 internal sealed class GzipFile(Stream file) : ReadOnlyStream
 {
     private readonly GzipSource _source = new(file);
@@ -16,7 +16,7 @@ internal sealed class GzipFile(Stream file) : ReadOnlyStream
     private uint _length;
     private bool _isOver;
 
-    /// <exception cref="InvalidDataException">The file breaks off, is damaged, or goes on with something that is not packed.</exception>
+    /// <exception cref="InvalidDataException">The file is truncated, damaged or has trailing data.</exception>
     public override int Read(Span<byte> buffer)
     {
         while (!buffer.IsEmpty && !_isOver)

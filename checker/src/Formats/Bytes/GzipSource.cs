@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
 /// <summary>
-/// The packed bytes of a gzip file. Who unpacks them takes more than he needs; so the last ones that were handed out are kept, and the end of a
-/// member is found again by its trailer.
+/// Supplies the compressed bytes of a gzip file. The decompressor reads ahead, so the last bytes supplied are retained
+/// and searched for the member's trailer.
 /// </summary>
 internal sealed class GzipSource(Stream file) : ReadOnlyStream
 {
@@ -26,8 +26,8 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
         return count;
     }
 
-    /// <summary>Goes to the first packed byte of a member.</summary>
-    /// <exception cref="InvalidDataException">There is no such header.</exception>
+    /// <summary>Skips a gzip member's header, including its optional fields.</summary>
+    /// <exception cref="InvalidDataException">The header is invalid or truncated.</exception>
     public void SkipHeader()
     {
         var header = new byte[FixedHeader];
@@ -46,7 +46,7 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
             Skip(2);
     }
 
-    /// <summary>Goes behind the trailer of the member that was just unpacked. False if there is none.</summary>
+    /// <summary>Advances past the expected trailer of the current member. Returns false if it is not found.</summary>
     public bool TakeTrailer(ReadOnlySpan<byte> trailer)
     {
         if (_length - _at < trailer.Length)
@@ -58,8 +58,8 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
         return true;
     }
 
-    /// <summary>Whether nothing follows but zeros, with which tapes and some tools fill a file up.</summary>
-    /// <exception cref="InvalidDataException">Something else follows than another member.</exception>
+    /// <summary>Skips zero padding, as tapes and some tools add, and checks whether the file ends there.</summary>
+    /// <exception cref="InvalidDataException">The remaining data is not a gzip member.</exception>
     public bool IsAtEnd()
     {
         while (true)
@@ -91,7 +91,7 @@ internal sealed class GzipSource(Stream file) : ReadOnlyStream
         base.Dispose(disposing);
     }
 
-    /// <summary>Reads on behind what was handed out last. False at the end of the file.</summary>
+    /// <summary>Refills the buffer, retaining the bytes last supplied. Returns false at the end of the file.</summary>
     private bool Fill()
     {
         var kept = _length - _handed;

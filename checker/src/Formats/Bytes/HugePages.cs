@@ -3,17 +3,17 @@ using System.Runtime.InteropServices;
 
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Large tables that are read at random places: in pages of 4 KiB most reads would miss the processor's table of pages.</summary>
+/// <summary>Allocates large, randomly accessed arrays in huge pages to reduce TLB misses.</summary>
 internal static partial class HugePages
 {
     private const int MadviseHugePage = 14;
     private const int PageSize = 1 << 21;
 
-    /// <summary>An array of zeros, in huge pages where the system grants them.</summary>
+    /// <summary>Allocates a zeroed, pinned array, using huge pages if the system grants them.</summary>
     public static unsafe T[] Array<T>(long length)
         where T : unmanaged
     {
-        // Pinned, so that its address stays; from the system as it is, so that no page was touched before.
+        // Pinned so that the address is stable. The pages must be untouched before madvise.
         var array = GC.AllocateArray<T>(checked((int)length), pinned: true);
         var size = (nuint)length * (nuint)sizeof(T);
         if (OperatingSystem.IsLinux() && size >= 2 * PageSize)

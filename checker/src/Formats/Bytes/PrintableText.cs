@@ -23,7 +23,7 @@ public static class PrintableText
         return printable.ToString();
     }
 
-    /// <summary>The same for text of several lines, whose line feeds are kept.</summary>
+    /// <summary>Escapes control characters but keeps line feeds.</summary>
     public static string OfLines(string text) => string.Join('\n', text.Split('\n').Select(Of));
 
     /// <summary>C0 and C1 controls, Unicode's line separators and its bidirectional overrides.</summary>

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>A stream that can only be read from its beginning to its end.</summary>
+/// <summary>The base class for forward-only, read-only streams.</summary>
 internal abstract class ReadOnlyStream : Stream
 {
     public override bool CanRead => true;

@@ -2,17 +2,22 @@ using System.Buffers.Binary;
 
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Reads a raw Snappy block: a varint of the plain length, then literals and copies. A block says itself where it ends.</summary>
+/// <summary>
+/// Decodes a raw, self-delimiting Snappy block: a varint of the uncompressed length, then literals and copies.
+/// </summary>
 internal static class SnappyBlock
 {
-    /// <summary>The plain length that the block at the beginning of a span claims, or -1.</summary>
+    /// <summary>Returns the uncompressed length in a block's header, or -1 if it is invalid.</summary>
     public static long PlainLength(ReadOnlySpan<byte> source)
     {
         var cursor = new ByteCursor(source);
         return cursor.TryVarint(out var length) && length <= uint.MaxValue ? (long)length : -1;
     }
 
-    /// <summary>Whether bytes may be the beginning of a block: its elements are legal as far as there are bytes. Hardly any others are for more than a few elements.</summary>
+    /// <summary>
+    /// Checks whether the bytes are a valid prefix of a Snappy block. Other data rarely passes for more than a few
+    /// elements.
+    /// </summary>
     public static bool LooksValid(ReadOnlySpan<byte> beginning)
     {
         var cursor = new ByteCursor(beginning);
@@ -43,8 +48,8 @@ internal static class SnappyBlock
 
     /// <summary>Decodes the block at the beginning of a span.</summary>
     /// <param name="source">The block, and whatever follows it.</param>
-    /// <param name="target">Room for the plain text; a block that claims more is refused.</param>
-    /// <param name="written">How much plain text there is, or how much there was before the block turned out to be none.</param>
+    /// <param name="target">The output buffer. A block that does not fit is rejected.</param>
+    /// <param name="written">The number of bytes decoded, even on failure.</param>
     /// <param name="consumed">How many bytes the block takes.</param>
     public static bool TryDecode(ReadOnlySpan<byte> source, Span<byte> target, out int written, out int consumed)
     {

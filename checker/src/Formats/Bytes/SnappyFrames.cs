@@ -1,8 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
 /// <summary>
-/// Snappy's framing format: chunks of a type, a length of three bytes, a checksum and up to 64 KiB of plain text, packed or not. It ends where something else stands, as it does inside an archive, without
-/// losing what came before.
+/// Decodes Snappy's framing format. The stream ends cleanly at unrelated trailing data, as occurs inside archives.
 /// </summary>
 internal sealed class SnappyFrames(Stream packed) : ReadOnlyStream
 {
@@ -39,7 +38,7 @@ internal sealed class SnappyFrames(Stream packed) : ReadOnlyStream
         base.Dispose(disposing);
     }
 
-    /// <summary>Takes the next chunk, which may hold nothing.</summary>
+    /// <summary>Decodes the next chunk, which may yield no data. Returns false at the end.</summary>
     private bool TryChunk()
     {
         Span<byte> header = stackalloc byte[HeaderSize];

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>Bytes that wait for their turn, first in, first out: in memory, or in a temporary file once they are many.</summary>
+/// <summary>A FIFO byte buffer that spills to a temporary file beyond 16 MiB.</summary>
 internal sealed class SpillStore : IDisposable
 {
     private const int MostInMemory = 16 << 20;
@@ -8,7 +8,7 @@ internal sealed class SpillStore : IDisposable
     private Stream _bytes = new MemoryStream();
     private long _first;
 
-    /// <summary>How many bytes wait.</summary>
+    /// <summary>The number of unconsumed bytes.</summary>
     public long Length => _bytes.Length - _first;
 
     public void Add(ReadOnlySpan<byte> bytes)
@@ -19,14 +19,14 @@ internal sealed class SpillStore : IDisposable
         _bytes.Write(bytes);
     }
 
-    /// <summary>Reads from a place among those that wait; they stay.</summary>
+    /// <summary>Copies buffered bytes from an offset without consuming them.</summary>
     public int Read(long position, Span<byte> target)
     {
         _bytes.Position = _first + position;
         return _bytes.Read(target);
     }
 
-    /// <summary>Takes the first ones.</summary>
+    /// <summary>Consumes bytes from the front of the buffer, and returns their count.</summary>
     public int Take(Span<byte> target)
     {
         var taken = Length == 0 ? 0 : Read(0, target);

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>A part of a stream that can seek, as a stream of its own. Disposing it disposes the whole stream.</summary>
+/// <summary>Exposes a range of a seekable stream as a stream. Disposing it disposes the underlying one.</summary>
 internal sealed class WindowStream(Stream whole, long start, long length) : Stream
 {
     private long _position;

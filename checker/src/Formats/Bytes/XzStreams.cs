@@ -2,7 +2,7 @@ using SharpCompress.Compressors.Xz;
 
 namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 
-/// <summary>The content of an xz file, which may have several streams with zeros between them.</summary>
+/// <summary>Decompresses an xz file, which may have several streams separated by zero padding.</summary>
 internal sealed class XzStreams(Stream packed) : ReadOnlyStream
 {
     private XZStream? _current = new(packed);

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 /// <summary>Opens zstd files that other programs wrote.</summary>
 internal static class ZstdStreams
 {
-    /// <summary>The most that <c>zstd --long</c> takes. The decoder's default is 27.</summary>
+    /// <summary>The largest window exponent that <c>zstd --long</c> uses. The decoder's default is 27.</summary>
     private const int MaxWindowLog = 31;
 
     public static Stream Open(Stream packed)

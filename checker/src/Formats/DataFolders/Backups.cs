@@ -9,7 +9,9 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// </summary>
 public static class Backups
 {
-    /// <summary>Whether some files include a backup.</summary>
+    /// <summary>
+    /// Checks whether the files include a snapshot copy, offload manifest, logical dump or freshly restored folder.
+    /// </summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
     public static bool AreAmong(IReadOnlyCollection<DiskFile> files) => IsPreparedFolder(files) || files.Any(file =>
         LogicalDump.RootOf(file) is not null || OffloadManifest.IsManifest(file) || IsSnapshot(file));
@@ -26,7 +28,10 @@ public static class Backups
         && !IsTemporary(file.Name)
         && (file.Name.EndsWith(".fsm", StringComparison.Ordinal) || SnapshotFile.Begins(file));
 
-    /// <summary>What the restore tools write, before a node has started on it: a snapshot and an empty log.</summary>
+    /// <summary>
+    /// Checks whether the files are a freshly restored data folder on which no node has started: a snapshot and an
+    /// empty log.
+    /// </summary>
     private static bool IsPreparedFolder(IReadOnlyCollection<DiskFile> files)
     {
         if (files.Any(file => file.Name == "raft-engine" || Places.Of(file.Path) == Place.Store)
@@ -37,7 +42,7 @@ public static class Backups
             && files.Any(file => SnapshotFile.IndexOf(file) == log.FirstSnapshot);
     }
 
-    /// <summary>The names under which nodes and tools write a snapshot until it is complete.</summary>
+    /// <summary>Checks whether a name is one that nodes and tools use for an incomplete snapshot.</summary>
     private static bool IsTemporary(string name) => name.StartsWith('.')
         || name.Contains(".tmp", StringComparison.Ordinal)
         || name.Split('-') is ["elastickv", "etcd" or "mvcc", "snapshot", _] or ["elastickv", "snapshot", "offload", _];

@@ -9,7 +9,8 @@ using Elastickv.Jepsen.Checker.Formats.Snapshots;
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 /// <summary>
-/// Edits rows and snapshots in an image and renews the checksums, so that only encryption can notice.
+/// Tampers with rows and snapshots in a disk image and recomputes their checksums, so that no checksum detects the
+/// change.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class DiskEdits
@@ -26,7 +27,7 @@ public static class DiskEdits
         where bytes.AsSpan().IndexOf(row.Value.Span) >= 0
         select row with { Key = row.Key.ToArray(), Value = row.Value.ToArray() };
 
-    /// <summary>Gives rows other raw values of the same length.</summary>
+    /// <summary>Returns a copy of the image with the rows' raw values replaced by others of the same length.</summary>
     public static DiskImage ReplaceValues(DiskImage image, IReadOnlyCollection<(StoredRow Row, byte[] Value)> edits)
     {
         var files = image.Files.Select(file => Places.Of(file.Path) == Place.Store ? Edit(file) : file);
@@ -69,7 +70,9 @@ public static class DiskEdits
         return files.SequenceEqual(image.Files) ? null : image with { Files = files.ToImmutable() };
     }
 
-    /// <summary>A <c>.snap</c> file is a protobuf message of a checksum and the bytes that hold the token.</summary>
+    /// <summary>
+    /// Updates the snapshot checksum in a <c>.snap</c> file's token, and recomputes that file's own checksum.
+    /// </summary>
     private static byte[] RenewToken(byte[] file, uint checksum)
     {
         const int ChecksumInToken = 13;

@@ -5,10 +5,15 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>Looks up files and stores in the inventory. A name is the end of a path, with * for any text.</summary>
+/// <summary>
+/// Looks up files and stores in the format inventory, whose names are path suffixes with <c>*</c> wildcards.
+/// </summary>
 internal static partial class ListedPaths
 {
-    /// <summary>Shipped lines come first, so a project's cannot take their files.</summary>
+    /// <summary>
+    /// Returns the first inventory entry that matches a path, or null. Built-in entries take precedence over a
+    /// project's.
+    /// </summary>
     public static InventoryLine? Find(Topic topic, string path) => Inventory.Current.Lines.FirstOrDefault(line =>
         line.Topic == topic
         && line.Names.Any(name => FileSystemName.MatchesSimpleExpression($"*/{name}", $"/{path}", ignoreCase: false)));
@@ -20,7 +25,8 @@ internal static partial class ListedPaths
         RowSources.IsPebbleLog(file) || file.Name.EndsWith(".sst", StringComparison.Ordinal) ? FolderOf(file) : null;
 
     /// <summary>
-    /// The name for a path of a capture, the same on every node and in every run; null outside the node's own folders.
+    /// Converts a captured path to a wildcard pattern that is the same for every node and run. Returns null outside the
+    /// node's own folders.
     /// </summary>
     public static string? Generalize(string path) =>
         OwnFolder().Match(path) is { Success: true } folder ? Numbers().Replace(path[folder.Length..], "*") : null;

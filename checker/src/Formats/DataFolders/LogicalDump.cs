@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 /// <summary>
-/// What <c>elastickv-snapshot-decode</c> writes: a folder for each protocol, all in cleartext. It is recognized by its
-/// layout, because a failed run leaves one without manifest and checksums.
+/// The cleartext output of <c>elastickv-snapshot-decode</c>, with one folder per protocol. It is recognized by layout,
+/// because a failed run leaves no manifest or checksums.
 /// </summary>
 /// <param name="Root">Its folder, with a final slash; empty at the top of the image.</param>
 /// <param name="Files">Its files, by their paths below the root.</param>
@@ -14,7 +14,7 @@ internal sealed partial record LogicalDump(string Root, IReadOnlyDictionary<stri
 {
     private const string Checksums = "CHECKSUMS";
 
-    /// <summary>Its root as a finding names it.</summary>
+    /// <summary>The root folder for display, with <c>./</c> for the top level.</summary>
     public string Folder => Root.Length == 0 ? "./" : Root;
 
     [GeneratedRegex(
@@ -35,7 +35,7 @@ internal sealed partial record LogicalDump(string Root, IReadOnlyDictionary<stri
                 .DistinctBy(file => file.Path, StringComparer.Ordinal)
                 .ToDictionary(file => file.Path[root.Length..], StringComparer.Ordinal)));
 
-    /// <summary>The files that its checksums list, and that are absent or have other contents.</summary>
+    /// <summary>Returns the files listed in <c>CHECKSUMS</c> that are missing or fail verification.</summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
     /// <exception cref="InvalidDataException">The list is malformed.</exception>
     public IEnumerable<string> FindDamagedFiles()

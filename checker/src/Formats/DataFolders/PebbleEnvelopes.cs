@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 /// </summary>
 public static class PebbleEnvelopes
 {
-    /// <summary>How far behind the beginning of its record or block a row is searched for, beyond its own length.</summary>
+    /// <summary>
+    /// The distance in bytes, beyond a row's own length, that is searched from the start of its record or block.
+    /// </summary>
     private const int Reach = 1 << 20;
 
     /// <summary>Whether a file is a log or a table of Pebble.</summary>
@@ -21,8 +23,8 @@ public static class PebbleEnvelopes
     public static bool IsPebbleFile(DiskFile file) => RowSources.IsPebbleLog(file) || TableFile.IsTable(file);
 
     /// <summary>
-    /// Where the <see cref="Envelope.TagSize"/> bytes of the tag of each sealed row stand in a log or table. A tag does not
-    /// compress, so it stands as it is even in a compressed block; one that is split or encoded is left out.
+    /// Returns the offset of each encrypted row's GCM tag (<see cref="Envelope.TagSize"/> bytes) in a log or table.
+    /// Tags are incompressible, so they appear verbatim even in compressed blocks; split or encoded ones are omitted.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static IReadOnlyList<int> TagOffsets(DiskFile file)
@@ -43,7 +45,7 @@ public static class PebbleEnvelopes
     }
 
     /// <summary>Recomputes the checksums in a copy of a log or table whose bytes were changed in place.</summary>
-    /// <param name="original">The file as it was; it tells where chunks and blocks stand.</param>
+    /// <param name="original">The unchanged file, used to locate chunks and blocks.</param>
     /// <param name="changed">The copy, of the same length.</param>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static void RepairChecksums(DiskFile original, Span<byte> changed)

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>The rows that a Pebble table or log puts. One file is only a part of the store, and may hold what a later one deletes.</summary>
+/// <summary>The rows set in one Pebble table or WAL. A later file may delete them.</summary>
 internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(image, file)
 {
     private readonly List<(long Offset, string Reason)> _damage = [];
@@ -16,12 +16,11 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
     public override IEnumerable<StoredRow> Read() =>
         Operations().Where(operation => operation.IsSet).Select(RowOf);
 
-    /// <summary>Every operation of the file.</summary>
     public IEnumerable<PebbleOperation> Operations() => TableFile.IsTable(File) ? FromTable() : FromLog();
 
     /// <summary>
-    /// Tells of each version that a log's batches write at which index it was applied: a node notes its applied index in the same batch. One with rows of several versions may
-    /// restore a snapshot, and tells nothing.
+    /// Visits each row version in a WAL with the applied index recorded in the same batch. Batches with mixed commit
+    /// timestamps are skipped, since they may be snapshot restores.
     /// </summary>
     public void Batches(Action<StoredRow, ulong> visit)
     {
@@ -46,7 +45,8 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
     }
 
     /// <summary>
-    /// What the store notes as applied, each with the number of the first operation that was written with it or behind it: in a log that is the first of its batch.
+    /// Returns each recorded applied index with the first sequence number written with or after it. In a WAL, that is
+    /// the start of its batch.
     /// </summary>
     public IEnumerable<(ulong Sequence, ulong Index)> Applied()
     {
@@ -65,7 +65,7 @@ internal sealed class PebbleRows(DiskImage image, DiskFile file) : RowSource(ima
         }
     }
 
-    /// <summary>What an operation puts.</summary>
+    /// <summary>Converts a Pebble set operation to a row.</summary>
     public static StoredRow RowOf(PebbleOperation operation) => new(operation.Key, operation.Value, operation.Offset) { Sequence = operation.Sequence };
 
     private IEnumerable<PebbleOperation> FromTable()

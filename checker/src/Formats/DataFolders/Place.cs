@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>What kind of file something stands in, as the rollout's promise distinguishes them.</summary>
+/// <summary>The categories of on-disk location that the encryption rollout's guarantees distinguish.</summary>
 public enum Place
 {
     /// <summary>Segments of the Raft log (<c>wal/</c>).</summary>
@@ -15,10 +15,10 @@ public enum Place
     /// <summary>The directory of the sidecar.</summary>
     Sidecar,
 
-    /// <summary>What the process wrote to its log.</summary>
+    /// <summary>The node process's log output.</summary>
     NodeLog,
 
-    /// <summary>What was dumped of a process's memory.</summary>
+    /// <summary>A core or heap dump of a process.</summary>
     Dump,
 
     /// <summary>The name of a file.</summary>

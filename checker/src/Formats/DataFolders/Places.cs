@@ -4,14 +4,14 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>Tells places apart by path (data directory of spec §12.5).</summary>
+/// <summary>Classifies files by their location in the data directory (spec §12.5).</summary>
 public static class Places
 {
     private const int SegmentStem = 33;
 
     private static ReadOnlySpan<byte> ElfMagic => [0x7F, (byte)'E', (byte)'L', (byte)'F'];
 
-    /// <summary>The place of a file, by its path within a disk image.</summary>
+    /// <summary>Classifies a file by its path within a disk image.</summary>
     public static Place Of(string path)
     {
         var parts = path.Split('/');
@@ -40,7 +40,7 @@ public static class Places
         return name.EndsWith(".log", StringComparison.Ordinal) || name.Contains(".log ", StringComparison.Ordinal) ? Place.NodeLog : Place.Other;
     }
 
-    /// <summary>The place of a file, also by its first bytes where its path does not tell.</summary>
+    /// <summary>Classifies a file by its path, also recognizing core dumps by their header.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     internal static Place Of(DiskFile file)
     {
@@ -49,9 +49,9 @@ public static class Places
     }
 
     /// <summary>
-    /// Segments of the log are called <c>SEQUENCE-INDEX.wal</c>, those that were made beforehand <c>NUMBER.tmp</c>, and
-    /// the copy that the repair of a torn one
-    /// leaves ends in <c>.wal.broken</c>; nothing else in their folder is a part of the log.</summary>
+    /// Checks whether a name belongs to the Raft WAL: <c>SEQUENCE-INDEX.wal</c>, a preallocated <c>NUMBER.tmp</c>, or a
+    /// <c>.wal.broken</c> copy left by a repair.
+    /// </summary>
     private static bool IsSegment(string name)
     {
         var mark = name.IndexOf(" (deleted", StringComparison.Ordinal);
@@ -67,12 +67,12 @@ public static class Places
         };
     }
 
-    /// <summary>The names that Linux, Go, .NET and the JVM give to dumps.</summary>
+    /// <summary>Checks whether a name is one that Linux, Go, .NET or the JVM uses for memory dumps.</summary>
     private static bool IsDump(string name) =>
         name is "core" || name.StartsWith("core.", StringComparison.Ordinal) || name.StartsWith("core_", StringComparison.Ordinal)
         || Path.GetExtension(name) is ".core" or ".dmp" or ".mdmp" or ".hprof" or ".pprof" or ".gcdump";
 
-    /// <summary>An ELF file of type 4.</summary>
+    /// <summary>Checks whether a file has an ELF core dump header.</summary>
     private static bool IsCore(DiskFile file)
     {
         Span<byte> head = stackalloc byte[18];
@@ -82,7 +82,7 @@ public static class Places
         return stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) == head.Length && head.StartsWith(ElfMagic) && (head[16] | head[17]) == 4;
     }
 
-    /// <summary>How an operator would name a place.</summary>
+    /// <summary>Returns a phrase for messages, such as "the Raft log".</summary>
     public static string Describe(Place place) => place switch
     {
         Place.RaftLog => "the Raft log",

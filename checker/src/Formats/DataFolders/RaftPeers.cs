@@ -7,21 +7,21 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 /// <summary>
-/// The members of the group as a node keeps them in <c>etcd-raft-peers.bin</c>: "EKVP" ‖ BE4 version ‖ BE8 index ‖ BE4 count, then of each BE8 id ‖ learner, a
-/// byte from version 2 on ‖ BE4 length ‖ raft id ‖ BE4 length ‖ address. From version 3 on a byte follows, and count and members once more: those that the node was told to begin with.
+/// Parses the member list in <c>etcd-raft-peers.bin</c>: "EKVP" ‖ BE4 version ‖ BE8 index ‖ BE4 count, then per member
+/// BE8 id ‖ learner byte (from version 2) ‖ BE4 length ‖ raft id ‖ BE4 length ‖ address. Version 3 appends a byte and a
+/// second list, of the bootstrap members.
 /// </summary>
 internal static class RaftPeers
 {
-    /// <summary>The file's name.</summary>
     public const string FileName = "etcd-raft-peers.bin";
     private const uint LearnerVersion = 2;
     private const uint SeedVersion = 3;
     private const int MaximumLength = 1 << 20;
 
-    /// <summary>How many bytes a later version that a project has listed may add at the end.</summary>
+    /// <summary>The most trailing bytes allowed in a newer file version that a project's inventory declares.</summary>
     private const int MostAdded = 256;
 
-    /// <summary>The raft ids of the members; empty when the image does not say.</summary>
+    /// <summary>Returns the members' raft ids, or none if the image has no readable member list.</summary>
     public static ImmutableArray<string> Of(DiskImage image)
     {
         foreach (var file in image.Files.Where(file => file.Name == FileName && file.Length <= MaximumLength))
@@ -41,7 +41,7 @@ internal static class RaftPeers
         return [];
     }
 
-    /// <summary>Whether a file is such a list from its first byte to its last.</summary>
+    /// <summary>Checks whether the bytes are exactly one valid, non-empty member list.</summary>
     public static bool IsWhole(ReadOnlySpan<byte> bytes)
     {
         var cursor = new ByteCursor(bytes);
@@ -51,7 +51,9 @@ internal static class RaftPeers
             && (cursor.IsEmpty || (version > SeedVersion && FindUnlisted(bytes) is null && cursor.Left <= MostAdded));
     }
 
-    /// <summary>The version of such a list, if the inventory lacks it.</summary>
+    /// <summary>
+    /// Describes the member list's version if it is not in the format inventory; otherwise returns null.
+    /// </summary>
     public static Unlisted? FindUnlisted(ReadOnlySpan<byte> bytes)
     {
         var cursor = new ByteCursor(bytes);
@@ -75,7 +77,7 @@ internal static class RaftPeers
         return cursor.TryTake(4, out var magic) && magic.SequenceEqual("EKVP"u8) && cursor.TryUInt32(out version) && cursor.TryUInt64(out _);
     }
 
-    /// <summary>Reads a count and as many members, as far as they are there.</summary>
+    /// <summary>Reads a count-prefixed list of members. Returns false if it is truncated.</summary>
     private static bool TryPeers(ref ByteCursor cursor, uint version, ImmutableArray<string>.Builder peers)
     {
         if (!cursor.TryUInt32(out var count))

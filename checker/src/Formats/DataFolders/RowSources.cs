@@ -26,7 +26,9 @@ internal static class RowSources
         }
     }
 
-    /// <summary>The rows in a file that is not part of the node's state: a backup, or what a kill left.</summary>
+    /// <summary>
+    /// Returns the row sources of a file outside the node's live state, such as a backup or crash leftover.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static IEnumerable<RowSource> OfCopy(DiskImage image, DiskFile file)
     {
@@ -54,7 +56,7 @@ internal static class RowSources
     public static DiskFile? SqliteWalOf(DiskImage image, DiskFile database) =>
         image.Files.FirstOrDefault(other => other.Path == database.Path + WalSuffix);
 
-    /// <summary>Pebble numbers its logs: <c>000004.log</c>.</summary>
+    /// <summary>Checks whether a file is named like a Pebble WAL, such as <c>000004.log</c>.</summary>
     public static bool IsPebbleLog(DiskFile file) =>
         file.Name.Length > 4 && file.Name.EndsWith(".log", StringComparison.Ordinal) && file.Name.AsSpan(0, file.Name.Length - 4).ContainsAnyExceptInRange('0', '9') is false;
 }

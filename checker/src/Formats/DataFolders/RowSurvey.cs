@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>What a file of rows says about the store itself. Clients' rows are not kept.</summary>
+/// <summary>The store metadata and writer registry rows found in one file. Client rows are not kept.</summary>
 internal sealed class RowSurvey
 {
     public RowSurvey(IEnumerable<StoredRow> rows)
@@ -21,10 +21,10 @@ internal sealed class RowSurvey
         }
     }
 
-    /// <summary>The last value of each field.</summary>
+    /// <summary>The last value seen for each store metadata field.</summary>
     public StoreMeta Meta { get; } = new();
 
-    /// <summary>A table or log of Pebble may note many indexes. This is 0 if it notes none.</summary>
+    /// <summary>The highest applied index recorded in the file, or 0. A Pebble table or WAL may hold many.</summary>
     public ulong HighestApplied { get; }
 
     public List<StoredRow> Registry { get; } = [];

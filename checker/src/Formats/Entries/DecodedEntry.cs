@@ -5,9 +5,10 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
 /// <summary>
-/// The one decoder of requests. elastickv's is the protobuf message {1: in a transaction, 2: phase, 3: start timestamp,
-/// 4: mutations {1: operation, 2: key, 3: value, 4: offset of a timestamp}, 5: keys that were read, 6: route version}.
-/// The reference node's is {1: timestamp, 2: commands {1: arguments}, 4: step}. A batch repeats either as field 1.
+/// Decodes the write requests in a Raft log entry. elastickv's request is the protobuf message {1: transactional, 2:
+/// phase, 3: start timestamp, 4: mutations {1: operation, 2: key, 3: value, 4: timestamp offset}, 5: read keys, 6:
+/// route version}. The reference node's is {1: timestamp, 2: commands {1: arguments}, 4: step}. A batch repeats either
+/// as field 1.
 /// </summary>
 internal struct DecodedEntry
 {
@@ -18,7 +19,7 @@ internal struct DecodedEntry
     private List<DecodedRequest>? _requests;
     private bool _isMalformed;
 
-    /// <summary>The requests that were understood. They refer to the payload.</summary>
+    /// <summary>The successfully decoded requests, which reference the payload's memory.</summary>
     public readonly IReadOnlyList<DecodedRequest> Requests => _requests ?? [];
 
     /// <summary>The first tag, operation, phase or version that the inventory lacks.</summary>
@@ -27,10 +28,14 @@ internal struct DecodedEntry
     /// <summary>The first field that the inventory lacks. It was skipped, as protobuf readers do.</summary>
     public Unlisted? SkippedField { get; private set; }
 
-    /// <summary>A project's line about a part that was not decoded, preferring one that writes rows.</summary>
+    /// <summary>
+    /// The project's inventory entry that describes an undecoded part, preferring one that writes rows.
+    /// </summary>
     public InventoryLine? Claim { get; private set; }
 
-    /// <summary>Whether <see cref="Requests"/> and <see cref="Claim"/> say all that the entry writes.</summary>
+    /// <summary>
+    /// Whether <see cref="Requests"/> and <see cref="Claim"/> cover everything that the entry writes.
+    /// </summary>
     public readonly bool IsWhole => !_isMalformed && Unlisted is null;
 
     public static DecodedEntry Decode(ReadOnlyMemory<byte> payload)
@@ -40,7 +45,7 @@ internal struct DecodedEntry
         return entry;
     }
 
-    /// <summary>The same without <see cref="Requests"/>, and so without allocating.</summary>
+    /// <summary>Validates an entry without allocating, leaving <see cref="Requests"/> empty.</summary>
     public static DecodedEntry Inspect(ReadOnlySpan<byte> payload)
     {
         var entry = default(DecodedEntry);
@@ -118,7 +123,7 @@ internal struct DecodedEntry
                     start = field.Value;
                     break;
                 case 4 when first > 1:
-                    // A step over several groups names no rows. Like a PREPARE, it is one step of several.
+                    // A cross-group step lists no rows. Like a PREPARE, it is one of several phases.
                     phase = DecodedRequest.Prepare;
                     break;
                 case 4:

@@ -6,8 +6,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
-/// <summary>An encryption-relevant payload of the log, in clear (spec §6).</summary>
-/// <param name="Kind">What it does.</param>
+/// <summary>A cleartext key-management entry of the Raft log (spec §6).</summary>
 /// <param name="Purpose">The purpose it names, for rotations and cutovers.</param>
 /// <param name="KeyId">The key it is about; for a bootstrap the storage key.</param>
 /// <param name="Registrations">The writers it registers.</param>
@@ -20,13 +19,17 @@ public sealed record EncryptionEntry(
 {
     private const byte WireVersion = 1;
 
-    /// <summary>The operations are: rotate, rewrap, retire, and the two cutovers.</summary>
+    /// <summary>
+    /// The opcode of key operations (rotate, rewrap, retire and the two cutovers), and two of its subcodes.
+    /// </summary>
     private const byte OperationTag = 5, Retire = 3, LastOperation = 5;
 
-    /// <summary>What the entry that retires a key begins with. The key's id follows.</summary>
+    /// <summary>The leading bytes of a key retirement entry, which the key id follows.</summary>
     internal static ReadOnlySpan<byte> RetirePrefix => [OperationTag, WireVersion, Retire];
 
-    /// <summary>Parses the FSM bytes of an entry; null when it is none of these, or malformed.</summary>
+    /// <summary>
+    /// Parses an entry's FSM payload. Returns null if it is malformed or not a supported key-management entry.
+    /// </summary>
     public static EncryptionEntry? Parse(ReadOnlySpan<byte> payload)
     {
         var cursor = new ByteCursor(payload);
@@ -42,7 +45,10 @@ public sealed record EncryptionEntry(
         return cursor.IsEmpty ? entry : null;
     }
 
-    /// <summary>New cryptography needs new checks, so no line can list it.</summary>
+    /// <summary>
+    /// Describes an unknown entry version or key operation, or returns null. The inventory cannot allow these, because
+    /// new cryptography needs new checks.
+    /// </summary>
     internal static Unlisted? FindUnlisted(ReadOnlySpan<byte> payload) => payload switch
     {
         [_, > WireVersion and var version, ..] => new($"encryption entry version {version}"),

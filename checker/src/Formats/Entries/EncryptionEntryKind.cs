@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
-/// <summary>What an encryption-relevant entry of the log does (spec §6).</summary>
+/// <summary>The kinds of key-management entry in the Raft log (spec §6).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum EncryptionEntryKind
 {

@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
-/// <summary>Tells the kinds of log entries apart by their first byte, which the inventory lists.</summary>
+/// <summary>Classifies Raft log entries by looking up their first byte in the format inventory.</summary>
 internal static class EntryFormat
 {
-    /// <summary>Whether an entry writes no client's value, as a clock lease or a change of keys.</summary>
+    /// <summary>Checks whether an entry writes no client data, such as a clock lease or key change.</summary>
     public static bool IsControl(ReadOnlySpan<byte> payload) =>
         Find(payload) is (EntryKind.Keys, _) or (EntryKind.Opaque, { Writes: null or [] });
 
@@ -14,7 +14,7 @@ internal static class EntryFormat
     public static bool HasRequests(ReadOnlySpan<byte> payload) =>
         Find(payload).Kind is EntryKind.Request or EntryKind.Batch;
 
-    /// <summary>The unknown format that an entry has; null if it has none.</summary>
+    /// <summary>Describes the first unrecognized format element in an entry, or returns null.</summary>
     public static Unlisted? Unknown(ReadOnlySpan<byte> payload) => DecodedEntry.Inspect(payload).Unlisted;
 
     public static (EntryKind Kind, InventoryLine? Line) Find(ReadOnlySpan<byte> payload) =>

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
-/// <summary>A row that a log entry tells each replica to write.</summary>
+/// <summary>A row write or deletion requested by a Raft log entry.</summary>
 /// <param name="UserKey">Its key without the version.</param>
 /// <param name="Value">The plain value; null for a deletion.</param>
 internal readonly record struct RequestedRow(ReadOnlyMemory<byte> UserKey, ReadOnlyMemory<byte>? Value)

@@ -30,9 +30,8 @@ internal readonly record struct TransactionMeta(ulong Commit, ulong Previous, Re
         _ => null,
     };
 
-    /// <summary>Null if the value is malformed or of an unknown format.</summary>
-    /// <param name="value">The mutation's value.</param>
-    /// <param name="buffer">What holds the value; empty if the primary key is not needed.</param>
+    /// <summary>Parses transaction metadata. Returns null if it is malformed or has an unknown format.</summary>
+    /// <param name="buffer">The buffer that contains the value; empty if the primary key is not needed.</param>
     public static TransactionMeta? Parse(ReadOnlySpan<byte> value, ReadOnlyMemory<byte> buffer)
     {
         var cursor = new ByteCursor(value);

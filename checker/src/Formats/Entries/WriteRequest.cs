@@ -4,28 +4,35 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Formats.Entries;
 
 /// <summary>
-/// A request of a single step, whose rows and their version follow from the log alone. The version of the reference
-/// node's commands is later if the store has that one already.
+/// A one-phase request whose rows and commit timestamp follow from the log alone. The reference node may raise the
+/// timestamp if it is already in use.
 /// </summary>
 /// <param name="Start">The timestamp at which it read.</param>
 /// <param name="Commit">The version that its rows have.</param>
-/// <param name="Rows">The rows, as far as the request itself tells, the last of a key being the one that counts.</param>
+/// <param name="Rows">The rows that the request lists. The last one for a key wins.</param>
 /// <param name="Reads">Keys that must not have changed since <paramref name="Start"/>, or it writes nothing.</param>
 internal sealed record WriteRequest(ulong Start, ulong Commit, ImmutableArray<RequestedRow> Rows, ImmutableArray<ReadOnlyMemory<byte>> Reads)
 {
     /// <summary>Whether <see cref="Commit"/> is raised above the last version of the store when it is applied.</summary>
     public bool MayRise { get; private init; }
 
-    /// <summary>The commit timestamp of the attempt that it repeats, or 0. If that one wrote, this one does not.</summary>
+    /// <summary>
+    /// The commit timestamp of the earlier attempt that this request retries, or 0. If that attempt committed, this one
+    /// writes nothing.
+    /// </summary>
     public ulong Previous { get; private init; }
 
-    /// <summary>No hybrid timestamp is smaller: it has milliseconds since 1970 above 16 bits.</summary>
+    /// <summary>
+    /// A lower bound for real hybrid timestamps, which hold Unix milliseconds above a 16-bit counter.
+    /// </summary>
     private const ulong SmallestTimestamp = 1UL << 40;
 
-    /// <summary>The requests of an entry; none when it is of another kind, malformed, or one step of several.</summary>
+    /// <summary>Returns an entry's one-phase write requests, skipping malformed and multi-phase ones.</summary>
     public static IReadOnlyList<WriteRequest> Of(ReadOnlyMemory<byte> payload) => Of(payload, out _);
 
-    /// <summary>The same, and whether they are all that the entry writes.</summary>
+    /// <summary>
+    /// Returns an entry's one-phase write requests, and whether they cover everything that it writes.
+    /// </summary>
     public static IReadOnlyList<WriteRequest> Of(ReadOnlyMemory<byte> payload, out bool isWhole)
     {
         var entry = DecodedEntry.Decode(payload);

@@ -2,19 +2,22 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
-/// <summary>What an envelope is bound to.</summary>
+/// <summary>Builds the AES-GCM associated data (AAD) of envelopes.</summary>
 internal static class AssociatedData
 {
     private const byte RaftPurpose = (byte)'R';
 
-    /// <summary>Spec §2.4: version ‖ flag ‖ BE4 key id ‖ the row's nine-byte header as stored ‖ the row's key.</summary>
+    /// <summary>
+    /// Builds a storage envelope's AAD (spec §2.4): version ‖ flag ‖ BE4 key id ‖ stored nine-byte row header ‖ row
+    /// key.
+    /// </summary>
     public static byte[] OfStorage(Envelope envelope, ReadOnlySpan<byte> rowKey, ReadOnlySpan<byte> rowHeader) =>
         [.. envelope.Prefix, .. rowHeader, .. rowKey];
 
-    /// <summary>Spec §3.1: 'R' ‖ version ‖ BE4 key id.</summary>
+    /// <summary>Builds a raft envelope's AAD (spec §3.1): 'R' ‖ version ‖ BE4 key id.</summary>
     public static byte[] OfRaft(Envelope envelope) => [RaftPurpose, envelope.Version, .. envelope.Prefix[2..]];
 
-    /// <summary>The header that a sealed row with these bytes has when its state bits are cleared or set as they should be.</summary>
+    /// <summary>Returns a copy of a row header with its flags reset to those of a live, encrypted row.</summary>
     public static byte[] SealedHeader(ReadOnlySpan<byte> header)
     {
         var copy = header.ToArray();

@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
 /// <summary>
-/// The bytes that storage and raft envelopes share (spec §2.3, §3.1): version ‖ flag ‖ BE4 key id ‖ nonce 12 ‖ ciphertext ‖ tag 16.
+/// An encrypted storage or raft envelope (spec §2.3, §3.1): version ‖ flag ‖ BE4 key id ‖ nonce 12 ‖ ciphertext ‖ tag
+/// 16.
 /// </summary>
 public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 {
@@ -13,7 +14,7 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
     private const int PrefixSize = 6;
     private const int CiphertextOffset = PrefixSize + Nonce.Size;
 
-    /// <summary>The first version, and the only one of raft envelopes.</summary>
+    /// <summary>Envelope version 1, the only one that raft envelopes use.</summary>
     public const byte KnownVersion = 1;
 
     /// <summary>Flag bit of a body that was compressed before it was sealed.</summary>
@@ -21,7 +22,7 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 
     public byte Version => Bytes.Span[0];
 
-    /// <summary>Whether its version is known as that of a storage envelope.</summary>
+    /// <summary>Whether the version is a recognized storage envelope version.</summary>
     internal bool HasStorageVersion => Versions.Find(Versions.StorageEnvelope, Version) is not null;
 
     internal bool HasRaftVersion => Versions.Find(Versions.RaftEnvelope, Version) is not null;
@@ -30,7 +31,7 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 
     public uint KeyId => BinaryPrimitives.ReadUInt32BigEndian(Bytes.Span[2..]);
 
-    /// <summary>Version, flag and key id as they stand: the beginning of the AAD.</summary>
+    /// <summary>The raw version, flag and key id, which begin the storage AAD.</summary>
     public ReadOnlySpan<byte> Prefix => Bytes.Span[..PrefixSize];
 
     public ReadOnlySpan<byte> NonceBytes => Bytes.Span.Slice(PrefixSize, Nonce.Size);
@@ -39,6 +40,6 @@ public readonly record struct Envelope(ReadOnlyMemory<byte> Bytes)
 
     public ReadOnlySpan<byte> Tag => Bytes.Span[^TagSize..];
 
-    /// <summary>Whether bytes are long enough to be one.</summary>
+    /// <summary>Checks whether the bytes are long enough to be an envelope.</summary>
     public static bool Fits(ReadOnlyMemory<byte> bytes) => bytes.Length >= Overhead;
 }

@@ -2,13 +2,17 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
-/// <summary>The 64-bit id of a node (spec §5.2): FNV-1a over its raft id; the lower 16 bits stand in nonces and registry keys.</summary>
+/// <summary>
+/// Derives a node's 64-bit id (spec §5.2) as FNV-1a of its raft id. Nonces and registry keys use the low 16 bits.
+/// </summary>
 public static class FullNodeId
 {
     private const ulong OffsetBasis = 0xCBF29CE484222325;
     private const ulong Prime = 0x100000001B3;
 
-    /// <summary>The id that a node has for its <c>--raftId</c>. An empty one gives 0, "not capable"; a hash that happens to be 0 gives 1.</summary>
+    /// <summary>
+    /// Hashes a <c>--raftId</c>. An empty id gives 0, meaning not encryption-capable, and a hash of 0 becomes 1.
+    /// </summary>
     public static ulong Of(string raftId)
     {
         if (raftId.Length == 0)
@@ -19,6 +23,6 @@ public static class FullNodeId
         return hash == 0 ? 1 : hash;
     }
 
-    /// <summary>What of a full id stands in a nonce.</summary>
+    /// <summary>Returns the low 16 bits of a node id, as used in nonces.</summary>
     public static ushort Short(ulong full) => (ushort)full;
 }

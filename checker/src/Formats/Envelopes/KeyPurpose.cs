@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Envelopes;
 
-/// <summary>What a data key protects (spec §1.1). The numbers are those of the wire.</summary>
+/// <summary>The data that a data key protects (spec §1.1). The values match the wire format.</summary>
 public enum KeyPurpose
 {
     Unspecified = 0,

@@ -10,7 +10,7 @@ public static class KeyWrap
     private const int NonceSize = 12;
     private const int TagSize = 16;
 
-    /// <summary>The data key, or null when the blob is not one wrapped under this KEK.</summary>
+    /// <summary>Decrypts a wrapped data key. Returns null if the blob was not wrapped under this KEK.</summary>
     public static byte[]? Unwrap(ReadOnlySpan<byte> kek, ReadOnlySpan<byte> wrapped)
     {
         if (kek.Length != KeySize || wrapped.Length != WrappedSize)

@@ -16,16 +16,16 @@ internal sealed class CompactedArchive(DiskFile? archive)
 
     private const int Level = 3;
 
-    /// <summary>32 MiB, which spans a disk of a default run.</summary>
+    /// <summary>The exponent of the zstd window: 32 MiB, which covers a default run's disk.</summary>
     private const int WindowLog = 25;
 
     private const int BufferSize = 1 << 18;
 
-    /// <summary>Unpacked on first use, to a temporary file that is closed when the image is garbage collected.</summary>
+    /// <summary>The lazily unpacked contents, in a temporary file that is closed on garbage collection.</summary>
     private readonly Lazy<(SafeFileHandle File, Dictionary<string, (long Start, long Length)> Places)> _unpacked =
         new(() => Unpack(archive ?? throw new IOException($"{FileName} is missing")));
 
-    /// <summary>Writes the stored part of each file.</summary>
+    /// <summary>Writes the archive, omitting each file's trimmed trailing zeros.</summary>
     public static void Write(Stream target, string folder, IEnumerable<CompactedFile> files, CancellationToken stop)
     {
         using var compressed = new CompressionStream(target, Level, 0, leaveOpen: true);
@@ -49,7 +49,6 @@ internal sealed class CompactedArchive(DiskFile? archive)
     }
 
     /// <summary>Decompresses a whole archive, which also verifies its checksum.</summary>
-    /// <param name="archive">The archive.</param>
     /// <param name="read">Gets the path and the content of each file.</param>
     /// <exception cref="IOException">The archive cannot be read or is damaged.</exception>
     public static void Read(DiskFile archive, Action<string, Stream> read)

@@ -1,12 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Shows a disk that <see cref="DiskCompactor"/> has changed as it was before. A file that is still in its place is
-/// preferred to its copy in the archive, so a compaction that was cut off at any point reads the same.
+/// Presents a disk compacted by <see cref="DiskCompactor"/> in its original form. Files still in place take precedence
+/// over archived copies, so an interrupted compaction reads the same.
 /// </summary>
 internal static class CompactedDisk
 {
-    /// <summary>The image of a folder, which may hold compacted disks or be a part of one.</summary>
+    /// <summary>Expands the image of a folder that may contain compacted disks or lie inside one.</summary>
     public static DiskImage Expand(DiskImage image, string folder)
     {
         for (var above = Directory.GetParent(Path.TrimEndingDirectorySeparator(folder)); above is not null; above = above.Parent)
@@ -39,7 +39,7 @@ internal static class CompactedDisk
     private static DiskFile? Find(DirectoryInfo folder, string name) =>
         Path.Combine(folder.FullName, name) is var path && FolderImage.IsFile(path) ? FolderImage.File(name, path) : null;
 
-    /// <param name="locate">The path in the image of a path in the manifest; null if it is outside the image.</param>
+    /// <param name="locate">Maps a manifest path to an image path, or to null if it is outside the image.</param>
     private static DiskImage Expand(DiskImage image, DiskFile manifest, DiskFile? archiveFile, Func<string, string?> locate)
     {
         CompactedManifest listed;
@@ -71,7 +71,10 @@ internal static class CompactedDisk
         return image with { Files = [.. files.OrderBy(file => file.Path, StringComparer.Ordinal)], Beside = beside };
     }
 
-    /// <summary>A file of any other length has not been shortened yet, or was changed since, and is read as it is.</summary>
+    /// <summary>
+    /// Restores a file's trailing zeros if it has the trimmed length. Otherwise it is untrimmed or modified, and is
+    /// returned unchanged.
+    /// </summary>
     private static DiskFile Pad(DiskFile found, CompactedFile file)
     {
         return found.Length == file.Stored ? found with { Length = file.Length, Open = Open } : found;

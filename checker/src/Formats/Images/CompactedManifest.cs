@@ -4,8 +4,6 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>The list of the files that compaction has changed in a disk's folder.</summary>
-/// <param name="Version">The version of this format.</param>
-/// <param name="Files">The files.</param>
 internal sealed record CompactedManifest(int Version, ImmutableArray<CompactedFile> Files)
 {
     public const int CurrentVersion = 2;

@@ -3,16 +3,15 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
-/// <summary>Which ranges of a file hold data: the holes of a sparse or preallocated file read as zeros and need not be read at all.</summary>
+/// <summary>Finds the data ranges of a sparse or preallocated file, so that its holes need not be read.</summary>
 public static partial class DataExtents
 {
     private const int SeekData = 3;
     private const int SeekHole = 4;
 
-    /// <summary>The ranges [start, end) that may hold anything but zeros; everything where the file system cannot tell.</summary>
-    /// <param name="stream">The file.</param>
-    /// <param name="length">Where it ends.</param>
-    /// <param name="from">From where on.</param>
+    /// <summary>
+    /// Returns the ranges [start, end) that may hold non-zero bytes, or the whole range if holes cannot be detected.
+    /// </summary>
     public static IEnumerable<(long Start, long End)> Of(Stream stream, long length, long from = 0)
     {
         if (stream is PaddedStream { Stored: var stored })
@@ -22,7 +21,7 @@ public static partial class DataExtents
         return Walk(handle, from, length);
     }
 
-    /// <summary>How many bytes of a file may be anything but zeros.</summary>
+    /// <summary>Returns a file's size in bytes without its holes.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     internal static long LengthOf(DiskFile file)
     {

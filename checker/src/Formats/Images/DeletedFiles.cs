@@ -1,11 +1,15 @@
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
-/// <summary>Files that a live process has deleted and still holds open: their bytes are on the disk, though no name leads to them.</summary>
+/// <summary>
+/// Finds files that a live process has deleted but still holds open, whose data is therefore still on disk.
+/// </summary>
 public static class DeletedFiles
 {
     private const string Mark = " (deleted)";
 
-    /// <summary>Pairs of a path that can be opened and the name the file had.</summary>
+    /// <summary>
+    /// Returns the <c>/proc</c> descriptor path and former name of each deleted file that a process holds open.
+    /// </summary>
     public static IEnumerable<(string Handle, string Name)> Of(int pid)
     {
         foreach (var handle in Handles($"/proc/{pid}/fd"))
@@ -41,7 +45,9 @@ public static class DeletedFiles
         }
     }
 
-    /// <summary>Sockets and pipes have no path; anonymous and shared memory never reaches a disk.</summary>
+    /// <summary>
+    /// Checks whether a descriptor's target is a disk file rather than a socket, pipe, device or memory file.
+    /// </summary>
     private static bool IsOnDisk(string name) =>
         name.StartsWith('/') && !name.StartsWith("/memfd:", StringComparison.Ordinal) && !name.StartsWith("/dev/", StringComparison.Ordinal);
 }

@@ -5,15 +5,15 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Computes a fact once for all checkers and explanations. It lives as long as the file or history that it comes from,
-/// so a group's view of a disk, or a run with a corrected history, finds the same facts.
+/// Memoizes values derived from a file or history for that object's lifetime, so that all checkers and all views of it
+/// share them.
 /// </summary>
 internal static class Derived
 {
     private static readonly ConditionalWeakTable<object, ConcurrentDictionary<Key, Lazy<object>>> Facts = [];
 
-    /// <param name="source">What the fact is about, compared by reference.</param>
-    /// <param name="inputs">Everything else that it depends on, compared by value.</param>
+    /// <param name="source">The object that owns the cached value, compared by reference.</param>
+    /// <param name="inputs">Any other inputs, compared by value.</param>
     /// <param name="derive">Its result is shared between threads. Its exception is thrown to every caller.</param>
     public static T From<T>(object source, object? inputs, Func<T> derive)
         where T : class =>
@@ -21,7 +21,7 @@ internal static class Derived
             .GetOrAdd(new(typeof(T), inputs, Inventory.Current), static (_, create) => new Lazy<object>(create), derive)
             .Value;
 
-    /// <summary>A fact that depends on several files, and on nothing else.</summary>
+    /// <summary>Memoizes a value that depends only on the given files.</summary>
     public static T FromFiles<T>(IReadOnlyList<DiskFile> files, Func<T> derive)
         where T : class =>
         files.Count == 0 ? derive() : From(files[0], new FileList(files), derive);

@@ -10,17 +10,16 @@ public static class DiskCompactor
 {
     private const int Page = 4096;
 
-    /// <summary>A file with fewer zeros at its end keeps them.</summary>
+    /// <summary>The minimum number of trailing zero bytes worth trimming.</summary>
     private const long LeastTrimmed = 256 << 10;
 
-    /// <summary>A larger file may be mostly holes, which would take minutes to compress.</summary>
+    /// <summary>The largest file that is compressed. Larger ones may be mostly holes and would take minutes.</summary>
     private const long MostCompressed = 1 << 30;
 
     /// <summary>How many bytes a disk's files would have without their trailing zeros.</summary>
     public static long MeasureTrimmed(string folder) => Walk(folder).Files.Sum(MeasureStored);
 
     /// <summary>Compacts a disk that no process writes to. A disk that is compacted already is restored first.</summary>
-    /// <param name="folder">The disk's folder.</param>
     /// <param name="compressFrom">The size from which files are moved into the archive; null for none. The node's log never is.</param>
     /// <param name="drafts">A folder for unfinished files, outside the disk and on the same file system.</param>
     /// <param name="stop">Leaves the disk uncompacted.</param>
@@ -59,7 +58,6 @@ public static class DiskCompactor
     }
 
     /// <summary>Puts every file of a compacted disk back as it was. Does nothing to any other disk.</summary>
-    /// <param name="folder">The disk's folder.</param>
     /// <param name="drafts">A folder for unfinished files, outside the disk and on the same file system.</param>
     /// <param name="stop">Leaves the disk partly restored, and readable.</param>
     /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
@@ -105,7 +103,7 @@ public static class DiskCompactor
                select new CompactedFile(file.Path, file.Length, stored, mode, compressed),
         ];
 
-        // SQLite and Pebble open a store without its write-ahead log, and show fewer rows. So its files go together.
+        // SQLite and Pebble silently show fewer rows without their WAL, so rename all of a store's files together.
         var stores = files.Where(file => file.Compressed || file.Stored < file.Length)
             .Select(file => Path.GetDirectoryName(file.Path))
             .Where(store => Path.GetFileName(store) == "fsm.db")
@@ -123,7 +121,10 @@ public static class DiskCompactor
             && !walk.Beside.Exists(beside => beside.Path.StartsWith($"{file.Path} (attribute ", StringComparison.Ordinal));
     }
 
-    /// <summary>At least a page of zeros stays, so that the node's own tools still find the end of a log.</summary>
+    /// <summary>
+    /// Returns a file's length after trimming trailing zeros. At least one zero page is kept, so that the node's tools
+    /// still find the end of a log.
+    /// </summary>
     private static long MeasureStored(DiskFile file)
     {
         if (file.Length < LeastTrimmed)
@@ -152,7 +153,7 @@ public static class DiskCompactor
         return 0;
     }
 
-    /// <summary>The originals are deleted only after the archive has given back every byte of them.</summary>
+    /// <summary>Compares the archive byte for byte with the original files, before those are deleted.</summary>
     private static void Verify(string archive, string folder, ImmutableArray<CompactedFile> files)
     {
         var (unpacked, original) = (new byte[1 << 16], new byte[1 << 16]);
@@ -174,7 +175,9 @@ public static class DiskCompactor
             throw new IOException($"the archive of {folder} is incomplete");
     }
 
-    /// <summary>A run may come from another machine, so its manifest must not lead out of its folder.</summary>
+    /// <summary>
+    /// Resolves a manifest path, rejecting symbolic links so that an untrusted run cannot write outside its folder.
+    /// </summary>
     private static string Locate(string folder, string file)
     {
         var path = folder;

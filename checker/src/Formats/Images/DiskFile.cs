@@ -6,13 +6,13 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 /// <param name="Open">Opens it for reading from its beginning.</param>
 public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
 {
-    /// <summary>A file of these bytes.</summary>
+    /// <summary>Creates an in-memory file.</summary>
     internal static DiskFile Of(string path, byte[] content) => new(path, content.Length, () => new MemoryStream(content, writable: false));
 
     /// <summary>Its permission bits, where the capture kept them.</summary>
     public UnixFileMode? Mode { get; init; }
 
-    /// <summary>The last part of its path, without the mark of a file that was deleted while its process held it open.</summary>
+    /// <summary>The file name, without the <c> (deleted)</c> suffix of an unlinked but open file.</summary>
     public string Name
     {
         get

@@ -3,13 +3,13 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
-/// <summary>The extended attributes of a file or folder (xattr(7)): bytes on the disk that no reading of the file shows.</summary>
+/// <summary>Reads extended attributes (xattr(7)), which store data outside a file's contents.</summary>
 internal static partial class ExtendedAttributes
 {
-    /// <summary>Linux allows no longer list and no longer value.</summary>
+    /// <summary>Linux's size limit for an attribute value or name list, in bytes.</summary>
     private const int MaximumSize = 1 << 16;
 
-    /// <summary>Each with its name, as a small file beside the one it belongs to; none where the file system has none.</summary>
+    /// <summary>Returns each extended attribute of a path as a small pseudo-file.</summary>
     public static IEnumerable<DiskFile> Of(string path, string name)
     {
         if (!OperatingSystem.IsLinux() || List(path, null, 0) <= 0)

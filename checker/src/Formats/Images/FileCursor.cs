@@ -1,12 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Reads a file of a disk image from its beginning, piece by piece. A piece is never larger than what is left of the file or
-/// <see cref="MaximumPiece"/>, so a hostile length costs no memory.
+/// Reads a disk image file sequentially. Reads are limited to the remaining length and <see cref="MaximumPiece"/>, so a
+/// corrupt length field cannot force a huge allocation.
 /// </summary>
 internal sealed class FileCursor : IDisposable
 {
-    /// <summary>Larger pieces are not read: no format here has them.</summary>
+    /// <summary>The largest single read, in bytes. No supported format needs more.</summary>
     public const int MaximumPiece = 64 << 20;
 
     private readonly Stream _file;
@@ -21,13 +21,14 @@ internal sealed class FileCursor : IDisposable
         _length = _stream.CanSeek ? _stream.Length : file.Length;
     }
 
-    /// <summary>Where the next byte stands in the file.</summary>
     public long Position { get; private set; }
 
-    /// <summary>How much is left.</summary>
+    /// <summary>The number of unread bytes.</summary>
     public long Left => _length - Position;
 
-    /// <summary>Reads exactly so many bytes, or none.</summary>
+    /// <summary>
+    /// Reads exactly <c>count</c> bytes. Returns false if that exceeds the rest of the file or the size limit.
+    /// </summary>
     public bool TryRead(long count, out byte[] bytes)
     {
         bytes = [];
@@ -37,7 +38,7 @@ internal sealed class FileCursor : IDisposable
         return TryFill(bytes);
     }
 
-    /// <summary>Reads as many bytes as fit; false if the file ends before.</summary>
+    /// <summary>Fills the buffer. Returns false if the file ends first.</summary>
     public bool TryFill(Span<byte> bytes)
     {
         var read = _stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
@@ -45,7 +46,10 @@ internal sealed class FileCursor : IDisposable
         return read == bytes.Length;
     }
 
-    /// <summary>Whether nothing but zeros is left; goes to the end. What was preallocated and never written is not read: each of a log's segments is mostly that.</summary>
+    /// <summary>
+    /// Consumes the rest of the file to check that it is all zeros. Holes, which make up most of a preallocated log
+    /// segment, are skipped.
+    /// </summary>
     public bool OnlyZerosLeft()
     {
         var buffer = new byte[1 << 16];

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// What kind of thing a path names (statx(2)). Opening a pipe waits for a writer, and a device may have no end: only regular files are ever opened.
+/// Detects regular files with statx(2). Only those are opened, since a pipe can block and a device may never end.
 /// </summary>
 internal static partial class FileStatus
 {
@@ -12,7 +12,7 @@ internal static partial class FileStatus
     private const int TypeMask = 0xF000;
     private const int Regular = 0x8000;
 
-    /// <summary>Whether a path leads to a regular file; true where this system cannot say.</summary>
+    /// <summary>Checks whether a path is a regular file. Returns true if that cannot be determined.</summary>
     public static bool IsRegular(string path) =>
         !OperatingSystem.IsLinux() || Status(CurrentFolder, path, 0, WantType, out var status) != 0 || (status.Mode & TypeMask) == Regular;
 

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
-/// <summary>Disk images from folders of the file system: a live node's directories or a copy of them.</summary>
+/// <summary>Builds disk images from a live node's directories or a copy of them.</summary>
 public static class FolderImage
 {
     /// <summary>Every regular file below <paramref name="folder"/>. Symbolic links are not followed, but listed.</summary>
@@ -13,10 +13,10 @@ public static class FolderImage
         return CompactedDisk.Expand(image, root);
     }
 
-    /// <summary>Whether a path names a regular file, and not a pipe, a socket or a device, which reading might never end at.</summary>
+    /// <summary>Checks whether a path is an existing regular file, rather than a pipe, socket or device.</summary>
     public static bool IsFile(string path) => System.IO.File.Exists(path) && FileStatus.IsRegular(path);
 
-    /// <summary>One file of the file system, to stand in an image as <paramref name="path"/>.</summary>
+    /// <summary>Wraps a file on disk as an image file named <paramref name="path"/>.</summary>
     public static DiskFile File(string path, string fileSystemPath)
     {
         var info = new FileInfo(fileSystemPath);
@@ -26,7 +26,9 @@ public static class FolderImage
         };
     }
 
-    /// <summary>Opens without hindering a node that still writes, and without a buffer of its own: checkers read in large pieces.</summary>
+    /// <summary>
+    /// Opens a file without blocking a node's writes, and unbuffered because checkers read large blocks.
+    /// </summary>
     private static FileStream OpenShared(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0);
 }

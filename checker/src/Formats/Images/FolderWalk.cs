@@ -3,21 +3,20 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Goes through a folder. Regular files are its content. Links, pipes, sockets and devices are never opened: of them, as of empty folders and extended attributes, it keeps
-/// what the file system itself holds. What it cannot look at, it lists.
+/// Recursively collects a folder's regular files and file system metadata, and lists what it cannot inspect. Links,
+/// pipes, sockets and devices are never opened.
 /// </summary>
 internal sealed class FolderWalk(string root)
 {
     /// <summary>PATH_MAX without the zero at its end, in bytes.</summary>
     private const int LongestPath = 4095;
 
-    /// <summary>The regular files.</summary>
     public List<DiskFile> Files { get; } = [];
 
-    /// <summary>What stands on the disk beside the contents of files, each as a small file of its own.</summary>
+    /// <summary>File system metadata, such as link targets and extended attributes, as small pseudo-files.</summary>
     public List<DiskFile> Beside { get; } = [];
 
-    /// <summary>What could not be looked at, and why.</summary>
+    /// <summary>Descriptions of the paths that could not be inspected, with reasons.</summary>
     public List<string> Unseen { get; } = [];
 
     /// <exception cref="IOException">The folder itself cannot be listed.</exception>
@@ -69,7 +68,9 @@ internal sealed class FolderWalk(string root)
             Beside.Add(DiskFile.Of(NameOf(folder), []));
     }
 
-    /// <summary>Where a link leads stands in the link; what stands there is looked at if it is below this folder.</summary>
+    /// <summary>
+    /// Records a symbolic link's target text, and reports the link as uninspected if it points outside the root.
+    /// </summary>
     private void AddLink(FileSystemInfo link, string name, string target)
     {
         Beside.Add(DiskFile.Of(name, Encoding.UTF8.GetBytes(target)));

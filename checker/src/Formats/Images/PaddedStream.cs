@@ -3,14 +3,13 @@ using Microsoft.Win32.SafeHandles;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>A range of an open file, followed by zeros.</summary>
-/// <param name="file">The file.</param>
 /// <param name="start">Where the range begins in the file.</param>
 /// <param name="stored">The length of the range.</param>
 /// <param name="length">The length of the stream.</param>
 /// <param name="owner">What is disposed of with the stream, if anything.</param>
 internal sealed class PaddedStream(SafeFileHandle file, long start, long stored, long length, IDisposable? owner) : Stream
 {
-    /// <summary>From here on the stream holds only zeros.</summary>
+    /// <summary>The length of the file-backed part, after which the stream returns zeros.</summary>
     public long Stored => stored;
 
     public override bool CanRead => true;

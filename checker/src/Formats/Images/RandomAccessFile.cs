@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
-/// <summary>Reads pieces of a file of a disk image at any place.</summary>
+/// <summary>Reads byte ranges of a disk image file at arbitrary offsets.</summary>
 internal sealed class RandomAccessFile : IDisposable
 {
     private readonly Stream _stream;
 
-    /// <exception cref="IOException">The file cannot be opened, or not read at any place.</exception>
+    /// <exception cref="IOException">The file cannot be opened or is not seekable.</exception>
     public RandomAccessFile(DiskFile file)
     {
         File = file;
@@ -23,7 +23,9 @@ internal sealed class RandomAccessFile : IDisposable
 
     public long Length { get; }
 
-    /// <summary>Reads exactly so many bytes at a place; false when they are not all there, or too many.</summary>
+    /// <summary>
+    /// Reads exactly <c>count</c> bytes at an offset. Returns false if the range is outside the file or too large.
+    /// </summary>
     public bool TryRead(long offset, long count, out byte[] bytes)
     {
         bytes = [];

@@ -4,13 +4,12 @@ using Elastickv.Jepsen.Checker.Formats.Images.Tar;
 namespace Elastickv.Jepsen.Checker.Formats.Images;
 
 /// <summary>
-/// Disk images from a tar stream, plain, gzip, xz or zstd, POSIX or GNU, sparse files included.
-/// The files are spilled to a private folder, with
-/// holes where they hold zeros, and removed when this is disposed; their names inside the archive are never used as names on this machine.
+/// Builds disk images from a POSIX or GNU tar stream (plain, gzip, xz or zstd). Files are extracted sparsely to a
+/// private folder, never under their archive names, and deleted on disposal.
 /// </summary>
 public sealed class TarImage : IDisposable
 {
-    /// <summary>More files than this in one archive are refused.</summary>
+    /// <summary>The largest number of files accepted in one archive.</summary>
     public const int MaximumFiles = 1_000_000;
 
     private const int PageSize = 4096;
@@ -31,8 +30,7 @@ public sealed class TarImage : IDisposable
     /// <inheritdoc cref="DiskImage.Unseen"/>
     public ImmutableArray<string> Unseen { get; private set; } = [];
 
-    /// <summary>Whether a file begins as an archive does: with a compression header,
-    /// or with a tar header whose checksum is right.</summary>
+    /// <summary>Checks whether the bytes start with a compression header or a valid tar header.</summary>
     public static bool Begins(ReadOnlySpan<byte> head) =>
         UnpackedArchive.CompressionOf(head) is not null || TarHeader.IsHeader(head);
 
@@ -103,7 +101,7 @@ public sealed class TarImage : IDisposable
         // The checksum of a compressed stream is at its end.
         plain.CopyTo(Stream.Null);
 
-        // The names of folders stand in those of their files, too.
+        // Folder names already appear in their files' paths.
         var folders = _files.SelectMany(file => Enumerable.Range(0, file.Path.Length).Where(i => file.Path[i] == '/').Select(i => file.Path[..i])).ToHashSet(StringComparer.Ordinal);
         Beside = [.. tar.Beside.Select(beside => DiskFile.Of(Normalise(beside.Name), beside.Content)).Where(beside => beside.Path.Length > 0 && !(beside.Length == 0 && folders.Contains(beside.Path)))];
         Unseen = [.. tar.Links.Where(link => !LeadsInside(link)).Select(link =>
@@ -136,7 +134,9 @@ public sealed class TarImage : IDisposable
         return FolderImage.File(Normalise(member.Name), path) with { Mode = member.Mode };
     }
 
-    /// <summary>A second name of an earlier file holds the same bytes; where that file was left out of the archive, reading says so.</summary>
+    /// <summary>
+    /// Resolves a hard link to an earlier file. If the target is not in the archive, opening the result throws.
+    /// </summary>
     private DiskFile Linked(TarMember member, string target)
     {
         var name = Normalise(target);

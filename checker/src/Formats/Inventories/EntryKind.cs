@@ -1,12 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>What follows the tag of a log entry.</summary>
+/// <summary>The payload type that a Raft log entry's tag byte indicates.</summary>
 internal enum EntryKind
 {
     /// <summary>The inventory lacks the tag.</summary>
     Unlisted,
 
-    /// <summary>Something that is not decoded. Its line says which rows it may write.</summary>
+    /// <summary>A payload that is not decoded. Its inventory entry lists the rows that it may write.</summary>
     Opaque,
     Request,
     Batch,

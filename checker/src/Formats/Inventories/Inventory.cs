@@ -4,8 +4,9 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
 /// <summary>
-/// What a build may write and offer: the shipped lines, and a project's additions. Like a culture, it is ambient,
-/// because every reader of bytes depends on it, including public ones whose signatures are fixed.
+/// The catalogue of on-disk formats and features that an elastickv build may have: built-in entries plus a project's
+/// additions. It is ambient, like the current culture, because all format readers need it, including public ones with
+/// fixed signatures.
 /// </summary>
 internal sealed class Inventory
 {
@@ -15,7 +16,9 @@ internal sealed class Inventory
     private readonly Dictionary<string, int?[]> _versions = new(StringComparer.Ordinal);
     private readonly (EntryKind, InventoryLine?)[] _tags = new (EntryKind, InventoryLine?)[256];
 
-    /// <summary>By the second byte of their prefix, longest first.</summary>
+    /// <summary>
+    /// The row layouts, indexed by the second byte of their key prefix and sorted longest prefix first.
+    /// </summary>
     private readonly List<RowLayout>?[] _layouts = new List<RowLayout>?[256];
 
     public Inventory(IReadOnlyList<InventoryLine> lines, string text)
@@ -39,12 +42,12 @@ internal sealed class Inventory
 
     public List<RowLayout> Layouts { get; } = [];
 
-    /// <summary>The project's file as it was read, or the shipped one.</summary>
+    /// <summary>The source text of the project's inventory file, or of the built-in one.</summary>
     public string Text { get; }
 
     public IEnumerable<InventoryLine> Additions => Lines.Where(line => line.Place is not null);
 
-    /// <summary>Makes it current for some work, and for the tasks that the work starts.</summary>
+    /// <summary>Runs <c>work</c>, and any tasks that it starts, with this inventory as the current one.</summary>
     public T Apply<T>(Func<T> work)
     {
         var before = Ambient.Value;
@@ -63,11 +66,15 @@ internal sealed class Inventory
 
     public (EntryKind Kind, InventoryLine? Line) FindTag(byte tag) => _tags[tag];
 
-    /// <summary>The shipped version that one is read as; null if it is not listed.</summary>
+    /// <summary>
+    /// Returns the built-in format version that <c>version</c> is parsed as, or null if it is not listed.
+    /// </summary>
     public int? FindVersion(string format, int version) =>
         version is >= 0 and <= byte.MaxValue ? _versions[format][version] : null;
 
-    /// <summary>Whether a refusal has the new wording that a project's line gives for a reason.</summary>
+    /// <summary>
+    /// Checks whether an error message matches a project's alternative wording for a known refusal reason.
+    /// </summary>
     public bool Rewords(string reason, string refusal) => Additions.Any(line =>
         line.Topic == Topic.Refusal && line.Like == reason
         && line.Names.Any(words => refusal.Contains(words, StringComparison.OrdinalIgnoreCase)));

@@ -3,8 +3,8 @@ using System.Buffers;
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
 /// <summary>
-/// Finds the end of whatever Clojure prints, also where that is not EDN: vars, regular expressions, quoted forms and
-/// objects that cannot be read back. Nothing is interpreted, and any depth is allowed.
+/// Finds the end of a printed Clojure form at any depth without interpreting it, including non-EDN forms such as vars,
+/// regular expressions and unreadable objects.
 /// </summary>
 internal static class ClojureForms
 {
@@ -69,7 +69,9 @@ internal static class ClojureForms
         throw new FormatException("the text ends in the middle of a string");
     }
 
-    /// <summary><c>#&lt;Atom@1f: 5&gt;</c> ends at the first <c>&gt;</c> before a delimiter that closes no inner one.</summary>
+    /// <summary>
+    /// Returns the length of an unreadable object such as <c>#&lt;Atom@1f: 5&gt;</c>, allowing for nested ones.
+    /// </summary>
     private static int UnreadableLength(ReadOnlySpan<byte> text)
     {
         for (var (at, open) = (2, 1); at < text.Length; at++)

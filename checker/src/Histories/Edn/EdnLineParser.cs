@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
-/// <summary>Turns maps of EDN, one a line, into operations. Those of the nemesis are skipped.</summary>
-/// <param name="names">Understands other field names; without it they are skipped.</param>
+/// <summary>Parses one EDN map per line into an operation, skipping nemesis events.</summary>
+/// <param name="names">Resolves non-standard field names, which are otherwise skipped.</param>
 internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<Operation>
 {
     private readonly EdnWords _words = new();
@@ -37,7 +37,9 @@ internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<O
     private static FormatException Unexpected(byte next) =>
         new(next is (byte)')' or (byte)']' or (byte)'}' ? $"an unexpected {(char)next}" : "something that is not an operation");
 
-    /// <summary>A tag before a map, as <c>#jepsen.history.Op</c>, and a namespace, as <c>#:jepsen</c>, say nothing here.</summary>
+    /// <summary>
+    /// Skips a tag such as <c>#jepsen.history.Op</c>, or a namespace such as <c>#:jepsen</c>, before a map.
+    /// </summary>
     private static void SkipTag(ref EdnText text)
     {
         if (text.SkipBlank() == '#')
@@ -95,7 +97,7 @@ internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<O
         return text.ReadOrSkip(ref ignored);
     }
 
-    /// <summary>An error is only shown, so anything but a string stays as it was printed.</summary>
+    /// <summary>Reads an error for display. Non-string values are kept as printed.</summary>
     private string? ReadError(ref EdnText text)
     {
         if (text.SkipBlank() == '"')
@@ -104,7 +106,10 @@ internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<O
         return form.SequenceEqual("nil"u8) ? null : _words.Names.Get(form);
     }
 
-    /// <summary>Clojure prints a keyword that was made of a sentence with its spaces.</summary>
+    /// <summary>
+    /// Skips a value and returns its first form. Words after a keyword are skipped too, since Clojure prints keywords
+    /// that contain spaces.
+    /// </summary>
     private static ReadOnlySpan<byte> SkipValue(ref EdnText text)
     {
         var form = text.Skip();
@@ -113,7 +118,7 @@ internal sealed class EdnLineParser(HistoryFields? names = null) : ILineParser<O
         return form;
     }
 
-    /// <summary>The name of a field without colon and namespace; empty for what is no keyword.</summary>
+    /// <summary>Reads a field name without its colon and namespace. Returns an empty span for a non-keyword.</summary>
     private static ReadOnlySpan<byte> NameOf(ref EdnText text)
     {
         if (text.SkipBlank() != ':')

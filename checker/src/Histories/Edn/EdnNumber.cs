@@ -7,13 +7,13 @@ namespace Elastickv.Jepsen.Checker.Histories.Edn;
 /// <summary>Reads numbers as Clojure writes them: <c>12</c>, <c>-3N</c>, <c>0x1F</c>, <c>017</c>, <c>2r101</c>, <c>1.5M</c>, <c>1/3</c>.</summary>
 internal static class EdnNumber
 {
-    /// <summary>As many digits as surely fit into 64 bits.</summary>
+    /// <summary>The most decimal digits that always fit in a 64-bit integer.</summary>
     private const int SureDigits = 18;
     private const int Decimal = 10;
     private const int Octal = 8;
     private const int Hexadecimal = 16;
 
-    /// <summary>A whole number of few digits.</summary>
+    /// <summary>Parses a plain decimal integer of up to 18 digits, as a fast path.</summary>
     public static bool TryPlain(ReadOnlySpan<byte> word, out long number)
     {
         number = 0;
@@ -32,7 +32,7 @@ internal static class EdnNumber
         return true;
     }
 
-    /// <summary>Any other number; one that is not a whole one of 64 bits stays a word.</summary>
+    /// <summary>Parses any Clojure number. One that is not a 64-bit integer is kept as a literal token.</summary>
     public static OperationValue Read(ReadOnlySpan<byte> word)
     {
         var text = Encoding.UTF8.GetString(word);

@@ -3,12 +3,12 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
-/// <summary>Reads strings with escapes.</summary>
+/// <summary>Decodes escape sequences in EDN strings.</summary>
 internal static class EdnStrings
 {
     private const int EscapedDigits = 4;
 
-    /// <param name="text">What stands between the quotes.</param>
+    /// <param name="text">The bytes between the quotes.</param>
     /// <exception cref="FormatException">An escape is unknown or broken.</exception>
     public static string Unescape(ReadOnlySpan<byte> text)
     {

@@ -4,12 +4,10 @@ using System.Runtime.InteropServices;
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
 /// <summary>
-/// Reads values of Clojure's extensible data notation, as far as Jepsen's histories use it: nil, booleans, numbers, strings, characters,
-/// keywords, symbols, lists, vectors, sets, maps, comments, discards and metadata. A set is a list, a map a list of pairs; a tag says nothing
-/// here and is dropped.
+/// Parses the subset of EDN that Jepsen histories use, including comments, discards and metadata. Sets become lists,
+/// maps become lists of pairs, and tags are dropped.
 /// </summary>
-/// <param name="text">The text.</param>
-/// <param name="words">Keeps one copy of each word.</param>
+/// <param name="words">Interns keywords and symbols.</param>
 internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
 {
     private const int MaxDepth = 64;
@@ -19,8 +17,8 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
     private int _at;
     private int _depth;
 
-    /// <summary>Skips what says nothing. Returns the first byte of what follows, or 0 at the end.</summary>
-    /// <exception cref="FormatException">Something is discarded that is not there, or a zero byte would pass for the end.</exception>
+    /// <summary>Skips whitespace, comments and discarded forms. Returns the next byte, or 0 at the end.</summary>
+    /// <exception cref="FormatException">A discard has no form, or the text contains a zero byte.</exception>
     public byte SkipBlank()
     {
         while (_at < _text.Length)
@@ -41,10 +39,10 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         return End;
     }
 
-    /// <summary>Takes a byte that was seen.</summary>
+    /// <summary>Advances past the current byte.</summary>
     public void Take() => _at++;
 
-    /// <exception cref="FormatException">What is wrong with the text.</exception>
+    /// <exception cref="FormatException">The text is not valid EDN.</exception>
     public OperationValue Read()
     {
         if (++_depth > MaxDepth)
@@ -95,7 +93,7 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         return form;
     }
 
-    /// <summary>The letters up to the next blank or bracket.</summary>
+    /// <summary>Reads a token up to the next delimiter.</summary>
     public ReadOnlySpan<byte> ReadWord()
     {
         var rest = _text[_at..];
@@ -125,7 +123,7 @@ internal ref struct EdnText(ReadOnlySpan<byte> text, EdnWords words)
         _at = length < 0 ? _text.Length : _at + length;
     }
 
-    /// <summary>What follows is nothing; if that is itself a discard, so is what follows that.</summary>
+    /// <summary>Skips <c>#_</c> and the form after it. Stacked discards skip one form each.</summary>
     private void Discard()
     {
         _at += 2;

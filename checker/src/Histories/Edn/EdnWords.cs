@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Edn;
 
-/// <summary>One copy of each of the few words that a history repeats, found by their bytes.</summary>
+/// <summary>Interns the keywords and symbols that an EDN history repeats.</summary>
 internal sealed class EdnWords
 {
     private const int MaxWords = 1 << 16;
@@ -10,10 +10,10 @@ internal sealed class EdnWords
     private string? _last;
     private Word? _lastWord;
 
-    /// <summary>One copy of each text that is repeated.</summary>
+    /// <summary>The intern pool for strings.</summary>
     public Utf8Names Names { get; } = new();
 
-    /// <summary>The items of lists that are not at their end.</summary>
+    /// <summary>A scratch stack for the items of collections that are still being parsed.</summary>
     public List<OperationValue> Items { get; } = [];
 
     public Word Get(ReadOnlySpan<byte> utf8)

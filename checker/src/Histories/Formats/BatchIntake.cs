@@ -2,12 +2,14 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Feeds the lines of a history to batches, on several threads, and what these understand to the history, in the order of the file and on the thread of the caller.</summary>
-/// <param name="input">The history; is read, not closed.</param>
-/// <param name="createBatch">A batch that gives what it understands to the history. Each may have its own copy of every name and value.</param>
+/// <summary>
+/// Parses blocks of history lines in parallel, and delivers their events in file order on the calling thread.
+/// </summary>
+/// <param name="input">The history, which is left open.</param>
+/// <param name="createBatch">Creates a block parser. Each may intern names and values separately.</param>
 internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBatch)
 {
-    /// <summary>With more the history would be too slow to take what they understand.</summary>
+    /// <summary>The maximum number of parser threads. With more, the single consumer is the bottleneck.</summary>
     private const int MaxThreads = 4;
 
     private static readonly int BlocksAtOnce = Math.Min(Environment.ProcessorCount, MaxThreads) + 1;
@@ -18,8 +20,8 @@ internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBat
     private bool _atEnd;
     private long _line;
 
-    /// <param name="afterBlock">Is called after some thousand lines each; may throw to end it.</param>
-    /// <exception cref="MalformedInputException">The file cannot be read, or a line of it is wrong.</exception>
+    /// <param name="afterBlock">Called after each block of lines. May throw to abort.</param>
+    /// <exception cref="MalformedInputException">The file cannot be read or has a malformed line.</exception>
     public void Read(Action afterBlock)
     {
         while (Next() is { } block)

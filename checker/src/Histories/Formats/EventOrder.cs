@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
 /// <summary>
-/// Checkers take the order of events from the order of lines. This notices when the events' times, or without times
-/// their indexes, contradict it, and sorts such a history.
+/// Detects history lines that are out of order by timestamp, or else by index, and sorts such histories. Checkers treat
+/// line order as real-time order.
 /// </summary>
 internal sealed class EventOrder
 {
@@ -13,10 +13,13 @@ internal sealed class EventOrder
     private long _index = long.MinValue;
     private bool _hasTimes;
 
-    /// <summary>Whether <see cref="Take"/> has refused an event.</summary>
+    /// <summary>Whether <see cref="Take"/> has rejected an event as out of order.</summary>
     public bool IsBroken { get; private set; }
 
-    /// <summary>Takes the next line. Only the order between invocations and completions matters.</summary>
+    /// <summary>
+    /// Checks the next event against earlier ones. With timestamps, only the order between invocations and completions
+    /// matters.
+    /// </summary>
     /// <exception cref="MalformedHistoryException">The event happened before that of an earlier line.</exception>
     public void Take(long index, long time, OperationType type)
     {
@@ -34,7 +37,7 @@ internal sealed class EventOrder
         latest = Math.Max(time, latest ?? time);
     }
 
-    /// <summary>The events in the order of their times, or of their indexes.</summary>
+    /// <summary>Sorts events by time, or by index if they have no times.</summary>
     /// <exception cref="MalformedHistoryException">Neither gives an order.</exception>
     public static List<Operation> Sort(List<Operation> events)
     {
@@ -59,7 +62,10 @@ internal sealed class EventOrder
         return [.. events.GroupBy(one => one.Time).OrderBy(moment => moment.Key).SelectMany(OrderSimultaneous)];
     }
 
-    /// <summary>Operations that touch are concurrent: invocations come first, unless their process is busy.</summary>
+    /// <summary>
+    /// Orders events with equal timestamps so that operations overlap: invocations first, while keeping each process's
+    /// order.
+    /// </summary>
     private static IEnumerable<Operation> OrderSimultaneous(IEnumerable<Operation> events) => events
         .GroupBy(one => one.Process)
         .SelectMany(process => process.Select((one, place) =>

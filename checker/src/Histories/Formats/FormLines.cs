@@ -5,11 +5,11 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
 /// <summary>
-/// The maps or objects of a text, each on a line of its own, however they stand there: several on a line, one over several lines, all of them in
-/// one vector, list or array. The number of the line in which one begins is kept as long as no two stand on one.
+/// A stream that rewrites EDN maps or JSON objects to one per line, whatever their layout, and strips an enclosing
+/// vector, list or array. Line numbers are preserved unless two forms share a line.
 /// </summary>
-/// <param name="source">The text; is closed with this.</param>
-/// <param name="name">What errors call it.</param>
+/// <param name="source">The input, which is disposed with this stream.</param>
+/// <param name="name">The name used in error messages.</param>
 /// <param name="isEdn">Whether it is EDN, which has comments and discards, and not JSON.</param>
 internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOnlyStream
 {
@@ -144,7 +144,10 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
         return text[(end + 1)..];
     }
 
-    /// <summary>What stands between the forms is skipped, but for tags; anything else is left for the parser to complain about.</summary>
+    /// <summary>
+    /// Handles one byte between forms: skips separators and outer brackets, and passes tags and anything unexpected to
+    /// the parser.
+    /// </summary>
     private ReadOnlySpan<byte> Between(ReadOnlySpan<byte> text)
     {
         var next = text[0];
@@ -221,7 +224,7 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
         if (isEdn)
             throw new MalformedInputException(name, _line, "the history ends before its closing bracket");
 
-        // An array that is not closed broke off: so does its last line.
+        // An unclosed array was truncated, so emit a truncated last line.
         Put("\n{"u8);
     }
 

@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Tells the format of a history from its first bytes.</summary>
+/// <summary>Detects a history's format from its first bytes.</summary>
 internal static class FormatDetector
 {
-    /// <summary>How many bytes it wants to see.</summary>
+    /// <summary>The number of leading bytes used for format detection.</summary>
     public const int Foresight = 1 << 12;
 
     public static HistoryFormat Detect(ReadOnlySpan<byte> beginning)
@@ -19,10 +19,10 @@ internal static class FormatDetector
         return beginning.IndexOf(":invoke"u8) >= 0 || beginning.IndexOf("jepsen"u8) >= 0 ? HistoryFormat.JepsenLog : HistoryFormat.JsonLines;
     }
 
-    /// <summary>The text without the mark of its byte order that some editors set before it.</summary>
+    /// <summary>Strips a leading UTF-8 byte order mark.</summary>
     public static ReadOnlyMemory<byte> WithoutMark(ReadOnlyMemory<byte> beginning) => beginning.Span.StartsWith("\uFEFF"u8) ? beginning["\uFEFF"u8.Length..] : beginning;
 
-    /// <summary>Whether the first line of JSON is an object from its beginning to its end, so that each will be.</summary>
+    /// <summary>Checks whether the first line is a whole JSON object, which indicates one object per line.</summary>
     public static bool HasObjectALine(ReadOnlySpan<byte> beginning)
     {
         var text = SkipBlank(beginning);

@@ -1,15 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>How a history is written down.</summary>
 public enum HistoryFormat
 {
-    /// <summary>To be found out from its beginning.</summary>
+    /// <summary>Detect the format from the first bytes.</summary>
     Auto,
 
-    /// <summary>Our own: one JSON object a line.</summary>
+    /// <summary>The suite's native format: one JSON object per line.</summary>
     JsonLines,
 
-    /// <summary>Jepsen's, Knossos' and Elle's: maps of EDN.</summary>
+    /// <summary>EDN maps, as used by Jepsen, Knossos and Elle.</summary>
     Edn,
 
     /// <summary>The lines that Jepsen logs while it runs.</summary>

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>A recorded history of any known format, packed with gzip or not, read as a stream.</summary>
+/// <summary>A streamed history in any supported format, optionally gzip-compressed.</summary>
 public sealed class HistoryInput : IDisposable
 {
     private Stream _stream;
@@ -28,44 +28,47 @@ public sealed class HistoryInput : IDisposable
     /// <summary>The format; never <see cref="HistoryFormat.Auto"/>.</summary>
     public HistoryFormat Format { get; }
 
-    /// <summary>The history's own names for operations and fields; set it before anything is read.</summary>
+    /// <summary>The mapping of custom operation and field names. Set it before reading.</summary>
     public Renames Renames
     {
         get;
         set => (field, Fields) = (value, new HistoryFields(value.Fields));
     } = new();
 
-    /// <summary>The first few fields of operations that were ignored; known once everything has been read.</summary>
+    /// <summary>The first few unrecognized field names. Valid once reading has finished.</summary>
     public IReadOnlyList<string> IgnoredFields => Fields.Ignored;
 
     internal HistoryFields Fields { get; private set; } = new();
 
-    /// <summary>Whether the lines count as the order of events, whatever their times and indexes say.</summary>
+    /// <summary>Whether to treat line order as event order, regardless of times and indices.</summary>
     public bool TrustsLineOrder { get; set; }
 
     /// <summary>Whether the lines were not in the order of events, and were sorted.</summary>
     public bool IsSorted { get; private set; }
 
-    /// <summary>Watches the order of the lines; null if that is not needed.</summary>
+    /// <summary>The validator of line order; null if the order is trusted or the events are sorted.</summary>
     internal EventOrder? Order { get => TrustsLineOrder || IsSorted ? null : field; set; }
 
     /// <summary>Whether a nil that was read may stand for any value.</summary>
     public bool NilIsUnknown => _nilReads == NilReads.Unknown;
 
-    /// <summary>Whether the operations are as the lines have them, so that these may be read by somebody else.</summary>
+    /// <summary>
+    /// Whether the input is JSON lines that need no transformation, so that a fast reader may parse the stream
+    /// directly.
+    /// </summary>
     internal bool IsPlain => Format == HistoryFormat.JsonLines && !NilIsUnknown && _independence == Independence.No
         && Renames.Operations.Count == 0 && !IsSorted;
 
-    /// <summary>The text from its beginning, for who reads it himself instead of by <see cref="ReadAll"/>.</summary>
+    /// <summary>The underlying stream, for readers that bypass <see cref="ReadAll"/>.</summary>
     internal Stream Stream => _stream;
 
-    /// <summary>What errors call it.</summary>
+    /// <summary>The input's name in error messages.</summary>
     internal string Source => _source;
 
-    /// <summary>Whether the last line broke off in the middle and was left out; known once everything has been read.</summary>
+    /// <summary>Whether a truncated last line was skipped. Valid once reading has finished.</summary>
     public bool TornTail => _isTorn || (_jsonLines?.TornTail ?? false);
 
-    /// <summary>How many completed reads of nil were taken for reads of unknown result.</summary>
+    /// <summary>The number of successful nil reads that were converted to indeterminate reads.</summary>
     public long UnknownReads { get; private set; }
 
     /// <exception cref="MalformedInputException">The file cannot be read.</exception>
@@ -78,11 +81,10 @@ public sealed class HistoryInput : IDisposable
         return input;
     }
 
-    /// <param name="stream">The text; is closed with this.</param>
-    /// <param name="source">What errors call it.</param>
-    /// <param name="format">Its format.</param>
+    /// <param name="stream">The text, which is disposed with the returned input.</param>
+    /// <param name="source">The name used in error messages.</param>
     /// <param name="nilReads">What a completed read of nil means.</param>
-    /// <param name="independence">Whether values are pairs of a key and the value proper.</param>
+    /// <param name="independence">Whether values are Jepsen's <c>[key value]</c> pairs.</param>
     /// <exception cref="MalformedInputException">The text cannot be read.</exception>
     public static HistoryInput Read(
         Stream stream, string source, HistoryFormat format = HistoryFormat.Auto, NilReads nilReads = NilReads.AsFormat, Independence independence = Independence.Auto)
@@ -107,7 +109,7 @@ public sealed class HistoryInput : IDisposable
         return new HistoryInput(rewound, source, format, nilReads, independence);
     }
 
-    /// <summary>Reads the operations one by one; once.</summary>
+    /// <summary>Streams the operations. The input can be read only once.</summary>
     /// <exception cref="MalformedInputException">Something is not an operation.</exception>
     public IEnumerable<Operation> ReadAll()
     {
@@ -125,7 +127,7 @@ public sealed class HistoryInput : IDisposable
         }
     }
 
-    /// <summary>After the order of the lines was refused: reads a file again, sorted in memory.</summary>
+    /// <summary>Reopens the file so that it is sorted in memory, after its lines were found out of order.</summary>
     /// <returns>False for any other error, and for a pipe.</returns>
     internal bool TryRestartSorted()
     {
@@ -136,7 +138,7 @@ public sealed class HistoryInput : IDisposable
         return true;
     }
 
-    /// <summary>Tells that the last line broke off, if not <see cref="ReadAll"/> found out.</summary>
+    /// <summary>Records a truncated last line, for readers that bypass <see cref="ReadAll"/>.</summary>
     internal void MarkTorn() => _isTorn = true;
 
     public void Dispose() => _stream.Dispose();

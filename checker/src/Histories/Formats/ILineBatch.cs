@@ -2,16 +2,19 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Understands lines on any thread, and keeps what they say until it is their turn in the history. It returns no records.</summary>
+/// <summary>
+/// Parses history lines on a worker thread and buffers their events for delivery in file order. <c>Parse</c> always
+/// returns null.
+/// </summary>
 internal interface ILineBatch : ILineParser<Operation>
 {
-    /// <summary>How many events it keeps.</summary>
+    /// <summary>The number of buffered events.</summary>
     int Count { get; }
 
-    /// <summary>How many of them the history took.</summary>
+    /// <summary>The number of buffered events that the history has accepted.</summary>
     int Given { get; }
 
-    /// <summary>Gives the events to the history, in their order, and forgets them.</summary>
-    /// <exception cref="FormatException">The next one cannot follow those before it.</exception>
+    /// <summary>Delivers the buffered events to the history in order, and clears the buffer.</summary>
+    /// <exception cref="FormatException">The history rejected an event.</exception>
     void GiveAll();
 }

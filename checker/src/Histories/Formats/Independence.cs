@@ -1,9 +1,11 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Whether values are pairs of a key and the value proper, as Jepsen's independent tests write them.</summary>
+/// <summary>Whether values are <c>[key value]</c> pairs, as written by <c>jepsen.independent</c>.</summary>
 public enum Independence
 {
-    /// <summary>To be found out, where the format is Jepsen's; our own lines have a property for the key.</summary>
+    /// <summary>
+    /// Detect key-value pairs in Jepsen's formats. JSON lines are assumed to use the <c>key</c> property instead.
+    /// </summary>
     Auto,
     Yes,
     No,

@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
 /// <summary>
-/// Takes the key out of values that are Jepsen's <c>[key value]</c>, as its independent tests write them. Whether they are is asked of the first
-/// invocation that cannot be meant otherwise: <c>read [k nil]</c> has a key, <c>read nil</c> has none. Until then operations wait; a history without such an invocation
-/// has no reads, and is left as it is unless its compare-and-sets have keys.
+/// Unwraps the <c>[key value]</c> pairs of <c>jepsen.independent</c>. To detect them, it buffers operations until an
+/// unambiguous invocation, such as <c>read [k nil]</c> or <c>read nil</c>. Without one, values are unwrapped only if
+/// the compare-and-sets have keys.
 /// </summary>
 internal sealed class IndependentKeys(Independence independence)
 {
@@ -32,7 +32,9 @@ internal sealed class IndependentKeys(Independence independence)
             yield return Unwrap(operation);
     }
 
-    /// <summary>Without reads, <c>cas [k [old new]]</c> throughout is the sign of keys.</summary>
+    /// <summary>
+    /// Checks whether there are buffered compare-and-sets and all have the keyed form <c>[k [old new]]</c>.
+    /// </summary>
     private bool HasKeyedCas()
     {
         var values = _waiting.Where(one => one is { Type: OperationType.Invoke, Function: FunctionName.Cas })
@@ -56,7 +58,9 @@ internal sealed class IndependentKeys(Independence independence)
         return operation with { Key = KeyText.Of(operation.Value[0]), Value = operation.Value[1] };
     }
 
-    /// <summary>Null where it can be meant both ways.</summary>
+    /// <summary>
+    /// Determines whether an operation's value is a <c>[key value]</c> pair. Returns null if that is ambiguous.
+    /// </summary>
     private static bool? IsIndependent(Operation operation)
     {
         if (operation.Key is not null)

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories.Edn;
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
 /// <summary>
-/// Turns the lines that Jepsen logs into operations: <c>INFO  jepsen.util - 0	:invoke	:write	3</c>, with anything before the process. Lines
-/// that name no type of event are other log lines, and those of the nemesis are not a client's; both are skipped.
+/// Parses Jepsen log lines such as <c>INFO jepsen.util - 0 :invoke :write 3</c> into operations. Other log lines and
+/// nemesis events are skipped.
 /// </summary>
 internal sealed class JepsenLogParser : ILineParser<Operation>
 {
@@ -34,7 +34,9 @@ internal sealed class JepsenLogParser : ILineParser<Operation>
         return fields.ToOperation("the line has no *");
     }
 
-    /// <summary>The first in the line: a value or an error behind it may have the name of another.</summary>
+    /// <summary>
+    /// Finds the first event type keyword in a line, since a later value or error may contain another.
+    /// </summary>
     private static (int Type, int At) FindType(ReadOnlySpan<byte> line)
     {
         var first = (Type: 0, At: -1);

@@ -2,13 +2,15 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Feeds the lines of a history to one parser that keeps what it finds by itself: for histories whose lines are understood by what came before.</summary>
+/// <summary>
+/// Feeds history lines in order to one stateful parser, for formats in which a line depends on earlier ones.
+/// </summary>
 internal static class LineIntake
 {
-    /// <param name="input">The history; is read, not closed.</param>
-    /// <param name="parser">Takes the lines in their order, on this thread.</param>
-    /// <param name="afterBlock">Is called after some thousand lines each; may throw to end it.</param>
-    /// <exception cref="MalformedInputException">The file cannot be read, or a line of it is wrong.</exception>
+    /// <param name="input">The history, which is left open.</param>
+    /// <param name="parser">Runs on the calling thread.</param>
+    /// <param name="afterBlock">Called after each block of lines. May throw to abort.</param>
+    /// <exception cref="MalformedInputException">The file cannot be read or has a malformed line.</exception>
     public static void Read(HistoryInput input, ILineParser<Operation> parser, Action afterBlock)
     {
         var blocks = new LineBlockReader(input.Stream, input.Source);
@@ -16,7 +18,7 @@ internal static class LineIntake
         LineBlock? block = blocks.Read();
         while (block is { } current)
         {
-            // The next block is read, and unpacked, while this one is understood.
+            // Read and decompress the next block while parsing this one.
             var next = current.IsLast ? null : Task.Run(blocks.Read);
             var parsed = ParsedBlock<Operation>.Parse(current, parser);
             current.Return();

@@ -2,10 +2,9 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Histories.Formats;
 
-/// <summary>Reads lines again to find the one whose event the history refused.</summary>
-/// <param name="batch">An empty one.</param>
-/// <param name="events">How many events there were before it.</param>
-/// <param name="reason">Why it was refused.</param>
+/// <summary>Reparses a block to find the line number of an event that the history rejected.</summary>
+/// <param name="batch">An empty batch.</param>
+/// <param name="events">The number of events before the rejected one.</param>
 internal sealed class RefusedLine(ILineBatch batch, int events, FormatException reason) : ILineParser<Operation>
 {
     public Operation? Parse(ReadOnlySpan<byte> line)

@@ -5,13 +5,13 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 /// <summary>Maps the names that a history uses to the names that the models know.</summary>
 public sealed record Renames
 {
-    /// <summary>The fields of an operation: what <see cref="Fields"/> may map to.</summary>
+    /// <summary>The standard field names, which are the valid targets in <see cref="Fields"/>.</summary>
     public static IReadOnlyList<string> FieldNames => HistoryFields.Names;
 
-    /// <summary>The names of operations, and of the steps of transactions.</summary>
+    /// <summary>Maps custom names of operations and transaction steps to standard ones.</summary>
     public IReadOnlyDictionary<string, string> Operations { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The names of fields.</summary>
+    /// <summary>Maps custom field names to standard ones.</summary>
     public IReadOnlyDictionary<string, string> Fields { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     internal Operation RenameFunction(Operation operation) =>

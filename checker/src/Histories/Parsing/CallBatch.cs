@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
 
-/// <summary>Events whose names are numbers of its own until the history takes them.</summary>
+/// <summary>Buffers parsed events with batch-local name ids, which are translated on delivery to the history.</summary>
 internal sealed class CallBatch : ILineBatch
 {
-    /// <summary>Stands for the function of an event that only a general reader understood: its index is the operation's place.</summary>
+    /// <summary>
+    /// The function id that marks an event from the general parser. Its index then points into the list of operations.
+    /// </summary>
     private const int General = NameTable.None;
 
     private readonly ICallEvents _history;
@@ -19,8 +21,7 @@ internal sealed class CallBatch : ILineBatch
     private readonly List<Operation> _operations = [];
     private CallEvent _event;
 
-    /// <param name="history">Takes the events.</param>
-    /// <param name="fields">Understands other field names.</param>
+    /// <param name="fields">Resolves non-standard field names.</param>
     public CallBatch(ICallEvents history, HistoryFields? fields = null)
     {
         _general = new OperationParser(fields);

@@ -3,15 +3,13 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
 
-/// <summary>Reads a recorded history of any known format event by event, as a stream.</summary>
+/// <summary>Streams a recorded history of any supported format into an event sink.</summary>
 internal static class CallReader
 {
     private const int EventsBetweenReports = 1 << 12;
 
-    /// <summary>Reads everything, once.</summary>
-    /// <param name="history">Takes the events.</param>
-    /// <param name="input">The history.</param>
-    /// <param name="progressed">Is told now and then, and in the end, how many events there are; may throw to end it.</param>
+    /// <summary>Consumes the whole input, parsing in parallel where the format allows.</summary>
+    /// <param name="progressed">Receives the event count periodically and at the end. May throw to abort.</param>
     /// <param name="needsValues">Whether the model looks at values.</param>
     /// <exception cref="MalformedInputException">A line is wrong, or the values seem to be in an ignored field.</exception>
     public static void ReadInto(ICallEvents history, HistoryInput input, Action<long> progressed, bool needsValues = true)

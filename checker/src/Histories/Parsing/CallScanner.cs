@@ -4,8 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
 
 /// <summary>
-/// Reads the lines that <see cref="HistoryWriter"/> writes as events whose names are numbers, without an object a line. As <see cref="OperationScanner"/>
-/// it takes no white space, no escapes and only known properties; anything else, also what is wrong, is left to a general reader.
+/// A fast scanner that turns lines in <see cref="HistoryWriter"/>'s format into events with interned names. Like
+/// <see cref="OperationScanner"/>, it accepts no whitespace, escapes or unknown properties, and leaves other lines to
+/// the general parser.
 /// </summary>
 internal sealed class CallScanner(CallNames names)
 {
@@ -14,7 +15,9 @@ internal sealed class CallScanner(CallNames names)
     private readonly ValueScanner _values = new();
     private readonly LastLists _lists = new();
 
-    /// <summary>False if the line is of no such form; then what was found is of no use.</summary>
+    /// <summary>
+    /// Scans one line. Returns false if it needs the general parser, in which case the output must be discarded.
+    /// </summary>
     public bool TryScan(ReadOnlySpan<byte> text, ref CallEvent found)
     {
         found = new CallEvent { Index = Operation.Unnumbered, Process = NotYet, Function = NotYet, Key = NameTable.None, Node = NameTable.None };

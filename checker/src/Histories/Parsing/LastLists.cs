@@ -3,17 +3,17 @@ using System.Numerics;
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
 
 /// <summary>
-/// The last list of each process, by its text. The completion of an operation repeats what was asked for, and whoever reads a long list again mostly finds it as it was: then it need not be read
-/// element by element, and takes no memory of its own.
+/// Caches each process's last parsed list by its text. Completions repeat their arguments and reads often repeat
+/// results, so this saves parsing and memory.
 /// </summary>
 internal sealed class LastLists
 {
-    /// <summary>A power of two. Processes that share a place only forget each other's lists.</summary>
+    /// <summary>The number of cache slots, a power of two. Collisions only cause misses.</summary>
     private const int Places = 64;
 
     private readonly (byte[] Text, int Length, OperationValue List)[] _last = new (byte[] Text, int Length, OperationValue List)[Places];
 
-    /// <summary>Takes the list if it is the last one again.</summary>
+    /// <summary>Consumes the list at the current position if it equals the process's cached one.</summary>
     public bool TryRepeat(int process, ReadOnlySpan<byte> text, ref int at, out OperationValue list)
     {
         ref var last = ref _last[process & (Places - 1)];
@@ -24,9 +24,7 @@ internal sealed class LastLists
         return true;
     }
 
-    /// <param name="process">Whose list it is.</param>
-    /// <param name="text">All of it, from one bracket to the other.</param>
-    /// <param name="list">The same, understood.</param>
+    /// <param name="text">The list's text, including both brackets.</param>
     public void Keep(int process, ReadOnlySpan<byte> text, OperationValue list)
     {
         ref var last = ref _last[process & (Places - 1)];

@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Checker.Histories.Parsing;
 
-/// <summary>What the numbers of one table of names are in another.</summary>
+/// <summary>Translates name ids from one interning table to another.</summary>
 internal sealed class NameTranslation(NameTable from, NameTable to)
 {
     private int[] _known = [];
 
-    /// <summary>Names get their numbers in the order in which they are asked for.</summary>
+    /// <summary>Returns a name's id in the target table, interning it there on first use.</summary>
     public int Of(int number)
     {
         if (number == NameTable.None)

@@ -15,28 +15,28 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
 /// <summary>
-/// Finds the anomalies of a history, in Elle's way: which write each read saw; in which order the versions of each key were written; from
-/// both which transaction depends on which; and the cycles of that graph.
+/// Finds transaction anomalies as Elle does: it traces each read to its write, infers each key's version order, builds
+/// the dependency graph and searches it for cycles.
 /// </summary>
 internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forbidden, CheckBudget budget)
 {
-    /// <summary>What the arrays of one entry a step take, and those of one entry a transaction.</summary>
+    /// <summary>The estimated working memory per transaction step, in bytes.</summary>
     private const int BytesAStep = 40;
 
     private const int BytesATransaction = 48;
 
-    /// <summary>With no more transactions than this it is not worth while to look for an order of time first.</summary>
+    /// <summary>The transaction count up to which the shortcut of trying real-time order first is skipped.</summary>
     private const int FewTransactions = 200;
 
     private readonly bool[] _isCommitted = new bool[table.Count];
 
-    /// <summary>What was found so far; also where a limit ended the search.</summary>
+    /// <summary>The anomalies found so far, which remain valid if a limit ends the search.</summary>
     public AnomalyLog Log { get; } = new();
 
-    /// <summary>Whether the model allows all that was found, but not all that it forbids was looked for.</summary>
+    /// <summary>Whether no forbidden anomaly was found but the search for this model is incomplete.</summary>
     public bool IsPartlyDecided { get; private set; }
 
-    /// <summary>How many dependencies there are.</summary>
+    /// <summary>The edge count of the largest dependency graph built.</summary>
     public int DependencyCount { get; private set; }
 
     protected TransactionTable Table => table;
@@ -45,10 +45,11 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
 
     protected CheckBudget Budget => budget;
 
-    /// <summary>Which transactions took effect: those that completed, and those of unknown outcome of which something was read.</summary>
+    /// <summary>
+    /// For each transaction, whether it committed: it succeeded, or is indeterminate and had a write observed.
+    /// </summary>
     protected bool[] IsCommitted => _isCommitted;
 
-    /// <summary>Runs the whole search.</summary>
     /// <exception cref="UndecidedException">A limit was hit.</exception>
     public void Run()
     {
@@ -63,24 +64,28 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         FindCycles(index, chains);
     }
 
-    /// <summary>Finds out which write each read saw. Returns of which transactions something was read.</summary>
+    /// <summary>
+    /// Traces each read to its write. Returns, for each transaction, whether any of its writes was read.
+    /// </summary>
     protected abstract bool[] Resolve(KeyIndex index, StepChains chains);
 
-    /// <summary>Looks for what needs no graph.</summary>
+    /// <summary>Finds the anomalies that need no dependency graph, such as aborted reads and lost updates.</summary>
     protected abstract void CheckReads(KeyIndex index, StepChains chains);
 
-    /// <summary>Adds the dependencies of the data, as far as they follow from an order of transactions.</summary>
+    /// <summary>Adds the data dependency edges that can be inferred at the given order level.</summary>
     protected abstract Dependencies AddDependencies(KeyIndex index, StepChains chains, EdgeList edges, OrderLevel level, CheckBudget within);
 
-    /// <summary>What is known of the versions.</summary>
+    /// <summary>Returns the known reads-from relation and version order.</summary>
     protected abstract VersionFacts FactsOf(KeyIndex index, StepChains chains);
 
-    /// <summary>Looks for what is only worth looking for where there is a cycle.</summary>
+    /// <summary>Runs additional checks that are needed only if a cycle was found.</summary>
     protected virtual void CheckAfterCycles(KeyIndex index, IDependencyProof proof)
     {
     }
 
-    /// <summary>Gives up if two transactions may have written the same value: then nobody can tell whose was read.</summary>
+    /// <summary>
+    /// Aborts the check as inconclusive if a value was written twice, since reads then cannot be traced to one write.
+    /// </summary>
     protected void RequireUniqueWrites(KeyIndex index, int writtenTwice)
     {
         if (writtenTwice == WriterLookup.Nobody)
@@ -122,7 +127,9 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
             LookFurther(index, chains, graph, dependencies);
     }
 
-    /// <summary>Decides what cycles of known dependencies do not show.</summary>
+    /// <summary>
+    /// Checks for anomalies that are not cycles of known dependencies, by version order search or visibility checks.
+    /// </summary>
     private void LookFurther(KeyIndex index, StepChains chains, DependencyGraph graph, Dependencies dependencies)
     {
         if (forbidden.AsksForOneOrder)
@@ -153,7 +160,9 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         return (new DependencyGraph(table.Count, edges.From, edges.To, edges.Codes, firstAfter), dependencies);
     }
 
-    /// <summary>Decides what the known dependencies leave open.</summary>
+    /// <summary>
+    /// Searches the unobserved version orders for one that the model allows, and logs an anomaly if there is none.
+    /// </summary>
     private void TryOrders(KeyIndex index, DependencyGraph graph, Dependencies dependencies)
     {
         var pairs = dependencies.FindOpenPairs(forbidden.Rule != CommitRule.Snapshot) ?? new OpenPairs(index, budget);
@@ -171,7 +180,9 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
             Log.Add(forbidden.Gravest, () => ChoiceText.WithoutArgument(index, pairs, choices.Involved, forbidden.Gravest));
     }
 
-    /// <summary>Whether the history keeps a stronger model that can be decided: then it keeps this one, too.</summary>
+    /// <summary>
+    /// Checks whether the history satisfies a stronger, fully decidable model, which implies the requested one.
+    /// </summary>
     private bool HoldsSomethingStronger(KeyIndex index, DependencyGraph graph, Dependencies dependencies)
     {
         var attempt = budget.Half();
@@ -186,7 +197,10 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         }
     }
 
-    /// <summary>Whether there is an order that also follows the one in time: with it far less is open, and a store that behaves has one.</summary>
+    /// <summary>
+    /// Checks whether a valid order exists that also respects real time. That leaves far fewer choices, and correct
+    /// stores usually have one.
+    /// </summary>
     private bool HoldsInOrderOfTime(KeyIndex index, StepChains chains)
     {
         var attempt = budget.Half();

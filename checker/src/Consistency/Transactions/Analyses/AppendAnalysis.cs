@@ -11,9 +11,9 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
 /// <summary>
-/// Decides list-append histories. Every read shows the order of the writes before it, so for the serializable models nothing is left to
-/// guess: a history without anomaly has a serial order and one with a forbidden anomaly has none. Snapshot isolation also binds the writes
-/// that nobody read to some order: there, each is tried. Of weaker models, what is found is proven, but not all is found.
+/// Analyzes list-append histories, in which reads reveal the version order. Cycle detection is complete for the
+/// serializable models; snapshot isolation also needs a search over the order of unread appends. For some weaker
+/// models, anomalies may be missed.
 /// </summary>
 internal sealed class AppendAnalysis(TransactionTable table, ForbiddenAnomalies forbidden, CheckBudget budget) : Analysis(table, forbidden, budget)
 {
@@ -33,7 +33,7 @@ internal sealed class AppendAnalysis(TransactionTable table, ForbiddenAnomalies 
         new AppendReads(index, chains, Orders, Log).Check();
         LostUpdates.Find(index, chains, Log, VersionOf);
 
-        // The length of a list tells its version; an empty one has no branch, so the key stands for it.
+        // The packed read identifies the version. An empty list has no branch, so use the key.
         long? VersionOf(int step)
         {
             var read = Table.Steps[step].Value;
@@ -48,7 +48,7 @@ internal sealed class AppendAnalysis(TransactionTable table, ForbiddenAnomalies 
 
         int SourceOf(int step) => snapshots.Of(step) is not { } read ? WriterLookup.Nobody : read.Length == 0 ? RegisterSources.Initial : Orders.LastWriter(read);
 
-        // What was never read came after all that was.
+        // Unread appends come after all appends that were read.
         bool IsBefore(int write, int other) => Orders.PositionOf(write) >= 0 && (Orders.PositionOf(other) < 0 || Orders.PositionOf(write) < Orders.PositionOf(other));
     }
 

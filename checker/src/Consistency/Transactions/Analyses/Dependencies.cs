@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
-/// <summary>What stands behind the dependencies of the data.</summary>
-/// <param name="Proof">Explains them.</param>
-/// <param name="FindOpenPairs">Finds the writes whose order they leave open, as far as it matters to a serial order or not; null where it does not.</param>
+/// <summary>
+/// The means to explain a graph's data dependencies and to find the write pairs that they leave unordered.
+/// </summary>
+/// <param name="FindOpenPairs">
+/// Its argument is whether a serial order is sought. Returns null if the pairs' order is irrelevant.
+/// </param>
 internal sealed record Dependencies(IDependencyProof Proof, Func<bool, OpenPairs?> FindOpenPairs);

@@ -11,8 +11,9 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 
 /// <summary>
-/// Decides rw-register histories. The order of versions is only known in part; where that shows nothing wrong, every order of the writes
-/// that are left is tried, for the serializable models and for snapshot isolation. Of weaker models, what is found is proven, but not all is found.
+/// Analyzes rw-register histories, whose version order is only partly known. If the known part shows no anomaly, the
+/// remaining orders are searched, for serializability and snapshot isolation. For some weaker models, anomalies may be
+/// missed.
 /// </summary>
 internal sealed class RegisterAnalysis(TransactionTable table, ForbiddenAnomalies forbidden, CheckBudget budget) : Analysis(table, forbidden, budget)
 {
@@ -32,7 +33,7 @@ internal sealed class RegisterAnalysis(TransactionTable table, ForbiddenAnomalie
         new RegisterReads(index, chains, Sources, Log).Check();
         LostUpdates.Find(index, chains, Log, VersionOf);
 
-        // A write's own number tells a version; the initial one of a key is told by the key.
+        // A version is identified by its write step, and the initial version by its key.
         long? VersionOf(int step) => Sources.Of(step) switch
         {
             WriterLookup.Nobody => null,

@@ -2,10 +2,12 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>Something that happened and that some consistency models forbid.</summary>
-/// <param name="Name">One of <see cref="AnomalyName"/>, with a suffix where it needs the order of a process or of time.</param>
-/// <param name="Summary">One sentence that names the guilty operations.</param>
-/// <param name="Proof">Some lines that say what each of them proves, without a line end at the end.</param>
+/// <summary>A transaction anomaly found in a history, with its proof.</summary>
+/// <param name="Name">
+/// One of <see cref="AnomalyName"/>, with a suffix if it relies on process or real-time order.
+/// </param>
+/// <param name="Summary">One sentence that names the operations involved.</param>
+/// <param name="Proof">A multi-line explanation without a trailing newline.</param>
 public sealed record Anomaly(string Name, string Summary, string Proof)
 {
     /// <summary>Indices of the operations that prove it.</summary>
@@ -13,6 +15,6 @@ public sealed record Anomaly(string Name, string Summary, string Proof)
 
     public string? Key { get; init; }
 
-    /// <summary>The same as a graph.</summary>
+    /// <summary>The proof as cycles or groups of transactions, for drawing.</summary>
     public ImmutableArray<AnomalyPart> Parts { get; init; } = [];
 }

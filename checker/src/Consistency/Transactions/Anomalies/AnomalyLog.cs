@@ -1,9 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>Counts the anomalies of each name and keeps a few of them, short ones if there are.</summary>
+/// <summary>Counts anomalies by type and keeps a few examples of each, preferring short ones.</summary>
 internal sealed class AnomalyLog
 {
-    /// <summary>How many of one name are kept with their proof.</summary>
+    /// <summary>The number of examples kept per anomaly type.</summary>
     public const int KeptOfName = 5;
 
     private readonly List<Anomaly> _kept = [];
@@ -13,14 +13,13 @@ internal sealed class AnomalyLog
 
     public IReadOnlyDictionary<string, long> Counts => _counts;
 
-    /// <summary>Forgets everything, because it was not proven after all.</summary>
     public void Clear()
     {
         _kept.Clear();
         _counts.Clear();
     }
 
-    /// <summary>Adds what another log has of names that are not here yet.</summary>
+    /// <summary>Copies from another log the wanted anomaly types that this log lacks.</summary>
     public void TakeOthers(AnomalyLog other, Func<string, bool> isWanted)
     {
         var names = other.Counts.Keys.Where(name => isWanted(name) && !_counts.ContainsKey(name)).ToHashSet(StringComparer.Ordinal);
@@ -29,10 +28,13 @@ internal sealed class AnomalyLog
             _counts.Add(name, other.Counts[name]);
     }
 
-    /// <summary>Adds an anomaly, which is only put in words if it will be kept.</summary>
+    /// <summary>Counts an anomaly. <c>describe</c> is called only if it is kept as an example.</summary>
     public void Add(string name, Func<Anomaly> describe) => Add(name, size: 0, describe);
 
-    /// <summary>Adds an anomaly of so many transactions. If there are many of its name, shorter ones are kept.</summary>
+    /// <summary>
+    /// Counts an anomaly of <c>size</c> transactions. Once its type has enough examples, it can only replace a longer
+    /// one.
+    /// </summary>
     public void Add(string name, int size, Func<Anomaly> describe)
     {
         var count = _counts.GetValueOrDefault(name) + 1;

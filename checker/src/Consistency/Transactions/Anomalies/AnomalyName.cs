@@ -1,21 +1,24 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>The names of anomalies, as Adya, Jepsen and Elle have them. Those of cycles also stand with the suffixes <c>-process</c> and <c>-realtime</c>.</summary>
+/// <summary>
+/// The anomaly names used by Adya, Jepsen and Elle. Cycle names also occur with the suffixes <c>-process</c> and
+/// <c>-realtime</c>.
+/// </summary>
 public static class AnomalyName
 {
-    /// <summary>A cycle of writes only.</summary>
+    /// <summary>A cycle of write-write dependencies.</summary>
     public const string G0 = "G0";
 
-    /// <summary>A read of what a failed transaction wrote.</summary>
+    /// <summary>An aborted read: a read of a failed transaction's write.</summary>
     public const string G1a = "G1a";
 
-    /// <summary>A read of what its writer went on to overwrite in the same transaction.</summary>
+    /// <summary>An intermediate read: a read of a value that its transaction later overwrote.</summary>
     public const string G1b = "G1b";
 
-    /// <summary>A cycle of writes and reads of them.</summary>
+    /// <summary>A cycle of write-write and write-read dependencies.</summary>
     public const string G1c = "G1c";
 
-    /// <summary>A cycle with exactly one anti-dependency, of a single key: a read that missed a write.</summary>
+    /// <summary>A cycle with exactly one item anti-dependency.</summary>
     public const string GSingle = "G-single-item";
 
     /// <summary>A cycle with several anti-dependencies, no two of them next to each other.</summary>
@@ -27,7 +30,7 @@ public static class AnomalyName
     /// <summary>A transaction that contradicts itself: a read that does not see its own earlier writes or reads.</summary>
     public const string Internal = "internal";
 
-    /// <summary>A read of what its own transaction writes only later.</summary>
+    /// <summary>A read of a value that the same transaction writes only later.</summary>
     public const string FutureRead = "future-read";
 
     /// <summary>A committed write on top of a failed one.</summary>
@@ -36,25 +39,27 @@ public static class AnomalyName
     /// <summary>Two transactions read the same version of a key, and both wrote it.</summary>
     public const string LostUpdate = "lost-update";
 
-    /// <summary>A read that missed one write of a transaction of which the reader saw another: not all or nothing (Bailis 2014, Cerone 2015).</summary>
+    /// <summary>A transaction saw some but not all writes of another (Bailis 2014, Cerone 2015).</summary>
     public const string FracturedRead = "fractured-read";
 
-    /// <summary>A read that missed a write on which something depends that the reader saw.</summary>
+    /// <summary>A read missed a write in its transaction's causal past.</summary>
     public const string CausalityViolation = "causality-violation";
 
-    /// <summary>Reads that saw writes in orders of which no one can be the order of all commits.</summary>
+    /// <summary>Readers saw writes in orders that no single commit order explains.</summary>
     public const string LongFork = "long-fork";
 
     /// <summary>A list with the same element twice.</summary>
     public const string DuplicateElements = "duplicate-elements";
 
-    /// <summary>Two reads of a list neither of which is the beginning of the other.</summary>
+    /// <summary>Two reads of a list, neither of which is a prefix of the other.</summary>
     public const string IncompatibleOrder = "incompatible-order";
 
-    /// <summary>A read of a value that nobody wrote.</summary>
+    /// <summary>A read of a value that was never written.</summary>
     public const string GarbageRead = "garbage-read";
 
-    /// <summary>Versions of a key each of which comes before the other. Also stands with the suffixes.</summary>
+    /// <summary>
+    /// A cycle in one key's version order. Also occurs with the <c>-process</c> and <c>-realtime</c> suffixes.
+    /// </summary>
     public const string CyclicVersions = "cyclic-versions";
 
     public const string ProcessSuffix = "-process";

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>A cycle of transactions, or some that prove something without one.</summary>
-/// <param name="Heading">Under which condition it is there; empty if always.</param>
-/// <param name="Transactions">What each of them did.</param>
-/// <param name="Reasons">By which values each comes before the next, and the last before the first; empty where they are no cycle.</param>
+/// <summary>One section of an anomaly's diagram: a dependency cycle or a plain group of transactions.</summary>
+/// <param name="Heading">The assumption under which this part applies; empty for none.</param>
+/// <param name="Transactions">One description per transaction.</param>
+/// <param name="Reasons">The explanation of each edge of the cycle; empty if there is no cycle.</param>
 public sealed record AnomalyPart(string Heading, ImmutableArray<string> Transactions, ImmutableArray<string> Reasons);

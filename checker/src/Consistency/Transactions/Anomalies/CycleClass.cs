@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>The classes of cycles by their dependencies. A model that forbids one forbids those before it as well.</summary>
+/// <summary>Adya's cycle classes, most severe first. A model that forbids one also forbids the earlier ones.</summary>
 internal enum CycleClass
 {
     G0,

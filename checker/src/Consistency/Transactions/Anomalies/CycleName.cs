@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
-/// <summary>The names of cycles as anomalies.</summary>
+/// <summary>Builds anomaly names such as <c>G1c-realtime</c> from a cycle's class and order level.</summary>
 internal static class CycleName
 {
     public static string Of(CycleClass cycleClass, OrderLevel level) => Plain(cycleClass) + Suffix(level);

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Finds the appends to lists whose order is open: those that no read shows. Only models that bind the writes of a key to an order care.</summary>
+/// <summary>
+/// Finds the pairs of appends whose order is unknown because no read saw them. This matters only to models that require
+/// a version order.
+/// </summary>
 internal static class AppendPairs
 {
     public static OpenPairs Find(KeyIndex index, AppendOrders orders, bool[] committed, OrderLevel level, CheckBudget budget)
@@ -19,10 +22,10 @@ internal static class AppendPairs
                 if (index.Table.Steps[step].Kind != StepKind.Write || orders.PositionOf(step) >= 0 || !committed[index.TransactionOf[step]])
                     continue;
 
-                // Steps stand in the order of their transactions: one append of each is enough.
+                // Steps are sorted by transaction, and one append per transaction suffices.
                 if (unread.Count > 0 && index.TransactionOf[unread[^1]] == index.TransactionOf[step])
                     continue;
-                // What was over before is earlier anyway.
+                // Real time already orders appends that completed before this one began.
                 if (level == OrderLevel.RealTime)
                     unread.RemoveAll(other => EndOf(index, other) < index.Table.Rows[index.TransactionOf[step]].Start);
                 foreach (var other in unread)

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 /// <summary>
-/// A graph without cycles to which edges are added and taken back. Where two anti-dependencies in a row are allowed, as under snapshot
-/// isolation, it is that of <see cref="NonadjacentGraph"/>.
+/// An acyclic dependency graph that supports adding and undoing edges. If adjacent anti-dependencies are allowed, as
+/// under snapshot isolation, it uses the <see cref="NonadjacentGraph"/> encoding.
 /// </summary>
 internal sealed class ChoiceGraph
 {
@@ -40,10 +40,10 @@ internal sealed class ChoiceGraph
         Array.Fill(_firstAdded, None);
     }
 
-    /// <summary>How many edges were added.</summary>
+    /// <summary>The number of added edges, which serves as a checkpoint for undo.</summary>
     public int Mark => _added.Count;
 
-    /// <summary>Adds that one transaction comes before another. Returns the cycle that this would close, and then adds nothing; otherwise null.</summary>
+    /// <summary>Adds an edge and returns null, or returns the cycle that it would close without adding it.</summary>
     public List<ChoiceEdge>? TryAdd(ChoiceEdge edge)
     {
         if (!_isDoubled)
@@ -57,7 +57,7 @@ internal sealed class ChoiceGraph
         return cycle;
     }
 
-    /// <summary>Takes back all edges but the first ones.</summary>
+    /// <summary>Removes the edges added since the checkpoint <c>mark</c>.</summary>
     public void CutBack(int mark)
     {
         for (var edge = _added.Count - 1; edge >= mark; edge--)
@@ -75,8 +75,8 @@ internal sealed class ChoiceGraph
     }
 
     /// <summary>
-    /// From where on all nodes come after each one in time: they cannot lead to it, for that would be a cycle. What nobody saw end comes at
-    /// least before all that began after one that depends on it was over.
+    /// Returns, for each node, the index from which all nodes follow it or one of its successors in real time. Those
+    /// nodes cannot reach it, so path searches skip them.
     /// </summary>
     private static int[] FindHopeless(DependencyGraph graph)
     {
@@ -91,7 +91,7 @@ internal sealed class ChoiceGraph
         return hopeless;
     }
 
-    /// <summary>Whether there is a path.</summary>
+    /// <summary>Checks by breadth-first search whether <c>target</c> is reachable, recording the path.</summary>
     private bool Leads(int start, int target)
     {
         if (start == target)

@@ -5,14 +5,16 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 /// <summary>
-/// Decides whether the writes of each key can be put in an order that leaves the dependencies without a forbidden cycle. Which of two writes
-/// came first decides who read too early: each order of an <see cref="OpenPair"/> is some edges, and one that closes a cycle leaves the
-/// other. What is left open then is tried, with jumps back to the last choice that a failure depends on. In the worst case that takes
-/// exponential time, and then a limit ends it.
+/// Searches for a version order without forbidden cycles, recording its reasoning as a proof. Each
+/// <see cref="OpenPair"/> is forced if one order closes a cycle, and is otherwise guessed, with backjumping. The worst
+/// case is exponential and ends at the budget.
 /// </summary>
 internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex index, CheckBudget budget)
 {
-    /// <summary>Up to so many pairs everything is done that helps; with more, a round must settle one in so many to be repeated.</summary>
+    /// <summary>
+    /// The number of unresolved pairs above which a deduction round is repeated only if it resolved one in
+    /// <c>WorthwhileShare</c>.
+    /// </summary>
     private const int FewPairs = 1000;
 
     private const int WorthwhileShare = 20;
@@ -20,7 +22,7 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
     private readonly Choice?[] _choices = NewChoices(pairs.Count, budget);
     private readonly List<int> _trail = [];
 
-    /// <summary>Takes the steps of the argument, if somebody wants to know it.</summary>
+    /// <summary>An optional list that receives the proof steps.</summary>
     public List<ChoiceStep>? Argument { get; init; }
 
     private ChoiceStep? Failure { get; set; }
@@ -34,7 +36,9 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         return false;
     }
 
-    /// <summary>Settles what has only one possible order, which may leave others only one, as long as that is worth the while.</summary>
+    /// <summary>
+    /// Repeatedly fixes the pairs with only one possible order, until progress slows. Returns false on a contradiction.
+    /// </summary>
     private bool SettleWhatMustBe()
     {
         while (true)
@@ -65,7 +69,10 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         return true;
     }
 
-    /// <summary>Settles a pair as far as it must be, or if that is not all that is wanted, as it likely is. False if it has no order.</summary>
+    /// <summary>
+    /// Fixes a pair's order if it is forced, and otherwise guesses it unless <c>isSure</c> is set. Returns false if
+    /// both orders close a cycle.
+    /// </summary>
     private bool Deduce(int pair, bool isSure)
     {
         var likely = FindCycle(pair, isLikely: true);
@@ -91,7 +98,9 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         return true;
     }
 
-    /// <summary>Takes back choices up to the last one that the failure at a pair depends on, and turns that one. False if it depends on none.</summary>
+    /// <summary>
+    /// Backjumps to the latest guess that the conflict depends on and reverses it. Returns false if there is none.
+    /// </summary>
     private bool JumpBack(ref int pair)
     {
         var failure = Failure!;
@@ -139,7 +148,10 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         return cycle;
     }
 
-    /// <summary>What follows from an order: the writers come in it, and who read the earlier write comes before the later one.</summary>
+    /// <summary>
+    /// Returns the edges that a pair's order implies: write-write between the writers, and anti-dependencies from the
+    /// earlier write's readers.
+    /// </summary>
     private IEnumerable<ChoiceEdge> EdgesOf(int pair, bool isLikely)
     {
         var (earlier, later) = (pairs[pair].Earlier(isLikely), pairs[pair].Later(isLikely));
@@ -152,7 +164,7 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         }
     }
 
-    /// <summary>The decisions that a cycle depends on, other than the order of the pair it speaks against.</summary>
+    /// <summary>Returns the guesses that a cycle depends on, other than the order of <c>pair</c>.</summary>
     private int[] DecisionsOf(List<ChoiceEdge> cycle, int pair) =>
         [.. cycle.Where(edge => edge.Pair != ChoiceEdge.Known && edge.Pair != pair).SelectMany(edge => _choices[edge.Pair]!.Decisions).Distinct()];
 
@@ -162,8 +174,8 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         return new Choice?[count];
     }
 
-    /// <param name="IsLikely">The order.</param>
+    /// <param name="IsLikely">Whether the likely write comes first.</param>
     /// <param name="Mark">How many edges there were before.</param>
-    /// <param name="Decisions">The pairs whose supposed order this depends on.</param>
+    /// <param name="Decisions">The guessed pairs that this choice depends on.</param>
     private sealed record Choice(bool IsLikely, int Mark, int[] Decisions);
 }

@@ -1,15 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>One step of an argument that writes have no order: what is known of a pair now, and why.</summary>
-/// <param name="Pair">The pair.</param>
-/// <param name="IsLikely">Whether the write that is likely the earlier is.</param>
-/// <param name="Kind">How it is known.</param>
-/// <param name="Cycles">The cycles that there would be otherwise.</param>
+/// <summary>
+/// One step of a proof that no valid version order exists: the order of one write pair, and its justification.
+/// </summary>
+/// <param name="IsLikely">Whether the likely write comes first.</param>
+/// <param name="Cycles">The cycles that rule out the alternative.</param>
 internal sealed record ChoiceStep(int Pair, bool IsLikely, ChoiceStepKind Kind, IReadOnlyList<List<ChoiceEdge>> Cycles)
 {
-    /// <summary>Where a supposition failed, the pair that it left no order; otherwise the pair itself.</summary>
+    /// <summary>
+    /// After a refuted guess, the pair that was left with no valid order; otherwise this step's pair.
+    /// </summary>
     public int Conflict { get; init; } = Pair;
 
-    /// <summary>The pairs that were settled before and that the cycles rely on.</summary>
+    /// <summary>The previously ordered pairs that this step's cycles rely on.</summary>
     public IEnumerable<int> PairsUsed => Cycles.SelectMany(cycle => cycle).Select(edge => edge.Pair).Where(pair => pair != ChoiceEdge.Known && pair != Conflict).Distinct();
 }

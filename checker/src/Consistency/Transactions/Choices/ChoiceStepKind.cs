@@ -1,17 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>How the order of a pair is known.</summary>
+/// <summary>The justification for the order of a write pair in a proof.</summary>
 internal enum ChoiceStepKind
 {
     /// <summary>The other order would close a cycle.</summary>
     Deduced,
 
-    /// <summary>It is only tried.</summary>
+    /// <summary>The order is a guess.</summary>
     Supposed,
 
     /// <summary>The other order was tried and failed.</summary>
     Concluded,
 
-    /// <summary>Neither order is possible: the end of the argument.</summary>
+    /// <summary>Both orders close a cycle, which completes the proof.</summary>
     Impossible,
 }

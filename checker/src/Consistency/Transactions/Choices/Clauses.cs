@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Learnt clauses: of each at least one literal is true. Each is looked at only when one of its first two literals becomes false.</summary>
+/// <summary>The solver's learned clauses, with unit propagation by two watched literals.</summary>
 internal sealed class Clauses(CheckBudget budget)
 {
     public const int None = -1;
@@ -22,7 +22,9 @@ internal sealed class Clauses(CheckBudget budget)
         return _clauses.Count - 1;
     }
 
-    /// <summary>Chooses what follows now that a literal is false. Returns a clause of which all are false, or null.</summary>
+    /// <summary>
+    /// Performs unit propagation after a literal became false. Returns a conflicting clause, or null.
+    /// </summary>
     public int[]? Propagate(int isFalse, PairChoices choices)
     {
         if (!_watchedBy.TryGetValue(isFalse, out var watched))

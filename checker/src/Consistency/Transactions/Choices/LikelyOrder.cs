@@ -2,13 +2,14 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Puts moments in an order that keeps all that is known, and else follows the time by which each is due.</summary>
+/// <summary>
+/// Computes the solver's initial order of transaction read and commit points: a topological order that otherwise
+/// follows completion times.
+/// </summary>
 internal static class LikelyOrder
 {
-    /// <summary>Null where what is known has a cycle.</summary>
-    /// <param name="edges">What is known.</param>
-    /// <param name="due">For each moment the time by which it should have come; is made earlier where a later moment is due earlier.</param>
-    /// <param name="budget">What this may take.</param>
+    /// <summary>Returns a topological order sorted by deadline, or null if the edges have a cycle.</summary>
+    /// <param name="due">Each node's deadline. It is lowered in place to the earliest among its successors.</param>
     public static int[]? Of(MomentEdges edges, int[] due, CheckBudget budget)
     {
         if (Topological(edges, budget) is not { } order)
@@ -19,7 +20,7 @@ internal static class LikelyOrder
             var node = order[place];
             foreach (var next in edges.TargetsOf(node))
                 due[node] = Math.Min(due[node], due[next]);
-            // What is due at the same time stays as it is.
+            // Ties keep their topological order.
             keys[place] = ((long)due[node] << 32) | (uint)place;
         }
 

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>"This pair has this order", as a number.</summary>
+/// <summary>Encodes a write pair and one of its two orders as an integer SAT literal.</summary>
 internal static class Literal
 {
     public static int Of(int pair, bool isLikely) => (pair << 1) | (isLikely ? 0 : 1);

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>What is known of the order of <see cref="Moments"/>, as offsets into one array of targets.</summary>
+/// <summary>The known ordering edges between <see cref="Moments"/>, in compressed sparse row form.</summary>
 internal sealed class MomentEdges
 {
     private readonly int[] _offsets;

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 /// <summary>
-/// An order of moments to which conditions are added and taken back. One that the order keeps already costs nothing; otherwise what must come later is moved,
-/// within the stretch between the two (after Pearce and Kelly 2007). So it pays to begin with a likely order: that of time.
+/// An incrementally maintained topological order with cycle detection and undo (after Pearce and Kelly 2007). Edges
+/// that agree with the current order need no reordering, so it starts from completion-time order.
 /// </summary>
 internal sealed class MomentOrder
 {
@@ -36,13 +36,11 @@ internal sealed class MomentOrder
             _placeOf[nodeAt[place]] = place;
     }
 
-    /// <summary>How many conditions were added.</summary>
+    /// <summary>The number of added edges, which serves as a checkpoint for undo.</summary>
     public int Mark => _added.Count;
 
-    /// <summary>Puts the moments in order; null where the edges have a cycle.</summary>
-    /// <param name="edges">What is known.</param>
-    /// <param name="due">By when each moment should have come, which decides where nothing else does.</param>
-    /// <param name="budget">What this may take.</param>
+    /// <summary>Creates the initial topological order. Returns null if the edges have a cycle.</summary>
+    /// <param name="due">Each node's deadline, which orders otherwise unordered nodes.</param>
     public static MomentOrder? Create(MomentEdges edges, int[] due, CheckBudget budget)
     {
         budget.Reserve(40L * edges.Count);
@@ -51,11 +49,9 @@ internal sealed class MomentOrder
 
     public bool IsBefore(int node, int other) => _placeOf[node] < _placeOf[other];
 
-    /// <summary>Adds that one moment comes before another. False if that closes a cycle; then nothing is added.</summary>
-    /// <param name="from">The earlier one.</param>
-    /// <param name="to">The later one.</param>
-    /// <param name="label">Where the condition comes from.</param>
-    /// <param name="cycle">Takes the labels of the other conditions of the cycle.</param>
+    /// <summary>Adds an edge. Returns false and adds nothing if it would close a cycle.</summary>
+    /// <param name="label">Identifies the edge in reported cycles.</param>
+    /// <param name="cycle">Receives the labels of the cycle's other added edges.</param>
     public bool TryAdd(int from, int to, int label, List<int> cycle)
     {
         if (from == to)
@@ -67,7 +63,7 @@ internal sealed class MomentOrder
         return true;
     }
 
-    /// <summary>Takes back all conditions but the first ones. The order stays: it keeps the others as well.</summary>
+    /// <summary>Removes the edges added since the checkpoint <c>mark</c>. The current order remains valid.</summary>
     public void CutBack(int mark)
     {
         for (var edge = _added.Count - 1; edge >= mark; edge--)
@@ -75,7 +71,9 @@ internal sealed class MomentOrder
         _added.RemoveRange(mark, _added.Count - mark);
     }
 
-    /// <summary>Moves a node, and all that must come after it, behind another one. False if that is one of them.</summary>
+    /// <summary>
+    /// Moves a node and its descendants after <c>other</c>. Returns false if <c>other</c> is a descendant.
+    /// </summary>
     private bool MoveBehind(int node, int other, List<int> cycle)
     {
         var (first, last) = (_placeOf[node], _placeOf[other]);
@@ -113,7 +111,9 @@ internal sealed class MomentOrder
         _placeOf[node] = place;
     }
 
-    /// <summary>Marks all nodes up to a place that must come after a node. True if the wanted one is among them.</summary>
+    /// <summary>
+    /// Marks a node's descendants up to position <c>last</c>. Returns true on reaching <c>wanted</c>.
+    /// </summary>
     private bool Reaches(int node, int wanted, int last)
     {
         _searches++;

@@ -4,13 +4,14 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 /// <summary>
-/// The moments of transactions as nodes of a graph: when each reads and when it commits, and for the order in time a third one, after which it and all
-/// that were invoked later begin. A dependency says which moment comes before which (Cerone and Gotsman 2018); a history keeps a model if and only
-/// if these have an order.
+/// Numbers the graph nodes of each transaction: its read point, its commit point and an auxiliary begin point for
+/// real-time order. A history satisfies a model if and only if its dependencies order these points acyclically (Cerone
+/// and Gotsman 2018).
 /// </summary>
 /// <param name="count">The number of transactions.</param>
-/// <param name="rule">What the model asks of them.</param>
-/// <param name="infersMissed">Whether an inferred dependency means that a read missed a write, as for lists, and not that a version came before another.</param>
+/// <param name="infersMissed">
+/// Whether inferred dependencies count as anti-dependencies, as for lists, rather than as version order.
+/// </param>
 internal sealed class Moments(int count, CommitRule rule, bool infersMissed)
 {
     public int Count => count;
@@ -21,10 +22,10 @@ internal sealed class Moments(int count, CommitRule rule, bool infersMissed)
 
     public int Commit(int transaction) => rule == CommitRule.Serial ? transaction : count + transaction;
 
-    /// <summary>The moment after which a transaction and all those after it begin.</summary>
+    /// <summary>Returns the auxiliary node that precedes this transaction and all those invoked later.</summary>
     public int Begin(int transaction) => (rule == CommitRule.Serial ? count : 2 * count) + transaction;
 
-    /// <summary>The moments that a dependency puts in order.</summary>
+    /// <summary>Maps a dependency between transactions to an edge between their read or commit points.</summary>
     public (int From, int To) Of(int earlier, int later, DependencyKind kind) => kind switch
     {
         DependencyKind.ReadWrite => (Read(earlier), Commit(later)),

@@ -1,8 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Two writes of one key, as steps, of which nobody saw which came first.</summary>
-/// <param name="Likely">The one that is tried as the earlier.</param>
-/// <param name="Other">The other one.</param>
+/// <summary>Two write steps on one key whose order was not observed.</summary>
+/// <param name="Likely">The write that probably came first.</param>
 internal readonly record struct OpenPair(int Likely, int Other)
 {
     public int Earlier(bool isLikely) => isLikely ? Likely : Other;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>The pairs of writes whose order is open, and who read what they wrote.</summary>
+/// <summary>The pairs of writes whose order was not observed, and the readers of each write.</summary>
 internal sealed class OpenPairs(KeyIndex index, CheckBudget budget)
 {
     private const int None = -1;
@@ -23,7 +23,7 @@ internal sealed class OpenPairs(KeyIndex index, CheckBudget budget)
         _firstReader[write] = _readers.Count - 1;
     }
 
-    /// <summary>Adds a pair; the write whose transaction was over first is tried as the earlier.</summary>
+    /// <summary>Adds a pair. The write whose transaction completed first is taken as the likely earlier one.</summary>
     public void Add(int write, int other)
     {
         if (_pairs.Count == _pairs.Capacity)
@@ -32,10 +32,10 @@ internal sealed class OpenPairs(KeyIndex index, CheckBudget budget)
         _pairs.Add(EndOf(other) < EndOf(write) ? new OpenPair(other, write) : new OpenPair(write, other));
     }
 
-    /// <summary>Puts the pairs in the order of time: then what contradicts each other stands together.</summary>
+    /// <summary>Sorts the pairs by completion time, which keeps conflicting pairs close together.</summary>
     public void Sort() => _pairs.Sort((one, other) => (EndOf(one.Likely), one.Likely, one.Other).CompareTo((EndOf(other.Likely), other.Likely, other.Other)));
 
-    /// <summary>Some of the pairs, with the same readers.</summary>
+    /// <summary>Returns a copy with only the given pairs and all readers.</summary>
     public OpenPairs Only(IEnumerable<int> kept)
     {
         var some = new OpenPairs(index, budget);
@@ -45,7 +45,7 @@ internal sealed class OpenPairs(KeyIndex index, CheckBudget budget)
         return some;
     }
 
-    /// <summary>The transactions that read what a step wrote.</summary>
+    /// <summary>Returns the transactions that read a write step's value.</summary>
     public IEnumerable<int> ReadersOf(int write)
     {
         for (var reader = _firstReader[write]; reader != None; reader = _readers[reader].Next)

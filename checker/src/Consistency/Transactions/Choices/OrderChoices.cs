@@ -5,15 +5,22 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Asks whether the writes whose order is open can be put in one that a model allows.</summary>
-/// <param name="index">The history.</param>
+/// <summary>
+/// Decides whether the writes whose order was not observed have a version order that the model allows.
+/// </summary>
+/// <remarks>
+/// The known dependencies and the <see cref="OpenPairs"/> form a polygraph: each pair offers two sets of edges, and the
+/// history is valid if some choice leaves the graph of <see cref="Moments"/> acyclic. The problem is NP-complete.
+/// <see cref="PairSolver"/> solves it by clause learning, with <see cref="MomentOrder"/> detecting cycles. If there is
+/// no solution, <see cref="ChoiceSearch"/> repeats the search on the unsatisfiable core to produce a readable proof.
+/// </remarks>
 /// <param name="graph">The known dependencies.</param>
-/// <param name="pairs">What they leave open.</param>
-/// <param name="rule">What the model asks of commits.</param>
-/// <param name="budget">What this may take.</param>
 internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPairs pairs, CommitRule rule, CheckBudget budget)
 {
-    /// <summary>Where there is no order, the pairs that alone have none; empty where what is known is enough for that.</summary>
+    /// <summary>
+    /// The write pairs that form an unsatisfiable core after a failed search; empty if the known dependencies already
+    /// have a cycle.
+    /// </summary>
     public IReadOnlyCollection<int> Involved { get; private set; } = [];
 
     /// <exception cref="UndecidedException">A limit was hit.</exception>
@@ -40,7 +47,10 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
         }
     }
 
-    /// <summary>The argument that there is no order, after <see cref="HasOrder"/> said so; null if it is too long to be found again.</summary>
+    /// <summary>
+    /// Builds a readable proof after <see cref="HasOrder"/> returned false. Returns null for prefix consistency or if
+    /// none is found within the budget.
+    /// </summary>
     public (OpenPairs Pairs, List<ChoiceStep> Steps)? FindArgument()
     {
         if (rule == CommitRule.Prefix)
@@ -59,7 +69,9 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
         }
     }
 
-    /// <summary>A transaction is due when it is over; when others begin nobody waits for.</summary>
+    /// <summary>
+    /// Uses each transaction's completion as the deadline of its read and commit points. Begin points have none.
+    /// </summary>
     private int[] DueOf(Moments moments)
     {
         var due = new int[moments.NodeCount];

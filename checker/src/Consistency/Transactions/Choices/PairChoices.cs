@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Which order each pair has so far, in the sequence in which that was chosen or followed, with the reason.</summary>
+/// <summary>The solver's assignment trail: each write pair's current order, decision level and reason clause.</summary>
 internal sealed class PairChoices
 {
     private const int Open = -1;
@@ -21,7 +21,7 @@ internal sealed class PairChoices
         Array.Fill(_literals, Open);
     }
 
-    /// <summary>How many choices were made that may be wrong.</summary>
+    /// <summary>The current decision level, which is the number of active guesses.</summary>
     public int Level => _begins.Count;
 
     public bool IsChosen(int pair) => _literals[pair] != Open;
@@ -41,8 +41,8 @@ internal sealed class PairChoices
         _trail.Add(pair);
     }
 
-    /// <summary>Takes the next literal whose consequences were not drawn yet.</summary>
-    /// <param name="mark">What stood before these; <see cref="CutBack"/> gives it back.</param>
+    /// <summary>Takes the next assigned literal that has not been propagated.</summary>
+    /// <param name="mark">The graph checkpoint before propagation, which <see cref="CutBack"/> returns.</param>
     public bool TryTakeNew(int mark, out int literal)
     {
         literal = Open;
@@ -54,7 +54,10 @@ internal sealed class PairChoices
         return true;
     }
 
-    /// <summary>The clause that rules out what led to a conflict: first the literal that must turn, then one of the level to go back to.</summary>
+    /// <summary>
+    /// Derives the first-UIP clause from a conflict. The asserting literal comes first, then one from the backjump
+    /// level.
+    /// </summary>
     public int[] Explain(int[] conflict, Clauses clauses)
     {
         var (seen, learnt) = (new HashSet<int>(), new List<int> { Open });
@@ -88,8 +91,8 @@ internal sealed class PairChoices
         return [.. learnt];
     }
 
-    /// <summary>Goes back to the level where a learnt clause leaves only its first literal.</summary>
-    /// <returns>What stood before the consequences of what was taken back.</returns>
+    /// <summary>Backjumps to the decision level at which the learned clause becomes unit.</summary>
+    /// <returns>The graph checkpoint to restore.</returns>
     public int CutBack(int[] learnt, int mark, ref int next)
     {
         var level = learnt.Length > 1 ? _levels[Literal.PairOf(learnt[1])] : 0;

@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
 /// <summary>
-/// Decides whether the writes of each key can be put in an order that a model allows. Each order of an <see cref="OpenPair"/> is some conditions on
-/// <see cref="Moments"/>; conditions that close a cycle are learnt as a clause, as SAT solvers do (Marques-Silva and Sakallah 1999), so that no mistake is made
-/// twice. In the worst case that takes exponential time, and then a limit ends it.
+/// Searches for a valid version order by conflict-driven clause learning (Marques-Silva and Sakallah 1999). Each
+/// <see cref="OpenPair"/> is a variable whose value adds edges between <see cref="Moments"/>, and each cycle is a
+/// conflict. The worst case is exponential and ends at the budget.
 /// </summary>
 internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs pairs, KeyIndex index, CheckBudget budget)
 {
@@ -16,14 +16,17 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     private readonly Stack<int> _urgent = new();
     private int _next;
 
-    /// <summary>The pairs that some conflict was about; where there is no order, these alone have none.</summary>
+    /// <summary>
+    /// The write pairs that occurred in any conflict. If the search fails, they form an unsatisfiable core.
+    /// </summary>
     public SortedSet<int> Involved { get; } = [];
 
     /// <exception cref="UndecidedException">A limit was hit.</exception>
     public bool HasOrder() => SettleSingles() && SettleAll();
 
     /// <summary>
-    /// Tries each pair alone: what is known may leave only one order of it. Found later, that would take back all that was chosen by then.
+    /// Probes each pair alone to find forced orders early, since finding one later would undo all guesses. Returns
+    /// false on a contradiction.
     /// </summary>
     private bool SettleSingles()
     {
@@ -81,7 +84,9 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
         }
     }
 
-    /// <summary>As the moments stand now: nothing has to be moved for that.</summary>
+    /// <summary>
+    /// Checks whether the pair's likely write commits first in the current order, which is the cheaper guess.
+    /// </summary>
     private bool IsLikely(int pair) => order.IsBefore(moments.Commit(index.TransactionOf[pairs[pair].Likely]), moments.Commit(index.TransactionOf[pairs[pair].Other]));
 
     private int NextPair()
@@ -97,7 +102,7 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
         return _next < pairs.Count ? _next : -1;
     }
 
-    /// <summary>Draws all consequences of what was chosen. Returns literals that cannot all be false although they are, or null.</summary>
+    /// <summary>Propagates all pending assignments. Returns a conflict clause, or null.</summary>
     private int[]? FindConflict()
     {
         while (_choices.TryTakeNew(order.Mark, out var literal))
@@ -112,7 +117,9 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
         return null;
     }
 
-    /// <summary>The writers come in the order, and who read the earlier write did so before the later one was committed.</summary>
+    /// <summary>
+    /// Adds the write-write edge and anti-dependencies that a literal implies. Returns false if they close a cycle.
+    /// </summary>
     private bool AddConditions(int literal)
     {
         var pair = Literal.PairOf(literal);
@@ -131,7 +138,7 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
         return true;
     }
 
-    /// <summary>Learns the reason of a conflict, takes back what it speaks against, and turns the last choice that it depends on.</summary>
+    /// <summary>Learns a clause from a conflict, backjumps, and asserts the clause's first literal.</summary>
     private void Learn(int[] conflict)
     {
         var learnt = _choices.Explain(conflict, _clauses);

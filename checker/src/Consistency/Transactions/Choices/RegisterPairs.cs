@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Choices;
 
-/// <summary>Finds the writes of registers whose order does not follow from a read between them, from their process or from time.</summary>
+/// <summary>Finds the pairs of register writes that are not ordered by reads, process order or real time.</summary>
 internal sealed class RegisterPairs(KeyIndex index, RegisterOrders orders, OrderLevel level, CheckBudget budget)
 {
     private readonly OpenPairs _open = new(index, budget);
@@ -58,6 +58,9 @@ internal sealed class RegisterPairs(KeyIndex index, RegisterOrders orders, Order
         _ends[read.First] = Math.Min(EndOf(read.First), index.Table.Rows[read.Transaction].End);
     }
 
-    /// <summary>When a write had surely come: when its transaction was over, or one that read it.</summary>
+    /// <summary>
+    /// Returns the position by which a write must have taken effect: the earliest completion of its transaction or a
+    /// reader.
+    /// </summary>
     private int EndOf(int write) => _ends.GetValueOrDefault(write, index.Table.Rows[index.TransactionOf[write]].End);
 }

@@ -1,14 +1,18 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
-/// <summary>What a model asks of the moments at which a transaction reads and at which it commits, if all commits are in one order.</summary>
+/// <summary>
+/// The constraint between a transaction's read point and commit point, in models with a total commit order.
+/// </summary>
 internal enum CommitRule
 {
-    /// <summary>They are one moment.</summary>
+    /// <summary>A transaction reads and commits at a single instant.</summary>
     Serial,
 
-    /// <summary>It reads what was committed at one moment and commits later, and nobody who wrote one of its keys committed between.</summary>
+    /// <summary>
+    /// A transaction reads a snapshot and commits later, with no conflicting write committed in between.
+    /// </summary>
     Snapshot,
 
-    /// <summary>The same, but others may write its keys between.</summary>
+    /// <summary>A transaction reads a snapshot and commits later; conflicting writes in between are allowed.</summary>
     Prefix,
 }

@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
-/// <summary>What follows from <see cref="ConsistencyTable"/>.</summary>
+/// <summary>
+/// Looks up consistency models and computes transitive implications from <see cref="ConsistencyTable"/>.
+/// </summary>
 public static class ConsistencyModels
 {
     private static readonly ImmutableDictionary<string, ConsistencyModel> ByName = ConsistencyTable.Models
@@ -20,44 +22,45 @@ public static class ConsistencyModels
     /// <summary>All models, weaker ones first.</summary>
     public static ImmutableArray<ConsistencyModel> All => ConsistencyTable.Models;
 
-    /// <summary>The usual names of all models, weaker ones first.</summary>
+    /// <summary>The canonical names of all models, weaker ones first.</summary>
     public static IEnumerable<string> Names => ConsistencyTable.Models.Select(model => model.Name);
 
-    /// <summary>All names, also those that mean the same.</summary>
+    /// <summary>The names of all models, including aliases.</summary>
     public static IEnumerable<string> AllNames => Names.Concat(ConsistencyTable.Models.SelectMany(model => model.Aliases));
 
-    /// <summary>The model of any of its names, or null.</summary>
+    /// <summary>Returns the model with the given name or alias, or null.</summary>
     public static ConsistencyModel? Find(string name) => ByName.GetValueOrDefault(name);
 
-    /// <summary>Whether one model holds wherever another does.</summary>
+    /// <summary>Checks whether one model implies another, directly or transitively.</summary>
     public static bool Implies(string stronger, ConsistencyModel weaker) => Implied[ByName[stronger].Name].Contains(weaker.Name);
 
-    /// <summary>Every anomaly that contradicts a model.</summary>
+    /// <summary>Returns every anomaly that violates a model, including those forbidden by implication.</summary>
     public static ImmutableHashSet<string> ForbiddenBy(ConsistencyModel model) => Forbidden[model.Name];
 
-    /// <summary>The names of all anomalies.</summary>
     public static IEnumerable<string> AnomalyNames => ForbiddenBy(All[^1]).Order(StringComparer.Ordinal);
 
-    /// <summary>Some anomalies, and those that are never there without one of them.</summary>
+    /// <summary>Returns the given anomalies plus all that imply one of them.</summary>
     public static ImmutableHashSet<string> With(IEnumerable<string> anomalies) =>
         Closure(anomalies, name => ConsistencyTable.ImpliedAnomalies.Where(pair => pair.Value.Contains(name)).Select(pair => pair.Key));
 
-    /// <summary>The models that some anomalies contradict, weaker ones first.</summary>
+    /// <summary>Returns the models that the given anomalies violate, weaker ones first.</summary>
     public static ImmutableArray<string> ViolatedBy(IEnumerable<string> anomalies)
     {
         var present = PresentWith(anomalies);
         return [.. ConsistencyTable.Models.Where(model => ForbiddenBy(model).Overlaps(present)).Select(model => model.Name)];
     }
 
-    /// <summary>The model that is there to forbid an anomaly, or else the weakest one that it contradicts; null if there is none.</summary>
+    /// <summary>
+    /// Returns the first model that directly forbids an anomaly, else the weakest one that it violates, else null.
+    /// </summary>
     public static ConsistencyModel? Opposing(string anomaly) =>
         All.FirstOrDefault(model => model.Forbids.Contains(anomaly, StringComparer.Ordinal)) ?? All.FirstOrDefault(model => ForbiddenBy(model).Contains(anomaly));
 
-    /// <summary>Those of some anomalies that are not there wherever another one of them is.</summary>
+    /// <summary>Removes the anomalies that are implied by others in the collection.</summary>
     public static ImmutableArray<string> Telling(IReadOnlyCollection<string> anomalies) =>
         [.. anomalies.Where(name => !anomalies.Any(other => !string.Equals(other, name, StringComparison.Ordinal) && PresentWith([other]).Contains(name)))];
 
-    /// <summary>Those of some models that imply none of the others.</summary>
+    /// <summary>Returns the models that imply no other model in the list.</summary>
     public static ImmutableArray<string> Weakest(ImmutableArray<string> models) =>
         [.. models.Where(model => models.Count(Implied[model].Contains) == 1)];
 

@@ -4,15 +4,18 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
 /// <summary>
-/// Which anomaly implies which other, and which model forbids which: Elle's tables, as far as anomalies of single keys go, after Adya
-/// (PL-1 to PL-3), Bailis (monotonic atomic view), Cerone (read atomic, causal, prefix, parallel snapshot isolation) and Daudjee (strong
-/// session models). Where Elle differs: all anti-dependencies here are of single keys, so that G-single and G-nonadjacent are also G2-item;
-/// a read of what nobody wrote is forbidden everywhere; versions that are cyclic were found so by reads, which Adya's PL-1 does not bind;
-/// what clients see cannot tell the kinds of serializability apart. As in Elle, no anomaly contradicts the models of single objects.
+/// Elle's tables of which anomalies imply each other and which models forbid them, restricted to item anomalies.
 /// </summary>
+/// <remarks>
+/// The sources are Adya (PL-1 to PL-3), Bailis (monotonic atomic view), Cerone (read atomic, causal, prefix, parallel
+/// snapshot isolation) and Daudjee (strong session models). Unlike in Elle: G-single and G-nonadjacent imply G2-item,
+/// as there are no predicates; every transactional model forbids garbage reads; PL-1 allows cyclic versions, which are
+/// inferred from reads; and the kinds of serializability are merged, as clients cannot distinguish them. As in Elle,
+/// single-object models forbid no anomaly.
+/// </remarks>
 internal static class ConsistencyTable
 {
-    /// <summary>Anomalies and those that are present wherever they are.</summary>
+    /// <summary>Maps each anomaly to the anomalies that it directly implies.</summary>
     public static readonly ImmutableDictionary<string, string[]> ImpliedAnomalies = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         ["G0"] = ["G1c", "G0-process"],
@@ -40,7 +43,7 @@ internal static class ConsistencyTable
         ["cyclic-versions-process"] = ["cyclic-versions-realtime"],
     }.ToImmutableDictionary(StringComparer.Ordinal);
 
-    /// <summary>The models of which not all that contradicts them is looked for, unless a history keeps a stronger one.</summary>
+    /// <summary>The models whose check is incomplete unless the history satisfies a stronger model.</summary>
     public static readonly ImmutableHashSet<string> PartlyDecided =
     [
         "monotonic-view", "monotonic-atomic-view", "monotonic-snapshot-read", "cursor-stability", "consistent-view", "forward-consistent-view", "update-serializable",

@@ -5,21 +5,23 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
 
-/// <summary>What a model forbids, and so what has to be looked for.</summary>
+/// <summary>
+/// The anomalies forbidden by a consistency model and its options, and the searches needed to find them.
+/// </summary>
 internal sealed class ForbiddenAnomalies(ConsistencyModel model, TransactionOptions options)
 {
     private readonly ImmutableHashSet<string> _names = NamesOf(model, options);
 
-    /// <summary>What the versions of each register follow in any case.</summary>
+    /// <summary>The order that each register's versions are assumed to follow.</summary>
     public OrderLevel KeyOrder => options.KeyOrder;
 
-    /// <summary>Whether no anomaly says anything about the model.</summary>
+    /// <summary>Whether the model forbids no transaction anomaly.</summary>
     public bool IsEmpty => _names.IsEmpty;
 
-    /// <summary>The order that the model asks for.</summary>
+    /// <summary>The strongest order (data, process or real time) for which the model forbids cycles.</summary>
     public OrderLevel Level => Enum.GetValues<OrderLevel>().LastOrDefault(level => Enum.GetValues<CycleClass>().Any(type => Contains(type, level)));
 
-    /// <summary>What a history must tell so that it can be decided.</summary>
+    /// <summary>The ordering information that the history must provide.</summary>
     public HistoryNeeds Needs => (OrderLevel)Math.Max((int)Level, (int)KeyOrder) switch
     {
         OrderLevel.Data => HistoryNeeds.None,
@@ -27,25 +29,25 @@ internal sealed class ForbiddenAnomalies(ConsistencyModel model, TransactionOpti
         _ => HistoryNeeds.OnlyTime,
     };
 
-    /// <summary>Whether a history that keeps it has one order of all transactions.</summary>
+    /// <summary>Whether the model requires serializability, meaning that it forbids G2-item.</summary>
     public bool AsksForSerialOrder => Contains(CycleClass.G2Item, Level);
 
-    /// <summary>Whether it has an order of all commits at least.</summary>
+    /// <summary>Whether the model requires a total commit order, meaning that it forbids long forks.</summary>
     public bool AsksForOneOrder => Contains(AnomalyName.LongFork);
 
-    /// <summary>Whether more has to be looked for than cycles of known dependencies.</summary>
+    /// <summary>Whether finding cycles of known dependencies is insufficient to check the model.</summary>
     public bool NeedsMoreThanCycles => AsksForOneOrder || Contains(AnomalyName.FracturedRead) || !IsDecided;
 
-    /// <summary>What it asks of the order of commits.</summary>
+    /// <summary>The model's constraint on read and commit points: serial, snapshot or prefix.</summary>
     public CommitRule Rule => AsksForSerialOrder ? CommitRule.Serial : Contains(CycleClass.GNonadjacent, Level) ? CommitRule.Snapshot : CommitRule.Prefix;
 
-    /// <summary>The weakest order of commits that is enough for it.</summary>
+    /// <summary>The commit rule, snapshot or serial, that suffices to prove the model satisfied.</summary>
     public CommitRule Sufficient => AsksForSerialOrder || !ConsistencyModels.Implies("strong-snapshot-isolation", model) ? CommitRule.Serial : CommitRule.Snapshot;
 
-    /// <summary>Whether all that it forbids can be found.</summary>
+    /// <summary>Whether the checker can find every anomaly that the model forbids.</summary>
     public bool IsDecided => AsksForOneOrder || (options.Anomalies.IsEmpty && !ConsistencyTable.PartlyDecided.Contains(model.Name));
 
-    /// <summary>The anomaly that there is at least where no order of commits is possible.</summary>
+    /// <summary>The anomaly name to report if no valid commit order exists and no specific cycle is known.</summary>
     public string Gravest => Rule == CommitRule.Prefix ? AnomalyName.LongFork : CycleName.Of(AsksForSerialOrder ? CycleClass.G2Item : CycleClass.GNonadjacent, Level);
 
     public bool Contains(string anomaly) => _names.Contains(anomaly);

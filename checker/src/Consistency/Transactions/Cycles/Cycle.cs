@@ -5,12 +5,15 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 
-/// <summary>Nodes each of which comes before the next, and the last before the first.</summary>
+/// <summary>A cycle in the transaction dependency graph.</summary>
 /// <param name="Nodes">The nodes, none of them twice.</param>
 /// <param name="Dependencies">From each node to the next.</param>
 internal sealed record Cycle(ImmutableArray<int> Nodes, ImmutableArray<Dependency> Dependencies)
 {
-    /// <summary>What the cycle is made of, or if an inference is wrong, what there is instead at least.</summary>
+    /// <summary>
+    /// The cycle's Adya class. A cycle with an inferred edge is at most G-single, which holds even if the inference is
+    /// wrong.
+    /// </summary>
     public CycleClass Class
     {
         get
@@ -26,13 +29,15 @@ internal sealed record Cycle(ImmutableArray<int> Nodes, ImmutableArray<Dependenc
         }
     }
 
-    /// <summary>What the cycle relies on.</summary>
+    /// <summary>The strongest order (data, process or real time) that any edge relies on.</summary>
     public OrderLevel Level => Dependencies.Max(dependency => dependency.Level);
 
     private bool HasAdjacentAnti =>
         Enumerable.Range(0, Dependencies.Length).Any(i => Dependencies[i].IsAnti && Dependencies[(i + 1) % Dependencies.Length].IsAnti);
 
-    /// <summary>A cycle through these nodes, by the plainest dependency that the mask allows between each two.</summary>
+    /// <summary>
+    /// Builds the cycle through the given nodes, choosing the strongest dependency that the mask allows for each edge.
+    /// </summary>
     /// <exception cref="InvalidOperationException">There is no such cycle.</exception>
     public static Cycle Through(DependencyGraph graph, ImmutableArray<int> nodes, DependencyMask mask) => new(
         nodes,

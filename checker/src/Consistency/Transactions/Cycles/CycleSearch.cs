@@ -7,15 +7,14 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 
 /// <summary>
-/// Finds the cycles that a consistency model forbids. In each strongly connected component, and for each order that the model asks for, it
-/// looks for the class of cycle that rules out most, and there for a shortest one; and if there is a shorter cycle at all, for that too,
-/// because it is easier to believe.
+/// Finds the cycles that a consistency model forbids. For each strongly connected component and order level, it reports
+/// a short cycle of the most severe class, and also any shorter forbidden cycle, which is easier to verify.
 /// </summary>
 internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forbidden, CheckBudget budget)
 {
     private static readonly DependencyKind[] AllKinds = Enum.GetValues<DependencyKind>();
 
-    /// <summary>The cycles found, of each component the gravest first.</summary>
+    /// <summary>Returns the forbidden cycles, most severe first within each component.</summary>
     public IEnumerable<Cycle> Find()
     {
         foreach (var component in Components.Find(graph, DependencyMask.Of(forbidden.Level, AllKinds), budget))
@@ -40,7 +39,7 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
             foreach (var milder in level == OrderLevel.Data ? FindBeside(part, found.Class) : [])
                 yield return milder;
 
-            // With more orders only what rules out more is news.
+            // At higher order levels, report only more severe classes.
             classes = [.. classes.Where(type => type < found.Class)];
             shortest = Math.Min(shortest, found.Nodes.Length);
         }
@@ -50,7 +49,7 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
             yield return other;
     }
 
-    /// <summary>What there is beside a cycle without anti-dependencies, as Elle tells it: a read of a write in a cycle, and a read that missed one.</summary>
+    /// <summary>Finds G1c and G-single cycles in addition to a more severe one, as Elle does.</summary>
     private IEnumerable<Cycle> FindBeside(DependencyGraph part, CycleClass found)
     {
         var search = new ShortestCycle(part, budget);
@@ -73,7 +72,7 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
         _ => throw new ArgumentOutOfRangeException(nameof(type), type, "not a class of cycles"),
     };
 
-    /// <summary>A cycle without inference is easier to believe, so it is looked for first.</summary>
+    /// <summary>Finds a G-single cycle, preferring one without inferred edges because it is easier to verify.</summary>
     private Cycle? FindSingle(DependencyGraph part, OrderLevel level)
     {
         var search = new ShortestCycle(part, budget);
@@ -95,10 +94,11 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
             : null;
     }
 
-    /// <summary>A cycle in which each read that missed a write had seen something else before, so that no order of commits explains it.</summary>
-    /// <param name="graph">The dependencies.</param>
-    /// <param name="infersMissed">Whether an inferred dependency means that a read missed a write.</param>
-    /// <param name="budget">What this may take.</param>
+    /// <summary>
+    /// Finds a long fork: a cycle in which no anti-dependency directly follows another or a write-write edge. Returns
+    /// null if there is none.
+    /// </summary>
+    /// <param name="infersMissed">Whether inferred dependencies count as anti-dependencies.</param>
     public static Cycle? FindFork(DependencyGraph graph, bool infersMissed, CheckBudget budget)
     {
         var doubled = NonadjacentGraph.OfPrefixes(graph, infersMissed);

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 
 /// <summary>
-/// Finds shortest paths by breadth-first search. Those that began after a node was over are all from some node on, so each is reached by
-/// the order in time at most once: the search remembers from where on that was done.
+/// Finds shortest paths by breadth-first search. A node's real-time successors form a suffix of the nodes, so each
+/// search scans them at most once.
 /// </summary>
 internal sealed class PathSearch(DependencyGraph graph, DependencyMask mask, StepAllowance allowance)
 {
@@ -15,7 +15,10 @@ internal sealed class PathSearch(DependencyGraph graph, DependencyMask mask, Ste
     private int _searches;
     private int _reachedFrom;
 
-    /// <summary>The shortest path from a node to one that ends it, which may be the node itself; null if there is none or it has too many edges.</summary>
+    /// <summary>
+    /// Returns the shortest non-empty path to a node that satisfies <c>isEnd</c>, or null if none is found within the
+    /// edge and step limits.
+    /// </summary>
     public ImmutableArray<int>? Find(int start, Func<int, bool> isEnd, int maxEdges)
     {
         _searches++;
@@ -59,7 +62,7 @@ internal sealed class PathSearch(DependencyGraph graph, DependencyMask mask, Ste
         return null;
     }
 
-    /// <summary>The path with its end; a path back to its start has the start twice.</summary>
+    /// <summary>Reconstructs the path including both endpoints, so a cycle lists its start twice.</summary>
     private ImmutableArray<int> PathTo(int end, int start, int edges)
     {
         var path = new int[edges + 1];

@@ -7,19 +7,19 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 /// <summary>Finds a shortest cycle of some class in a small graph, or if the graph is large, a short one.</summary>
 internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
 {
-    /// <summary>No cycle is shorter.</summary>
+    /// <summary>The minimum possible cycle length.</summary>
     public const int Fewest = 2;
 
-    /// <summary>How many edges are looked at to find a shorter cycle when there is one already.</summary>
+    /// <summary>The maximum number of edges examined in one search for a shorter or more specific cycle.</summary>
     private const long Patience = 20_000_000;
 
-    /// <summary>The shortest cycle within some nodes that are strongly connected by the mask.</summary>
+    /// <summary>Returns the shortest cycle found in a component that is strongly connected under the mask.</summary>
     public Cycle Within(ReadOnlySpan<int> component, DependencyMask mask)
     {
         var part = graph.Induce(component);
         var search = new PathSearch(part, mask, new StepAllowance(Patience, budget));
 
-        // The first search must come to its end: any node of a component lies on a cycle.
+        // The first search has no step limit. It must succeed, since every node lies on a cycle.
         var best = new PathSearch(part, mask, new StepAllowance(long.MaxValue, budget)).Find(0, node => node == 0, int.MaxValue)
             ?? throw new UndecidedException("time-limit",
                 "There is a dependency cycle, but the time limit was reached before it was located.");
@@ -28,9 +28,10 @@ internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
         return Cycle.Through(graph, Name(best.AsSpan()[..^1], component), mask);
     }
 
-    /// <summary>The shortest cycle with exactly one dependency of the first kind; null if there is none or it was not found in time.</summary>
-    /// <param name="one">The dependencies of which there must be one.</param>
-    /// <param name="others">The dependencies it may have besides.</param>
+    /// <summary>
+    /// Returns the shortest cycle made of one edge from <c>one</c> and a path of edges from <c>others</c>, or null if
+    /// none is found in time.
+    /// </summary>
     public Cycle? WithOne(DependencyMask one, DependencyMask others)
     {
         var search = new PathSearch(graph, others, new StepAllowance(Patience, budget));
@@ -51,7 +52,7 @@ internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
         return new Cycle(path, [.. dependencies, graph.Between(path[^1], path[0], one)!.Value]);
     }
 
-    /// <summary>For each node those from which a dependency of a mask leads to it.</summary>
+    /// <summary>Returns each node's direct predecessors under the mask.</summary>
     private HashSet<int>?[] Sources(DependencyMask mask)
     {
         var sources = new HashSet<int>?[graph.Count];

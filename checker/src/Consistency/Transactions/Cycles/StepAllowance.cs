@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 
-/// <summary>How long a search for a shorter or plainer cycle may go on: that there is one is already known. Ends searches, not the check.</summary>
+/// <summary>
+/// A step limit for refining a cycle that is already known to exist. Exhausting it ends that search, not the check.
+/// </summary>
 internal sealed class StepAllowance(long steps, CheckBudget budget)
 {
     private const int StepsBetweenLooks = 1 << 12;
@@ -10,7 +12,7 @@ internal sealed class StepAllowance(long steps, CheckBudget budget)
     private long _left = steps;
     private long _nextLook = steps;
 
-    /// <summary>Takes some steps; false if there are none left, or no time.</summary>
+    /// <summary>Consumes steps. Returns false once the steps or the time have run out.</summary>
     public bool Take(int count)
     {
         _left -= count;

@@ -4,7 +4,7 @@ using static Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions.Comm
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Puts anomalies of lists in words.</summary>
+/// <summary>Creates the descriptions of list-append anomalies.</summary>
 internal static class AppendAnomaly
 {
     public static Anomaly Duplicate(KeyIndex index, int key, int branch, int position)
@@ -107,7 +107,7 @@ internal static class AppendAnomaly
             failed);
     }
 
-    /// <summary>The first read of a branch that shows the element at a position.</summary>
+    /// <summary>Returns the first read step that saw the element at a position of the given list branch.</summary>
     private static int ReaderOf(KeyIndex index, int key, int branch, int position)
     {
         foreach (var step in index.StepsOf(key))

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>Puts anomalies in words that lists and registers have in common.</summary>
+/// <summary>Creates the anomaly descriptions shared by lists and registers.</summary>
 internal static class CommonAnomaly
 {
-    /// <summary>An anomaly of one key that some steps prove.</summary>
+    /// <summary>Creates a single-key anomaly whose proof lists the transactions of the given steps.</summary>
     public static Anomaly Of(KeyIndex index, string name, string summary, params ReadOnlySpan<int> steps)
     {
         var transactions = steps.ToArray().Select(step => index.TransactionOf[step]).Distinct().ToArray();

@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>A transaction and how a text calls it.</summary>
+/// <summary>A transaction and its label in an explanation, such as <c>T1</c>.</summary>
 internal readonly record struct NamedTransaction(int Transaction, string Name);

@@ -6,18 +6,20 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Descriptions;
 
-/// <summary>How transactions, keys and values are named in sentences.</summary>
+/// <summary>Formats transactions, keys and values for messages.</summary>
 internal static class TransactionText
 {
-    /// <summary>Of a longer list only the end is shown.</summary>
+    /// <summary>The maximum number of trailing list elements displayed.</summary>
     private const int ShownElements = 6;
 
     private const int ShownSteps = 12;
 
-    /// <summary>For example <c>#12</c>: the index of the completion in the history, or of the invocation where nobody saw a completion.</summary>
+    /// <summary>
+    /// Formats the history index of a transaction's completion, or else of its invocation, such as <c>#12</c>.
+    /// </summary>
     public static string Name(TransactionTable table, int transaction) => $"#{table.Rows[transaction].Index}";
 
-    /// <summary>For example <c>#12: [append x 5] [r y [1 2]], by process 3 at n1</c>.</summary>
+    /// <summary>Formats a transaction, such as <c>#12: [append x 5] [r y [1 2]], by process 3 at n1</c>.</summary>
     public static string Line(TransactionTable table, int transaction)
     {
         ref readonly var row = ref table.Rows[transaction];
@@ -38,11 +40,11 @@ internal static class TransactionText
         }).ToString();
     }
 
-    /// <summary>The lines of several transactions, each indented.</summary>
+    /// <summary>Formats transactions as one indented line each.</summary>
     public static string Lines(TransactionTable table, params IEnumerable<int> transactions) =>
         string.Join('\n', transactions.Distinct().Select(transaction => $"  {Line(table, transaction)}"));
 
-    /// <summary>Several transactions for a picture, where they are no cycle.</summary>
+    /// <summary>Creates the diagram section for transactions that do not form a cycle.</summary>
     public static ImmutableArray<AnomalyPart> Parts(TransactionTable table, params IEnumerable<int> transactions) =>
         [new AnomalyPart("", [.. transactions.Distinct().Select(transaction => Line(table, transaction))], [])];
 
@@ -52,10 +54,10 @@ internal static class TransactionText
 
     public static string Value(TransactionTable table, long code) => CallText.OfValue(table.Codes.ValueOf(code));
 
-    /// <summary>What a step wrote, or read from a register.</summary>
+    /// <summary>Formats the value that a step wrote, or read from a register.</summary>
     public static string ValueAt(TransactionTable table, int step) => Value(table, table.Steps[step].Value);
 
-    /// <summary>The list that a step read.</summary>
+    /// <summary>Formats the list that a step read.</summary>
     public static string ListAt(TransactionTable table, int step) => List(table, ListRead.Unpack(table.Steps[step].Value));
 
     public static string List(TransactionTable table, ListRead read)

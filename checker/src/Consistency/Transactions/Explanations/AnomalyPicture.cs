@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Anomalies as a picture: transactions one below the other, an arrow from each to the one after it with the values that prove it, and one back to the first.</summary>
+/// <summary>
+/// Draws anomalies as SVG: a column of transactions joined by annotated dependency arrows, with a loop back to the
+/// first.
+/// </summary>
 internal sealed class AnomalyPicture
 {
     private const double Margin = 20;
@@ -55,7 +58,7 @@ internal sealed class AnomalyPicture
         _y += Padding;
     }
 
-    /// <summary>Returns the height of its middle.</summary>
+    /// <summary>Draws a box around wrapped text, and returns the y coordinate of its centre.</summary>
     private double Box(string text)
     {
         var lines = Wrap(text);
@@ -89,7 +92,6 @@ internal sealed class AnomalyPicture
         }
     }
 
-    /// <summary>Breaks a text between words.</summary>
     private static List<string> Wrap(string text)
     {
         var lines = new List<string> { "" };

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Finds the appends and reads behind the edges that <see cref="AppendEdges"/> makes.</summary>
+/// <summary>Explains the edges of <see cref="AppendEdges"/> by the appends and reads that caused them.</summary>
 internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrders orders, bool[] committed) : IDependencyProof
 {
     private readonly TransactionTable _table = index.Table;
@@ -38,7 +38,7 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
                 + $"in which {ReaderOf(next, earlier, later)} read them";
     }
 
-    /// <summary>The first transaction that read what an append left.</summary>
+    /// <summary>Returns the name of the first transaction that observed an append.</summary>
     private string ReaderOf(int write, NamedTransaction earlier, NamedTransaction later)
     {
         foreach (var step in index.StepsOf(_table.Steps[write].Key))
@@ -75,7 +75,9 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
             : null;
     }
 
-    /// <summary>The append that follows in the order of a step's key from a position on, if it is of a transaction.</summary>
+    /// <summary>
+    /// Returns the key's next committed append from a position on if it belongs to <c>transaction</c>; otherwise null.
+    /// </summary>
     private int? NextIn(int step, int position, int transaction)
     {
         var key = _table.Steps[step].Key;

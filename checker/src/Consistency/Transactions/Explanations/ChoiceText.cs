@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Puts in words why writes cannot have come in any order: what must be, one step after the other, until nothing is possible.</summary>
+/// <summary>Formats the step-by-step proof that no valid version order exists.</summary>
 internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycles)
 {
     private const int ShownSteps = 12;
@@ -15,7 +15,9 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
     private readonly Dictionary<int, NamedTransaction> _named = [];
     private readonly Dictionary<int, int> _numberOfPair = [];
 
-    /// <summary>Adds the anomaly that an argument proves: the least of those that there is one of in every order.</summary>
+    /// <summary>
+    /// Logs the anomaly that a proof establishes, named after the least severe class among its cycles.
+    /// </summary>
     public void AddTo(AnomalyLog log, List<ChoiceStep> argument)
     {
         var steps = Needed(argument);
@@ -24,7 +26,9 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         log.Add(name, () => Describe(name, steps));
     }
 
-    /// <summary>Names the transactions that have no order, where the argument is too long.</summary>
+    /// <summary>
+    /// Creates an anomaly that only lists the transactions involved, for when no step-by-step proof is available.
+    /// </summary>
     public static Anomaly WithoutArgument(KeyIndex index, OpenPairs pairs, IReadOnlyCollection<int> involved, string name)
     {
         var transactions = involved.SelectMany(pair => new[] { pairs[pair].Likely, pairs[pair].Other }).Select(step => index.TransactionOf[step]).Distinct().Order().ToArray();
@@ -39,7 +43,7 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         };
     }
 
-    /// <summary>The steps that the last one relies on, in their order.</summary>
+    /// <summary>Trims a proof to the final step and the steps that it depends on.</summary>
     private static List<ChoiceStep> Needed(List<ChoiceStep> argument)
     {
         var settledBy = new Dictionary<int, int>();
@@ -123,7 +127,9 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
         }
     }
 
-    /// <summary>The cycles of a step, each under the condition that makes it one.</summary>
+    /// <summary>
+    /// Creates a diagram section for each cycle of a proof step, headed by the assumption that causes it.
+    /// </summary>
     private IEnumerable<AnomalyPart> PartsOf(int number, ChoiceStep step) => step.Cycles.Select((cycle, i) =>
     {
         var condition = step.Cycles.Count > 1 ? $"if {Claim(step.Conflict, isLikely: i == 0)}" : $"unless {Claim(step.Pair, step.IsLikely)}";
@@ -147,7 +153,7 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
 
     private string Claim(int pair, bool isLikely) => $"{Write(pairs[pair].Earlier(isLikely))} came before {Write(pairs[pair].Later(isLikely))}";
 
-    /// <summary>For example <c>T1's x = 5</c>, or before the transactions have names, <c>#3's x = 5</c>.</summary>
+    /// <summary>Formats a write, such as <c>T1's x = 5</c>, or <c>#3's x = 5</c> before labels are assigned.</summary>
     private string Write(int step) => $"{Name(index.TransactionOf[step])}'s {Value(step)}";
 
     private string Value(int step) => $"{TransactionText.KeyAt(index.Table, step)} = {TransactionText.ValueAt(index.Table, step)}";

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Puts a cycle in words: its transactions, and why each comes before the next.</summary>
+/// <summary>Describes a dependency cycle: its transactions and the reason for each edge.</summary>
 internal sealed class CycleText(TransactionTable table, IDependencyProof proof)
 {
     private const int NamedInSummary = 8;
@@ -72,7 +72,7 @@ internal sealed class CycleText(TransactionTable table, IDependencyProof proof)
         return text.Append("  So none of them can be first.").ToString();
     }
 
-    /// <summary>Why one transaction is known to come before another; a sentence without a full stop.</summary>
+    /// <summary>Explains why one transaction precedes another, in a sentence without a full stop.</summary>
     public string Explain(NamedTransaction earlier, NamedTransaction later, Dependency dependency)
     {
         ref readonly var before = ref table.Rows[earlier.Transaction];
@@ -86,7 +86,7 @@ internal sealed class CycleText(TransactionTable table, IDependencyProof proof)
         };
     }
 
-    /// <summary>The kind of a dependency, as the literature abbreviates it.</summary>
+    /// <summary>Returns the usual abbreviation of a dependency kind, such as <c>ww</c> or <c>rw</c>.</summary>
     public static string Short(Dependency dependency) => dependency.Kind switch
     {
         DependencyKind.WriteWrite => "ww",

@@ -3,12 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Says by which values one transaction is known to come before another.</summary>
+/// <summary>Explains a data dependency by the values that were read and written.</summary>
 internal interface IDependencyProof
 {
-    /// <summary>A sentence without a full stop.</summary>
-    /// <param name="earlier">The transaction that comes first.</param>
-    /// <param name="later">The other.</param>
-    /// <param name="dependency">One that the graph has between them; not that of a process or of time.</param>
+    /// <summary>Explains why one transaction precedes another, in a sentence without a full stop.</summary>
+    /// <param name="dependency">An existing data edge between them, not a process or real-time edge.</param>
     string Explain(NamedTransaction earlier, NamedTransaction later, Dependency dependency);
 }

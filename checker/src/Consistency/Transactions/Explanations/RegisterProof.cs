@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Explanations;
 
-/// <summary>Finds the reads and writes behind the edges that <see cref="RegisterEdges"/> makes.</summary>
+/// <summary>Explains the edges of <see cref="RegisterEdges"/> by the reads and writes that caused them.</summary>
 internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, RegisterOrders orders) : IDependencyProof
 {
     private readonly TransactionTable _table = index.Table;
@@ -33,7 +33,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
         throw new InvalidOperationException($"nothing proves the {dependency.Kind}");
     }
 
-    /// <summary>Why one version comes before another, as a part of a sentence.</summary>
+    /// <summary>Returns a clause that explains why one version precedes another.</summary>
     public string Reason(int key, in VersionEdge edge)
     {
         var (from, to) = (Value(edge.From), Value(edge.To));

@@ -5,12 +5,12 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 /// <summary>
-/// The dependencies of list-append transactions. What was committed and never read comes after everything that was read, because any read
-/// after it would show it; so with these edges the graph has a cycle if and only if there is no serial order.
+/// Builds the dependency edges of list-append transactions. Committed but unread appends must follow all observed ones,
+/// so the graph is acyclic if and only if a serial order exists.
 /// </summary>
 internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrders orders, bool[] committed, EdgeList edges, OrderLevel level, CheckBudget budget)
 {
-    /// <summary>More edges of one key than this are not all added if those that the order in time makes superfluous can be left out.</summary>
+    /// <summary>The estimated edge count per key above which edges implied by real-time order are omitted.</summary>
     private const long ManyEdges = 1 << 20;
 
     private const int NoTransaction = -1;
@@ -92,7 +92,7 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
             return;
         }
 
-        // Who read all that was read and appended as well did so before the others that appended then, or else missed them.
+        // If the reader also appended, it either preceded the other unread appends or missed them.
         var kind = chains.IsUpdated(step) ? DependencyKind.Inferred : DependencyKind.ReadWrite;
         if (_isSparse)
             AddMissedOf(reader, kind);
@@ -100,7 +100,9 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
             _unread.ForEach(transaction => edges.Add(reader, transaction, kind));
     }
 
-    /// <summary>A transaction that reads a key again, and then with what another appended last, depends on that one, too.</summary>
+    /// <summary>
+    /// Adds the write-read edge for a transaction's later read of a key that ends in another transaction's append.
+    /// </summary>
     private void AddLaterRead(int step, ListRead read)
     {
         if (read.Length > 0 && IsCommitted(orders.LastWriter(read)))
@@ -108,8 +110,8 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
     }
 
     /// <summary>
-    /// Adds that a reader comes before what it did not show, as far as that is not so in time anyway. If it missed one that was over when it
-    /// began, that closes a cycle, and the others add nothing.
+    /// Adds edges from a reader to the unread appends, except those implied by real time. If one completed before the
+    /// reader began, that edge alone closes a cycle.
     /// </summary>
     private void AddMissedOf(int reader, DependencyKind kind)
     {

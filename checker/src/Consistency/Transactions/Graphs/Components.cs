@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 /// <summary>
-/// Strongly connected components after Tarjan, without recursion. The order in time is walked by a second node beside each node, which
-/// stands for it and all that were invoked after it: it leads to its node and to the next one of its kind. That takes two edges a node
-/// instead of one for each pair of transactions.
+/// Finds strongly connected components with an iterative Tarjan's algorithm. Real-time order is encoded by a chain of
+/// auxiliary nodes, each leading to its transaction and to the next, which needs linearly rather than quadratically
+/// many edges.
 /// </summary>
 internal sealed class Components
 {
@@ -37,7 +37,7 @@ internal sealed class Components
         _cursor = new int[nodes];
     }
 
-    /// <summary>The components of more than one node, each ascending, in the order of their first nodes.</summary>
+    /// <summary>Returns the components with at least two nodes, each sorted, ordered by first node.</summary>
     public static List<int[]> Find(DependencyGraph graph, DependencyMask mask, CheckBudget budget)
     {
         var search = new Components(graph, mask, budget);
@@ -79,7 +79,7 @@ internal sealed class Components
         _open.Push(node);
     }
 
-    /// <summary>The next successor that was not entered yet, or -1. Notes how far up those lead that were.</summary>
+    /// <summary>Returns the next unvisited successor, or -1, updating the low-link from visited ones.</summary>
     private int NextUnseen(int node)
     {
         var degree = SuccessorCount(node);
@@ -98,7 +98,7 @@ internal sealed class Components
 
     private int SuccessorCount(int node) => node >= _count ? 2 : _graph.DegreeOf(node) + 1;
 
-    /// <summary>A successor by its place, or -1 if there is none that counts.</summary>
+    /// <summary>Returns a node's successor at an index, or -1 if it is absent or masked out.</summary>
     private int Successor(int node, int place)
     {
         if (node >= _count)
@@ -116,7 +116,7 @@ internal sealed class Components
         {
             node = _open.Pop();
 
-            // Closed nodes must not lead up any more.
+            // Finished nodes must no longer affect low-links.
             _number[node] = -1;
             if (node < _count)
                 _members.Add(node);

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>The kind of an edge and what it relies on, in a byte.</summary>
+/// <summary>An edge's dependency kind and order level, encodable in one byte.</summary>
 internal readonly record struct Dependency(DependencyKind Kind, OrderLevel Level)
 {
     private const int Levels = 3;

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 /// <summary>
-/// Transactions and their dependencies, as offsets into one array of targets. The order in time takes one number a node: nodes stand in
-/// the order of their invocations, so those that began after one was over are all from some node on.
+/// The transaction dependency graph in compressed sparse row form. Nodes are in invocation order, so a node's real-time
+/// successors are a suffix, stored as one index.
 /// </summary>
 internal sealed class DependencyGraph
 {
@@ -12,7 +12,9 @@ internal sealed class DependencyGraph
     private readonly int[]? _firstAfter;
 
     /// <param name="count">The number of nodes.</param>
-    /// <param name="firstAfter">For each node the first one that began after it was over, or <paramref name="count"/>; null without order in time.</param>
+    /// <param name="firstAfter">
+    /// For each node, the first one invoked after it completed, or <paramref name="count"/>; null to ignore real time.
+    /// </param>
     public DependencyGraph(int count, ReadOnlySpan<int> from, ReadOnlySpan<int> to, ReadOnlySpan<byte> codes, int[]? firstAfter)
     {
         Count = count;
@@ -43,10 +45,12 @@ internal sealed class DependencyGraph
 
     public ReadOnlySpan<byte> CodesOf(int node) => _codes.AsSpan(_offsets[node].._offsets[node + 1]);
 
-    /// <summary>All nodes from this one on began after the given one was over.</summary>
+    /// <summary>
+    /// Returns the first node invoked after <c>node</c> completed. All later nodes also follow it in real time.
+    /// </summary>
     public int FirstAfter(int node) => _firstAfter is null ? Count : _firstAfter[node];
 
-    /// <summary>The part between some nodes, numbered from 0 in their order.</summary>
+    /// <summary>Returns the induced subgraph, with nodes renumbered from 0.</summary>
     /// <param name="members">The nodes, ascending.</param>
     public DependencyGraph Induce(ReadOnlySpan<int> members)
     {
@@ -70,7 +74,9 @@ internal sealed class DependencyGraph
         return new DependencyGraph(members.Length, [.. from], [.. to], [.. codes], InduceTime(members));
     }
 
-    /// <summary>The dependency by which a node comes directly before another: of several, the one whose kind comes first.</summary>
+    /// <summary>
+    /// Returns the strongest direct dependency from one node to another that the mask allows, or null.
+    /// </summary>
     public Dependency? Between(int node, int other, DependencyMask mask)
     {
         var best = byte.MaxValue;

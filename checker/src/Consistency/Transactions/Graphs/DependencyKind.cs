@@ -1,26 +1,28 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>Why one transaction comes before another. Of several reasons the first rules out most.</summary>
+/// <summary>
+/// The reason why one transaction precedes another. Kinds that prove more severe anomalies come first.
+/// </summary>
 internal enum DependencyKind
 {
-    /// <summary>It wrote a version, and the other the next one.</summary>
+    /// <summary>The later transaction overwrote a version that the earlier one wrote.</summary>
     WriteWrite,
 
-    /// <summary>It wrote what the other read.</summary>
+    /// <summary>The later transaction read a version that the earlier one wrote.</summary>
     WriteRead,
 
-    /// <summary>The same process completed it before it invoked the other.</summary>
+    /// <summary>One process completed the earlier transaction before invoking the later one.</summary>
     Process,
 
-    /// <summary>It was over before the other began.</summary>
+    /// <summary>The earlier transaction completed before the later one began.</summary>
     RealTime,
 
     /// <summary>
-    /// It wrote a version that comes before the other's, or else a read missed a write. So a cycle with it proves at least that one did,
-    /// in either case.
+    /// A write-write dependency that holds unless some read missed a write. Either way, a cycle with it proves at least
+    /// a missed write.
     /// </summary>
     Inferred,
 
-    /// <summary>It read a version that the other replaced: an anti-dependency.</summary>
+    /// <summary>An anti-dependency: the later transaction overwrote a version that the earlier one read.</summary>
     ReadWrite,
 }

@@ -2,15 +2,16 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>A set of dependencies to look at.</summary>
+/// <summary>A bit set of the dependency kinds and levels that a search may follow.</summary>
 internal readonly record struct DependencyMask(uint Bits)
 {
-    /// <summary>Whatever a graph has.</summary>
     public static DependencyMask All { get; } = new(uint.MaxValue);
 
     public bool HasRealTime => Allows(Dependency.RealTime.Code);
 
-    /// <summary>Dependencies of these kinds up to a level, and the order of processes and of time as far as the level has it.</summary>
+    /// <summary>
+    /// Creates a mask of the given kinds up to a level, plus that level's process and real-time edges.
+    /// </summary>
     public static DependencyMask Of(OrderLevel level, params ReadOnlySpan<DependencyKind> kinds)
     {
         var bits = 0u;

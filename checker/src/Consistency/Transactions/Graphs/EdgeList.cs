@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>Edges in the order in which they are found. Grows within the budget.</summary>
+/// <summary>A growable list of dependency edges whose memory is charged to the budget.</summary>
 internal sealed class EdgeList(CheckBudget budget)
 {
     private const int FirstCapacity = 1 << 10;
@@ -38,7 +38,7 @@ internal sealed class EdgeList(CheckBudget budget)
     {
         var capacity = checked(Count * 2);
 
-        // The graph that is made of the list takes as much again.
+        // Reserve double, for the graph that is built from this list.
         budget.Reserve(2L * (capacity - Count) * BytesAnEdge);
         budget.CheckTime();
         Array.Resize(ref _from, capacity);

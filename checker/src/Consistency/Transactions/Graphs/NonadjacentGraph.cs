@@ -1,15 +1,21 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
 /// <summary>
-/// A graph with each node twice: as it is reached by an anti-dependency, from where none may follow, and otherwise. Its cycles are those
-/// without two anti-dependencies next to each other, and a shortest one goes through no node both ways.
+/// Builds a graph whose cycles are those without adjacent anti-dependencies. Each node is duplicated, and the copy that
+/// anti-dependencies enter has no outgoing ones. A shortest cycle never uses both copies.
 /// </summary>
 internal static class NonadjacentGraph
 {
-    /// <summary>The nodes reached by an anti-dependency come first, so that those reached otherwise are in order of time at the end.</summary>
+    /// <summary>
+    /// Builds the doubled graph. The copies entered by anti-dependencies come first, so that real-time successors
+    /// remain a suffix.
+    /// </summary>
     public static DependencyGraph Of(DependencyGraph graph, DependencyMask mask) => Of(graph, mask, dependency => dependency.IsAnti, _ => false);
 
-    /// <summary>The same where an anti-dependency may only follow a read: what was written before says nothing of what a writer saw.</summary>
+    /// <summary>
+    /// Builds the doubled graph for prefix consistency, in which an anti-dependency may not follow a write-write edge
+    /// either.
+    /// </summary>
     public static DependencyGraph OfPrefixes(DependencyGraph graph, bool infersMissed) => Of(
         graph,
         DependencyMask.All,

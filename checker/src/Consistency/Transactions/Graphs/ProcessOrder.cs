@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>The order of transactions within each process.</summary>
+/// <summary>Adds session order edges to a dependency graph.</summary>
 internal static class ProcessOrder
 {
-    /// <summary>Adds an edge from the last completed transaction of a process to each of its later ones.</summary>
+    /// <summary>Adds an edge to each committed transaction from its process's previous successful one.</summary>
     public static void AddTo(EdgeList edges, TransactionTable table, bool[] committed)
     {
         var last = new Dictionary<int, int>();

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 
-/// <summary>The dependencies of rw-register transactions, as far as the order of versions is known.</summary>
+/// <summary>Builds the dependency edges of rw-register transactions from the known part of the version order.</summary>
 internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterSources sources, RegisterOrders orders, bool[] committed, EdgeList edges)
 {
     private const int None = -1;
@@ -41,7 +41,7 @@ internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterS
         }
     }
 
-    /// <summary>A transaction that reads a key again, and then what another wrote, depends on that one, too.</summary>
+    /// <summary>Adds write-read edges for repeated reads of a key that returned a different value.</summary>
     private void AddLaterReads(int key)
     {
         foreach (var step in index.StepsOf(key))
@@ -54,7 +54,10 @@ internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterS
         }
     }
 
-    /// <summary>Who read the initial version comes before every write, but those that follow from a write that was read are left out.</summary>
+    /// <summary>
+    /// Adds anti-dependencies from readers of the initial version to all writers, except those that read a later
+    /// version first.
+    /// </summary>
     private void AddFirstWrites()
     {
         if (_firstReader.Find(RegisterSources.Initial) == LongMap.Missing)

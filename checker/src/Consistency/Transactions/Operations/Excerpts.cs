@@ -2,13 +2,15 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>Makes histories of a few transactions of one: as if the others had never been. What the few had read of these is left out.</summary>
+/// <summary>
+/// Extracts sub-histories of chosen transactions, removing from their reads the values that omitted transactions wrote.
+/// </summary>
 internal sealed class Excerpts(KeyIndex index)
 {
     private readonly TransactionTable _whole = index.Table;
     private readonly Dictionary<int, Dictionary<long, int>> _writers = [];
 
-    /// <summary>A table of some transactions, which keep the indices by which people find them.</summary>
+    /// <summary>Returns a table of only the given transactions, which keep their history indices.</summary>
     public TransactionTable Of(IReadOnlyCollection<int> transactions)
     {
         var excerpt = new TransactionTable(_whole);
@@ -27,7 +29,7 @@ internal sealed class Excerpts(KeyIndex index)
         return excerpt;
     }
 
-    /// <summary>Who wrote what a transaction read.</summary>
+    /// <summary>Returns the transactions that wrote the values that a transaction read.</summary>
     public IEnumerable<int> WritersFor(int transaction)
     {
         foreach (var step in _whole.StepsOf(transaction).ToArray().Where(step => step.Kind == StepKind.Read))
@@ -60,10 +62,12 @@ internal sealed class Excerpts(KeyIndex index)
         return left.Length < values.Length ? new Step { Key = key, Kind = StepKind.UnknownRead } : step with { Key = key };
     }
 
-    /// <summary>Whether nobody wrote a value, or one of the known transactions did.</summary>
+    /// <summary>
+    /// Checks whether a value stays in the excerpt, because it has no writer or its writer is included.
+    /// </summary>
     private bool IsKnown(int key, long value, HashSet<int> known) => !WritersOf(key).TryGetValue(value, out var writer) || known.Contains(writer);
 
-    /// <summary>Who wrote each value of a key; of several, the last that did not fail.</summary>
+    /// <summary>Maps each value of a key to its writer, preferring the last that did not fail.</summary>
     private Dictionary<long, int> WritersOf(int key)
     {
         if (_writers.TryGetValue(key, out var writers))

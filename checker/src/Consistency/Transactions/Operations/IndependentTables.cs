@@ -3,14 +3,13 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>The transactions of a history in one table for each independent key, since such keys share nothing.</summary>
-/// <param name="create">Makes an empty table.</param>
 internal sealed class IndependentTables(Func<TransactionTable> create)
 {
     private readonly OrderedDictionary<string, TransactionTable> _byKey = new(StringComparer.Ordinal);
     private readonly Dictionary<int, TransactionTable> _open = [];
     private int _keyedEvents;
 
-    /// <summary>The transactions that name no independent key: in most histories, all.</summary>
+    /// <summary>The transactions without a Jepsen independent key, which is usually all of them.</summary>
     public TransactionTable Keyless { get; } = create();
 
     public bool HasKeys => _byKey.Count > 0;
@@ -20,7 +19,7 @@ internal sealed class IndependentTables(Func<TransactionTable> create)
     public IEnumerable<(string? Key, TransactionTable Table)> All =>
         _byKey.Select(entry => ((string?)entry.Key, entry.Value)).Prepend((null, Keyless));
 
-    /// <exception cref="MalformedHistoryException">The events so far cannot be a history.</exception>
+    /// <exception cref="MalformedHistoryException">The events so far do not form a valid history.</exception>
     public void Add(Operation operation)
     {
         var table = TableOf(operation);
@@ -28,7 +27,7 @@ internal sealed class IndependentTables(Func<TransactionTable> create)
         _keyedEvents += table == Keyless ? 0 : 1;
     }
 
-    /// <summary>A completion need not repeat the key of its invocation.</summary>
+    /// <summary>Returns the table for an event's key. A completion without a key uses its invocation's table.</summary>
     private TransactionTable TableOf(Operation operation)
     {
         var isInvocation = operation.Type == OperationType.Invoke;

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// The longest list of its line that was read of a key. Its elements are also kept as the text they had in the file, so that the same
-/// beginning in another line is recognised by comparing bytes.
+/// The longest list among a key's prefix-compatible reads. Its source text is also kept, so the parser can match later
+/// reads by comparing bytes.
 /// </summary>
 internal sealed class ListBranch(int next)
 {
@@ -18,7 +18,7 @@ internal sealed class ListBranch(int next)
 
     public ReadOnlySpan<long> Values => _values.AsSpan(0, Count);
 
-    /// <summary>The text of the first elements, as many as are known as text, with commas between them.</summary>
+    /// <summary>The comma-separated source text of the leading elements, as far as it is recorded.</summary>
     public ReadOnlySpan<byte> Text => _text.AsSpan(0, _textCount == 0 ? 0 : _ends[_textCount - 1]);
 
     /// <summary>How many elements <see cref="Text"/> has.</summary>
@@ -31,7 +31,7 @@ internal sealed class ListBranch(int next)
         _values[Count++] = value;
     }
 
-    /// <summary>Remembers the text of the first element that has none yet.</summary>
+    /// <summary>Appends the source text of the next element.</summary>
     public void AddText(ReadOnlySpan<byte> text)
     {
         var length = Text.Length;
@@ -46,7 +46,9 @@ internal sealed class ListBranch(int next)
         _ends[_textCount++] = begin + text.Length;
     }
 
-    /// <summary>How many elements the first so many bytes of the text are; negative if they end within one.</summary>
+    /// <summary>
+    /// Returns the number of elements in a prefix of the source text, or -1 if the prefix ends inside one.
+    /// </summary>
     public int CountAt(int textLength)
     {
         var place = Array.BinarySearch(_ends, 0, _textCount, textLength);

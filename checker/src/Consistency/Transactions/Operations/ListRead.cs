@@ -1,10 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>
-/// A list that was read, as the beginning of a longer one: nearly all lists read of a key are, and so a read of any length takes 8 bytes.
-/// </summary>
-/// <param name="Branch">The number of the longer list in <see cref="ListReads"/>; of no meaning for an empty list.</param>
-/// <param name="Length">How many of its elements were read.</param>
+/// <summary>A list read stored as a prefix of a shared longer list, so that it takes 8 bytes at any length.</summary>
+/// <param name="Branch">The longer list's index in <see cref="ListReads"/>; meaningless for an empty read.</param>
 internal readonly record struct ListRead(int Branch, int Length)
 {
     public long Pack() => ((long)Branch << 32) | (uint)Length;

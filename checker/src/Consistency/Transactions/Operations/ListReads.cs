@@ -1,15 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// All lists that committed transactions read. As long as the reads of a key agree it has one branch, the longest of them; each read that
-/// neither continues a branch nor is the beginning of one starts another.
+/// Stores the lists that committed transactions read, sharing prefixes. Prefix-compatible reads of a key share one
+/// branch, and an incompatible read starts another.
 /// </summary>
 internal sealed class ListReads
 {
-    /// <summary>More branches than this of one key are not kept: they prove nothing new.</summary>
+    /// <summary>
+    /// The maximum number of mutually incompatible lists stored per key. More would prove nothing new.
+    /// </summary>
     public const int MaxBranchesOfKey = 64;
 
-    /// <summary>Where nothing is left of a list.</summary>
+    /// <summary>The branch index of a read whose elements were all omitted from an excerpt.</summary>
     private const int NoBranch = -1;
 
     private readonly List<ListBranch> _branches = [];
@@ -23,10 +25,11 @@ internal sealed class ListReads
     /// <summary>The key's first branch, or -1. The others follow by <see cref="ListBranch.Next"/>, the newest first.</summary>
     public int FirstOf(int key) => key < _firstOfKey.Count ? _firstOfKey[key] : -1;
 
-    /// <summary>The elements of a list that was read.</summary>
     public ReadOnlySpan<long> Elements(ListRead read) => read.Length == 0 ? [] : _branches[read.Branch].Values[..read.Length];
 
-    /// <summary>Keeps a list that was read. False if the key has too many branches that contradict each other.</summary>
+    /// <summary>
+    /// Stores a list that was read. Returns false if the key already has too many incompatible lists.
+    /// </summary>
     public bool TryAdd(int key, ReadOnlySpan<long> values, out ListRead read)
     {
         read = default;
@@ -51,7 +54,10 @@ internal sealed class ListReads
         return true;
     }
 
-    /// <summary>Keeps a part of a list that was read, and where others were left out. Null if the key has too many branches that contradict each other.</summary>
+    /// <summary>
+    /// Stores a subsequence of a list that was read, recording its gaps. Returns null if the key has too many
+    /// incompatible lists.
+    /// </summary>
     public ListRead? AddPart(int key, ReadOnlySpan<long> values, ReadOnlySpan<long> part)
     {
         if (!TryAdd(key, part, out var read))
@@ -77,7 +83,7 @@ internal sealed class ListReads
         return read;
     }
 
-    /// <summary>Whether something was left out before an element of a list.</summary>
+    /// <summary>Checks whether an excerpt omitted elements just before this position of a list.</summary>
     public bool HasGapAt(ListRead read, int element) => _gaps.Contains((read.Branch, element, element == read.Length));
 
     /// <summary>Starts a branch without elements.</summary>

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>A map from numbers to numbers that are not negative, in two arrays.</summary>
+/// <summary>An open-addressing hash map from 64-bit keys to non-negative integers.</summary>
 internal sealed class LongMap
 {
     public const int Missing = -1;
@@ -18,7 +18,7 @@ internal sealed class LongMap
 
     public int Count { get; private set; }
 
-    /// <summary>Empties the map and makes room for so many entries; small again after it was large.</summary>
+    /// <summary>Empties the map and resizes it for <c>expected</c> entries, reusing its arrays if possible.</summary>
     public void Clear(int expected)
     {
         _used = (int)BitOperations.RoundUpToPowerOf2((uint)Math.Max(MinCapacity, expected * 2));
@@ -39,7 +39,7 @@ internal sealed class LongMap
         return _values[place];
     }
 
-    /// <summary>The value of a key, which is <paramref name="value"/> if it had none.</summary>
+    /// <summary>Returns a key's value, first adding <paramref name="value"/> if the key is absent.</summary>
     public int FindOrAdd(long key, int value)
     {
         var place = Place(key);
@@ -52,7 +52,7 @@ internal sealed class LongMap
         return value;
     }
 
-    /// <summary>Gives a key that is there another value.</summary>
+    /// <summary>Overwrites the value of a key that must already be present.</summary>
     public void Replace(long key, int value) => _values[Place(key)] = value;
 
     private int Place(long key)

@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>Which order of transactions besides that of their data an argument relies on. Each includes the ones before it.</summary>
+/// <summary>
+/// The order that a dependency relies on: data only, process order or real time. Each level includes the previous ones.
+/// </summary>
 public enum OrderLevel
 {
     Data,
@@ -8,6 +10,6 @@ public enum OrderLevel
     /// <summary>The order within each process.</summary>
     Process,
 
-    /// <summary>The order in time.</summary>
+    /// <summary>A transaction precedes all those invoked after it completed.</summary>
     RealTime,
 }

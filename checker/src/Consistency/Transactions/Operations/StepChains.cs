@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>How the steps of one transaction on the same key follow each other. Reads of unknown result are left out.</summary>
+/// <summary>
+/// Links the steps of each transaction that access the same key, skipping reads with unknown results.
+/// </summary>
 internal sealed class StepChains
 {
     public const int None = -1;
@@ -47,10 +49,12 @@ internal sealed class StepChains
         }
     }
 
-    /// <summary>The step before it of the same transaction on the same key, or <see cref="None"/>.</summary>
+    /// <summary>Returns the same transaction's previous step on the same key, or <see cref="None"/>.</summary>
     public int Previous(int step) => _previous[step];
 
-    /// <summary>Whether the first step of a transaction on a key, which is a known read, shows what others wrote.</summary>
+    /// <summary>
+    /// Checks whether a read is its transaction's first access to the key, and so observes other transactions' writes.
+    /// </summary>
     public bool IsExternal(int read) => _previous[read] == None;
 
     /// <summary>Whether a write is the last one of its transaction to the key.</summary>

@@ -1,9 +1,10 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
-/// <summary>What a step of a transaction does to its key.</summary>
 internal enum StepKind : byte
 {
-    /// <summary>A read whose result is not known, because the transaction's own outcome is not; it constrains nothing.</summary>
+    /// <summary>
+    /// A read with an unknown result, usually because its transaction did not succeed. It constrains nothing.
+    /// </summary>
     UnknownRead,
 
     Read,

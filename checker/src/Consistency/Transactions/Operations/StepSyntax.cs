@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// Reads the steps of a transaction: <c>[append k v]</c>, <c>[w k v]</c>, <c>[write k v]</c>, <c>[r k v]</c>, <c>[read k v]</c>. What a
-/// read says counts only where the transaction completed; a list of nil is an empty one.
+/// Parses transaction steps: <c>[append k v]</c>, <c>[w k v]</c>, <c>[write k v]</c>, <c>[r k v]</c>, <c>[read k
+/// v]</c>. Read results count only in successful transactions, and a nil list is empty.
 /// </summary>
 internal sealed class StepSyntax(TransactionTable table)
 {
     private long[] _elements = new long[64];
 
-    /// <exception cref="FormatException">It is no transaction of the model.</exception>
+    /// <exception cref="FormatException">The value is not a transaction of this model.</exception>
     public void Parse(OperationValue value, OperationType type, List<Step> steps)
     {
         if (value.IsNil && type != OperationType.Invoke)

@@ -6,11 +6,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// Numbers texts of ASCII in the order in which they first appear. It keeps their bytes, without an object for each: a long history has millions, and nearly all are only ever compared.
+/// Interns ASCII strings as consecutive numbers. The bytes are stored in shared chunks, because a long history has
+/// millions that are only ever compared.
 /// </summary>
 internal sealed class TextCodes
 {
-    /// <summary>The number of a text that is not kept, because it is too long or there are too many.</summary>
+    /// <summary>The result for a text that cannot be stored, because it is too long or the table is full.</summary>
     public const int None = -1;
 
     private const int ChunkBits = 20;
@@ -61,7 +62,7 @@ internal sealed class TextCodes
         return true;
     }
 
-    /// <summary>Most histories are short: only the first chunk is ever smaller than the others.</summary>
+    /// <summary>Grows the first chunk, which starts small because most histories are short.</summary>
     private void EnlargeFirst(int needed)
     {
         var first = _chunks[0];

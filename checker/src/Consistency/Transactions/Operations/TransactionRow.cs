@@ -19,7 +19,7 @@ internal struct TransactionRow
     /// <summary>Position of the completion among all events; <see cref="Call.Never"/> if it is not <see cref="OperationType.Ok"/>.</summary>
     public int End;
 
-    /// <summary>Where its steps begin; they end where those of the next transaction begin.</summary>
+    /// <summary>The index of the transaction's first step. Its steps end where the next transaction's begin.</summary>
     public int FirstStep;
 
     public int Process;
@@ -28,6 +28,6 @@ internal struct TransactionRow
 
     public OperationType Outcome;
 
-    /// <summary>The index by which people find the transaction.</summary>
+    /// <summary>The history index shown in reports: the completion's, or else the invocation's.</summary>
     public readonly long Index => CompleteIndex >= 0 ? CompleteIndex : InvokeIndex;
 }

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// A history as transactions, in the order of their invocations: columns without boxes, some 48 bytes a transaction, 16 a step, and each
-/// element of a list once, however often it was read.
+/// A compact table of a history's transactions in invocation order. It takes about 48 bytes per transaction and 16 per
+/// step, and stores each list element once.
 /// </summary>
 public sealed class TransactionTable
 {
@@ -23,13 +23,13 @@ public sealed class TransactionTable
     {
     }
 
-    /// <param name="needs">What the history must tell.</param>
+    /// <param name="needs">The ordering information that the history must provide.</param>
     public TransactionTable(TransactionModel model, HistoryNeeds needs)
         : this(model, needs, new ValueCodes())
     {
     }
 
-    /// <summary>An empty one in which values have the same codes as in another.</summary>
+    /// <summary>Creates an empty table that shares another's value codes and initial value.</summary>
     internal TransactionTable(TransactionTable other)
         : this(other.Model, HistoryNeeds.OnlyTime, other.Codes)
     {
@@ -50,14 +50,13 @@ public sealed class TransactionTable
     /// <summary>The number of transactions.</summary>
     public int Count => _rows.Count;
 
-    /// <summary>The number of events that were added.</summary>
     public int EventCount { get; private set; }
 
     internal ReadOnlySpan<TransactionRow> Rows => CollectionsMarshal.AsSpan(_rows);
 
     internal ReadOnlySpan<Step> Steps => CollectionsMarshal.AsSpan(_steps);
 
-    /// <summary>What every register begins as.</summary>
+    /// <summary>The initial value of every register.</summary>
     internal OperationValue Initial
     {
         get => Codes.ValueOf(InitialCode);
@@ -82,7 +81,7 @@ public sealed class TransactionTable
 
     /// <summary>Adds the next event of the history.</summary>
     /// <exception cref="MalformedHistoryException">
-    /// It is no transaction of this model, or a process invokes while it still waits, or completes what it did not invoke.
+    /// The value is not a transaction of this model, or invocations and completions do not pair up.
     /// </exception>
     public void Add(Operation operation)
     {
@@ -101,15 +100,18 @@ public sealed class TransactionTable
         Record(header, CollectionsMarshal.AsSpan(_parsed), knowsSteps: !operation.Value.IsNil);
     }
 
-    /// <summary>Where the steps of a transaction begin; for the one after the last, where its steps end.</summary>
+    /// <summary>
+    /// Returns the index of a transaction's first step, or the total step count for the index past the last
+    /// transaction.
+    /// </summary>
     internal int FirstStep(int transaction) => transaction == Count ? _steps.Count : _rows[transaction].FirstStep;
 
     internal ReadOnlySpan<Step> StepsOf(int transaction) => Steps[FirstStep(transaction)..FirstStep(transaction + 1)];
 
     internal string? NodeOf(int transaction) => _nodes[_rows[transaction].Node];
 
-    /// <summary>Adds the next event, whose steps are already known by number.</summary>
-    /// <param name="knowsSteps">Whether the event says what the steps were; a completion need not.</param>
+    /// <summary>Adds the next event with its steps already encoded.</summary>
+    /// <param name="knowsSteps">Whether the event lists its steps, which is optional for a completion.</param>
     /// <exception cref="MalformedHistoryException">See <see cref="Add"/>.</exception>
     internal void Record(in EventHeader header, ReadOnlySpan<Step> steps, bool knowsSteps)
     {

@@ -5,7 +5,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 /// <summary>
-/// Turns keys and values into numbers: equal ones into equal numbers. Whole numbers need no memory, others are kept once each. The lowest bits of a code tell what it stands for.
+/// Encodes keys and values as 64-bit codes, equal for equal values. Most integers are stored inline and other values
+/// are interned; the low bits tag the type.
 /// </summary>
 internal sealed class ValueCodes
 {
@@ -13,7 +14,7 @@ internal sealed class ValueCodes
 
     private const long MaxNumber = 1L << 62;
 
-    /// <summary>The lowest bits of what is neither a small number nor a text of <see cref="TextCodes"/>.</summary>
+    /// <summary>The tag bits for values that are neither inline integers nor <see cref="TextCodes"/> strings.</summary>
     private const long Other = 0b01;
 
     private const long PlainText = 0b11;
@@ -28,11 +29,10 @@ internal sealed class ValueCodes
         : value.Text is { } text && !value.IsWord && Ascii.IsValid(text) ? OfText(BytesOf(text))
         : OfOther(value);
 
-    /// <summary>The code of a number of at most 62 bits.</summary>
+    /// <summary>Encodes an integer of at most 62 bits inline.</summary>
     public static long OfSmall(long number) => number << 1;
 
-    /// <summary>The code of a text.</summary>
-    /// <param name="text">Nothing but ASCII.</param>
+    /// <param name="text">Must be ASCII.</param>
     public long OfText(ReadOnlySpan<byte> text) =>
         _texts.Of(text) is var number && number != TextCodes.None ? ((long)number << 2) | PlainText : OfOther(OperationValue.Of(Encoding.ASCII.GetString(text)));
 

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
-/// <summary>Reads keys and values that are whole numbers or plain texts, as codes.</summary>
+/// <summary>Scans JSON integers and unescaped strings into value codes.</summary>
 internal sealed class AtomScanner(ValueCodes codes)
 {
-    /// <summary>False if something else stands there; then nothing is taken.</summary>
+    /// <summary>Scans an integer or unescaped string. Returns false, without advancing, for anything else.</summary>
     public bool TryScan(ReadOnlySpan<byte> text, ref int at, out long code)
     {
         if (Token.TryText(text, ref at, out var found))

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
 /// <summary>
-/// Reads lists of whole numbers and plain texts. A history repeats the beginning of a list in every read of it, so a list is compared as bytes with the
-/// longest one of its key, and only what goes beyond it is read element by element.
+/// Scans JSON lists of integers and unescaped strings. Reads of a key repeat the same prefix, so it is matched bytewise
+/// against the key's stored list and only new elements are parsed.
 /// </summary>
 internal sealed class ListScanner(TransactionTable table)
 {
@@ -12,10 +12,12 @@ internal sealed class ListScanner(TransactionTable table)
     private readonly AtomScanner _atoms = new(table.Codes);
     private long[] _values = new long[64];
 
-    /// <summary>Where the text of each value ends.</summary>
+    /// <summary>The end offset of each scanned element.</summary>
     private int[] _ends = new int[64];
 
-    /// <summary>Takes a list and keeps it. False if it is of another form or contradicts too many others.</summary>
+    /// <summary>
+    /// Scans and stores a list. Returns false if its syntax is unsupported or the key has too many incompatible lists.
+    /// </summary>
     public bool TryRead(int key, ReadOnlySpan<byte> text, ref int at, out ListRead read)
     {
         read = default;
@@ -57,7 +59,10 @@ internal sealed class ListScanner(TransactionTable table)
         return TryContinue(number, text, next, ref at, out read);
     }
 
-    /// <summary>Takes the elements from <paramref name="next"/> on, all of which are beyond the branch's text.</summary>
+    /// <summary>
+    /// Scans the elements from offset <paramref name="next"/> that extend beyond the stored list's text, and appends
+    /// them to it.
+    /// </summary>
     private bool TryContinue(int number, ReadOnlySpan<byte> text, int next, ref int at, out ListRead read)
     {
         read = default;
@@ -95,7 +100,7 @@ internal sealed class ListScanner(TransactionTable table)
         return true;
     }
 
-    /// <summary>Takes values up to the end of the list, as codes.</summary>
+    /// <summary>Scans elements into the code buffer, up to the closing bracket.</summary>
     private bool TryElements(ReadOnlySpan<byte> text, ref int at, out int count)
     {
         count = 0;

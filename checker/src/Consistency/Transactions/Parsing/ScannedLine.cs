@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
-/// <summary>What a line says besides the steps; negative numbers where it says nothing.</summary>
+/// <summary>
+/// The fields of a scanned history line other than its steps. A missing index or process is negative.
+/// </summary>
 internal struct ScannedLine
 {
     public long Index;

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
-/// <summary>Takes each line of JSON into a table at once; it never returns a record.</summary>
+/// <summary>Parses JSON lines directly into transaction tables. <c>Parse</c> always returns null.</summary>
 internal sealed class TransactionLineParser(IndependentTables tables, HistoryFields? fields = null) : ILineParser<Operation>
 {
     private readonly TransactionScanner _scanner = new(tables.Keyless);

@@ -10,8 +10,8 @@ public static class TransactionReader
 {
     private const int EventsBetweenReports = 1 << 12;
 
-    /// <exception cref="MalformedInputException">The file cannot be read, or a line of it is wrong.</exception>
-    /// <exception cref="MalformedHistoryException">The operations cannot be a history of such transactions.</exception>
+    /// <exception cref="MalformedInputException">The file cannot be read or has a malformed line.</exception>
+    /// <exception cref="MalformedHistoryException">The operations are not a valid history for the model.</exception>
     public static TransactionTable ReadFile(string path, TransactionModel model, HistoryFormat format = HistoryFormat.Auto)
     {
         using var input = HistoryInput.Open(path, format);
@@ -20,10 +20,8 @@ public static class TransactionReader
         return table;
     }
 
-    /// <summary>Reads everything, once.</summary>
-    /// <param name="tables">Takes the events.</param>
-    /// <param name="input">The history.</param>
-    /// <param name="progressed">Is told now and then, and in the end, how many events there are.</param>
+    /// <summary>Consumes the whole input into the tables, using the fast scanner where the format allows.</summary>
+    /// <param name="progressed">Receives the event count periodically and at the end.</param>
     internal static void ReadInto(IndependentTables tables, HistoryInput input, Action<long> progressed)
     {
         if (input.IsPlain)

@@ -6,8 +6,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Parsing;
 
 /// <summary>
-/// Reads the lines that <see cref="HistoryWriter"/> writes straight into a table, without an object a line. As <see cref="OperationScanner"/>
-/// it takes no white space, no escapes and only known properties, the type before the value; anything else is left to a general reader.
+/// A fast scanner for transaction lines in <see cref="HistoryWriter"/>'s format, with no allocation per line. Like
+/// <see cref="OperationScanner"/>, it accepts no whitespace, escapes or unknown properties, and the type must precede
+/// the value. Other lines go to the general parser.
 /// </summary>
 internal sealed class TransactionScanner(TransactionTable table)
 {
@@ -19,13 +20,15 @@ internal sealed class TransactionScanner(TransactionTable table)
     /// <summary>The steps of the last line.</summary>
     public ReadOnlySpan<Step> Steps => CollectionsMarshal.AsSpan(_steps);
 
-    /// <summary>False if the line is of no such form; then nothing of it may be used.</summary>
+    /// <summary>
+    /// Scans one line. Returns false if it needs the general parser, in which case the output must be discarded.
+    /// </summary>
     public bool TryScan(ReadOnlySpan<byte> text, ref ScannedLine line)
     {
         var at = 0;
         _steps.Clear();
 
-        // Lists are kept as they are scanned: a line that was cut off must not leave one that nobody read.
+        // Lists are stored during the scan, so reject truncated lines first.
         if (!text.EndsWith((byte)'}') || !Token.Take(text, ref at, (byte)'{'))
             return false;
         do
@@ -124,7 +127,7 @@ internal sealed class TransactionScanner(TransactionTable table)
     private bool IsWrite(ReadOnlySpan<byte> name) =>
         table.Model == TransactionModel.ListAppend ? name.SequenceEqual("append"u8) : name.SequenceEqual("w"u8) || name.SequenceEqual("write"u8);
 
-    /// <summary>The code of a number, a text or nothing.</summary>
+    /// <summary>Scans an integer, string or null into a value code.</summary>
     private bool TryAtom(ReadOnlySpan<byte> text, ref int at, out long code)
     {
         if (_atoms.TryScan(text, ref at, out code))

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Reads;
 
 /// <summary>
-/// Finds what is wrong with single list-append transactions: reads that contradict the transaction's own steps, and reads of elements that
-/// they must not see.
+/// Finds the list-append anomalies that need no graph: internal inconsistency, dirty updates, and aborted,
+/// intermediate, future or garbage reads.
 /// </summary>
 internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrders orders, AnomalyLog log)
 {
@@ -71,7 +71,10 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
         }
     }
 
-    /// <summary>Whether a list is what the transaction last saw of it with its own appends since; or, if it saw none yet, ends with these.</summary>
+    /// <summary>
+    /// Checks that a read equals the transaction's previous read plus its appends since, or, without a previous read,
+    /// ends with those appends.
+    /// </summary>
     private bool FollowsOwnSteps(int step, ListRead read)
     {
         var elements = _table.Lists.Elements(read);

@@ -7,7 +7,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Reads;
 /// <summary>Finds transactions that read the same version of a key and both wrote it.</summary>
 internal static class LostUpdates
 {
-    /// <param name="versionOf">A number for the version that an external read saw, different for each version of each key; null if it cannot be told.</param>
+    /// <param name="versionOf">
+    /// Returns a unique id for the key and version that an external read saw, or null if unknown.
+    /// </param>
     public static void Find(KeyIndex index, StepChains chains, AnomalyLog log, Func<int, long?> versionOf)
     {
         var firsts = new LongMap();

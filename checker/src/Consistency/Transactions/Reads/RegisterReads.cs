@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Reads;
 
 /// <summary>
-/// Finds what is wrong with single rw-register transactions: reads that contradict the transaction's own steps, and reads of values that
-/// they must not see.
+/// Finds the register anomalies that need no graph: internal inconsistency, and aborted, intermediate, future or
+/// garbage reads.
 /// </summary>
 internal sealed class RegisterReads(KeyIndex index, StepChains chains, RegisterSources sources, AnomalyLog log)
 {

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Reads;
 
-/// <summary>Finds registers whose versions cannot be put in an order.</summary>
+/// <summary>Finds registers whose inferred version order is cyclic.</summary>
 internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, AnomalyLog log, CheckBudget budget)
 {
     private readonly RegisterOrders _orders = proof.Orders;
@@ -44,7 +44,7 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
         _numbers.Clear();
         _edges.Clear();
 
-        // Without any order of time or process, only what the writers themselves saw counts: an inference would rule out too much.
+        // At the data level, skip assumed edges: they would wrongly rule out weak models.
         _edges.AddRange(_orders.Edges.Where(edge => !edge.IsAssumed || edge.Level != OrderLevel.Data));
         foreach (var edge in _orders.Edges)
         {

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 /// <summary>
-/// The order of the appends of each key: its longest read, of which every other must be the beginning. A key whose reads contradict each
-/// other, or repeat an element, has no order.
+/// Derives each list's version order from its longest read, of which all other reads must be prefixes. A key with
+/// incompatible reads or duplicate elements has no order.
 /// </summary>
 internal sealed class AppendOrders
 {
@@ -41,22 +41,27 @@ internal sealed class AppendOrders
             Order(key);
     }
 
-    /// <summary>A write of a value that another transaction may have written as well, or <see cref="WriterLookup.Nobody"/>.</summary>
+    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.Nobody"/>.</summary>
     public int WrittenTwice { get; private set; } = WriterLookup.Nobody;
 
-    /// <summary>Of which transactions an element was read.</summary>
+    /// <summary>For each transaction that did not fail, whether one of its appends was read.</summary>
     public bool[] IsObserved { get; }
 
-    /// <summary>Whether the reads of a key do not tell one order.</summary>
+    /// <summary>
+    /// Checks whether a key has no version order, because of incompatible reads or duplicate elements.
+    /// </summary>
     public bool IsContested(int key) => _isContested[key];
 
-    /// <summary>The steps that appended the elements of the longest read; <see cref="WriterLookup.Nobody"/> where nobody did.</summary>
+    /// <summary>
+    /// Returns a key's version order as append steps, with <see cref="WriterLookup.Nobody"/> for elements that were
+    /// never appended.
+    /// </summary>
     public ReadOnlySpan<int> Of(int key) => _trunks[key] == NoBranch ? [] : _writers[_trunks[key]];
 
-    /// <summary>The place of an append in the order of its key, or -1 if it was never read.</summary>
+    /// <summary>Returns an append's position in its key's version order, or -1 if it was never read.</summary>
     public int PositionOf(int write) => _positions[write];
 
-    /// <summary>The step that appended the last element of a list that was read and is not empty.</summary>
+    /// <summary>Returns the step that appended the last element of a non-empty read.</summary>
     public int LastWriter(ListRead read) => _writers[read.Branch][read.Length - 1];
 
     public IReadOnlyList<Suspect> SuspectsOf(int branch) => _suspects.TryGetValue(branch, out var suspects) ? suspects : [];
@@ -90,7 +95,9 @@ internal sealed class AppendOrders
         _log.Add(name, describe);
     }
 
-    /// <summary>Finds who appended the elements of a branch. Returns the place of an element that stands there for the second time, or -1.</summary>
+    /// <summary>
+    /// Traces each element of a stored list to its append. Returns the position of the first duplicate, or -1.
+    /// </summary>
     private int Resolve(int branch)
     {
         var values = _index.Table.Lists[branch].Values;

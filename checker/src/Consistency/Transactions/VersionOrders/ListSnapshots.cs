@@ -2,10 +2,15 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
-/// <summary>The lists as transactions found them: a read after own appends shows what stood before these.</summary>
+/// <summary>
+/// Recovers the list state that a transaction started from, by stripping its own appends from its first read.
+/// </summary>
 internal sealed class ListSnapshots(TransactionTable table, StepChains chains)
 {
-    /// <summary>What the first read of a transaction of a key shows of others; null for any other step, and for a list without the own appends.</summary>
+    /// <summary>
+    /// Returns a transaction's first read of a key without its own appends. Returns null for other steps, or if those
+    /// appends are missing.
+    /// </summary>
     public ListRead? Of(int step)
     {
         if (table.Steps[step].Kind != StepKind.Read)

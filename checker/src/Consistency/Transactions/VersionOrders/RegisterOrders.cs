@@ -4,17 +4,20 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
-/// <summary>
-/// What is known of the order of a register's versions. The initial one is the first. What a transaction writes comes after what it read
-/// of the key. Who reads one write of a transaction does not miss another: that came before what he read of its key. And where one transaction came before another, in its process or in time, the version it left comes before the one that
-/// the other found. Used for one key after the other.
-/// </summary>
-/// <param name="level">The order that transactions keep.</param>
-/// <param name="keyOrder">The order that the versions of each key follow in any case.</param>
+/// <summary>Infers a partial version order for one register at a time.</summary>
+/// <remarks>
+/// The initial version comes first, and writes follow reads. If a transaction read from another, that one's writes to
+/// other keys are no newer than the versions it read there. If a transaction precedes another in process or real-time
+/// order, its last version is no newer than the other's first.
+/// </remarks>
+/// <param name="level">The order that transactions must respect.</param>
+/// <param name="keyOrder">The order that each key's versions are assumed to follow.</param>
 internal sealed class RegisterOrders(
     KeyIndex index, StepChains chains, RegisterSources sources, bool[] committed, OrderLevel level, OrderLevel keyOrder, CheckBudget budget)
 {
-    /// <summary>How far the steps of a transaction that was read are looked through for writes of other keys.</summary>
+    /// <summary>
+    /// The maximum number of steps of a read-from transaction that are searched for writes to the current key.
+    /// </summary>
     private const int MaxSeenSteps = 64;
 
     private readonly List<Interaction> _interactions = [];
@@ -23,16 +26,18 @@ internal sealed class RegisterOrders(
     private readonly Dictionary<int, int> _lastOfProcess = [];
     private readonly List<int> _frontier = [];
 
-    /// <summary>What was done with the key, in the order of the invocations.</summary>
+    /// <summary>The committed transactions' accesses to the current key, in invocation order.</summary>
     public IReadOnlyList<Interaction> Interactions => _interactions;
 
-    /// <summary>What is known, without what follows from the rest; that the initial version is the first is left out.</summary>
+    /// <summary>
+    /// The directly inferred version order edges of the current key. That the initial version is first is implicit.
+    /// </summary>
     public IReadOnlyList<VersionEdge> Edges => _edges;
 
-    /// <summary>What an order of versions relies on besides what is known of the keys.</summary>
+    /// <summary>Returns the order level that an edge relies on, counting the assumed per-key order as data.</summary>
     public OrderLevel LevelOf(in VersionEdge edge) => edge.Level <= keyOrder ? OrderLevel.Data : edge.Level;
 
-    /// <summary>Whether it is known from the keys alone which version came first.</summary>
+    /// <summary>Checks whether an edge follows from the assumption of sequential or linearizable keys.</summary>
     public bool IsGranted(in VersionEdge edge) => edge.Level != OrderLevel.Data && edge.Level <= keyOrder;
 
     public void TurnTo(int key)
@@ -88,7 +93,9 @@ internal sealed class RegisterOrders(
         return source == RegisterSources.Initial || (source >= 0 && !sources.IsAborted(read) && index.TransactionOf[source] != transaction);
     }
 
-    /// <summary>What follows from single transactions: writes after reads, and the last write of several.</summary>
+    /// <summary>
+    /// Adds the edges within each transaction: from the version read, and from intermediate writes, to its final write.
+    /// </summary>
     private void AddOwnOrders(int key)
     {
         foreach (var interaction in _interactions)
@@ -110,7 +117,10 @@ internal sealed class RegisterOrders(
         }
     }
 
-    /// <summary>What follows from reads of several keys: who saw something of a transaction saw all its writes, or what came after them.</summary>
+    /// <summary>
+    /// Adds the edges implied by atomic visibility: a reader of one of a transaction's writes must see its other writes
+    /// or newer versions.
+    /// </summary>
     private void AddSeenOrders(int key)
     {
         foreach (var interaction in _interactions)
@@ -152,8 +162,8 @@ internal sealed class RegisterOrders(
     }
 
     /// <summary>
-    /// Goes through time and keeps those that are over and after which no other one both began and ended: only they come directly before
-    /// one that begins now. There are at most as many as run at once.
+    /// Adds real-time edges in one sweep, keeping a frontier of the latest completed transactions. The frontier's size
+    /// is bounded by the concurrency.
     /// </summary>
     private void AddRealTimeOrder()
     {

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
-/// <summary>Which write each read of a register saw.</summary>
+/// <summary>The reads-from relation, which maps each register read to the write that it saw.</summary>
 internal sealed class RegisterSources
 {
-    /// <summary>The state before the first write.</summary>
+    /// <summary>The pseudo write that stands for a register's initial value.</summary>
     public const int Initial = -2;
 
     private readonly KeyIndex _index;
@@ -22,10 +22,10 @@ internal sealed class RegisterSources
             Resolve(key, lookup);
     }
 
-    /// <summary>A write of a value that another transaction may have written as well, or <see cref="WriterLookup.Nobody"/>.</summary>
+    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.Nobody"/>.</summary>
     public int WrittenTwice { get; private set; } = WriterLookup.Nobody;
 
-    /// <summary>Of which transactions a write was read.</summary>
+    /// <summary>For each transaction that did not fail, whether one of its writes was read.</summary>
     public bool[] IsObserved { get; }
 
     /// <summary>The step that wrote what a read saw, <see cref="Initial"/>, or <see cref="WriterLookup.Nobody"/>.</summary>

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
-/// <summary>An element of a list that was read and should not be there.</summary>
-/// <param name="Position">Where it stands in the list, from 0.</param>
+/// <summary>An observed list element that was never appended, or was appended only by a failed transaction.</summary>
 /// <param name="Writer">The step of a failed transaction that wrote it, or <see cref="WriterLookup.Nobody"/>.</param>
 internal readonly record struct Suspect(int Position, int Writer);

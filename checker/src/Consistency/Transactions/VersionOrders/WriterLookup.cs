@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
-/// <summary>Finds the write of a value among those of one key. Used for one key after the other.</summary>
+/// <summary>Maps values to the steps that wrote them, for one key at a time.</summary>
 internal sealed class WriterLookup(KeyIndex index)
 {
-    /// <summary>Nobody wrote it.</summary>
+    /// <summary>The step index returned for a value that was never written.</summary>
     public const int Nobody = LongMap.Missing;
 
     private readonly LongMap _writes = new();
@@ -14,8 +14,8 @@ internal sealed class WriterLookup(KeyIndex index)
     /// <summary>The step that wrote a value, or <see cref="Nobody"/>.</summary>
     public int Find(long value) => _writes.Find(value);
 
-    /// <summary>Turns to a key.</summary>
-    /// <returns>A write of a value that another transaction may have written as well, or <see cref="Nobody"/>.</returns>
+    /// <summary>Rebuilds the index for another key.</summary>
+    /// <returns>A write step whose value is not unique, or <see cref="Nobody"/>.</returns>
     public int TurnTo(int key)
     {
         var steps = index.StepsOf(key);
@@ -30,7 +30,7 @@ internal sealed class WriterLookup(KeyIndex index)
             if (known == step || HasFailed(step))
                 continue;
 
-            // What certainly did not happen does not stand in the way of trying the same value again.
+            // Retrying the value of a failed write is not a duplicate.
             if (HasFailed(known))
                 _writes.Replace(write.Value, step);
             else

@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Consistency.Limits;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
-/// <summary>Finds the writes that readers missed although they saw another write of the same transaction.</summary>
+/// <summary>
+/// Finds candidate fractured reads, in which a reader saw one write of a transaction but a different version of another
+/// key that it wrote.
+/// </summary>
 internal static class AtomicReads
 {
     public static IEnumerable<MissedWrite> FindMissed(ExternalReads reads, VersionFacts facts, bool[] committed, CheckBudget budget)

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
 /// <summary>
-/// Finds the writes that readers missed although they saw something that follows from them, however far. Asks for so many writers at once which
-/// transactions follow from them, so that it takes memory for these only.
+/// Finds reads that returned a different version than a write in the reader's causal past. To bound memory,
+/// reachability is computed in bit sets for 512 writers at a time.
 /// </summary>
 internal sealed class CausalReads
 {
@@ -59,7 +59,9 @@ internal sealed class CausalReads
         }
     }
 
-    /// <summary>Some transactions through which one follows from another, from the later to the earlier; both are left out.</summary>
+    /// <summary>
+    /// Returns the intermediate transactions on a shortest reads-from path from <c>later</c> back to <c>earlier</c>.
+    /// </summary>
     public static List<int> Between(ExternalReads reads, int later, int earlier)
     {
         var cameFrom = new Dictionary<int, int> { [later] = later };
@@ -80,7 +82,7 @@ internal sealed class CausalReads
         return path;
     }
 
-    /// <summary>The last writes to each key of the next writers in order, with the writer's number among them.</summary>
+    /// <summary>Groups the writes of one batch of transactions by key, each with its writer's bit index.</summary>
     private Dictionary<int, List<(int Write, int Number)>> WritesFrom(int from)
     {
         var writes = new Dictionary<int, List<(int Write, int Number)>>();
@@ -110,7 +112,7 @@ internal sealed class CausalReads
         }
     }
 
-    /// <summary>All transactions, each after those it saw something of.</summary>
+    /// <summary>Sorts the transactions topologically, with writers before their readers.</summary>
     private static int[] SourcesFirst(int[][] sources)
     {
         var (order, isKnown) = (new List<int>(sources.Length), new bool[sources.Length]);
@@ -144,6 +146,6 @@ internal sealed class CausalReads
 
     private bool IsSet(int transaction, int number) => (_follows[(transaction * Width) + (number / 64)] >> number & 1) != 0;
 
-    /// <summary>Whether the version that was read follows from a write: then that is older anyway.</summary>
+    /// <summary>Checks whether the version that was read causally follows the given writer, and so is newer.</summary>
     private bool FollowsFromIt(int read, int number) => _facts.SourceOf(read) is >= 0 and var source && IsSet(_index.TransactionOf[source], number);
 }

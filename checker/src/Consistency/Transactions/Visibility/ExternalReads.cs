@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
-/// <summary>What each transaction read of others, and wrote for them.</summary>
+/// <summary>Enumerates each transaction's external reads, the transactions that it read from, and its writes.</summary>
 internal sealed class ExternalReads(KeyIndex index, VersionFacts facts, bool[] committed)
 {
-    /// <summary>The steps of a transaction that show which version of a key it found.</summary>
+    /// <summary>Returns a transaction's reads of initial values or of other transactions' writes.</summary>
     public IEnumerable<int> Of(int transaction)
     {
         for (var step = index.Table.FirstStep(transaction); step < index.Table.FirstStep(transaction + 1); step++)
@@ -17,7 +17,7 @@ internal sealed class ExternalReads(KeyIndex index, VersionFacts facts, bool[] c
         }
     }
 
-    /// <summary>The transactions that it saw something of.</summary>
+    /// <summary>Returns the committed transactions that a transaction read from.</summary>
     public IEnumerable<int> SourcesOf(int transaction)
     {
         foreach (var read in Of(transaction))
@@ -27,7 +27,6 @@ internal sealed class ExternalReads(KeyIndex index, VersionFacts facts, bool[] c
         }
     }
 
-    /// <summary>The writes of a transaction.</summary>
     public IEnumerable<int> WritesOf(int transaction)
     {
         for (var step = index.Table.FirstStep(transaction); step < index.Table.FirstStep(transaction + 1); step++)

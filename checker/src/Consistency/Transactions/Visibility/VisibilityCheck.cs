@@ -9,17 +9,17 @@ using Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
 /// <summary>
-/// Decides read atomicity and causal consistency (Cerone, Bernardi and Gotsman 2015) as Biswas and Enea (2019) do: whoever saw a transaction, or for
-/// causality something that follows from it, and read another version of one of its keys, read a newer one. The history keeps the model if and only if
-/// that and what was read from whom leave an order of all transactions.
+/// Checks read atomicity and causal consistency (Cerone, Bernardi and Gotsman 2015) by the method of Biswas and Enea
+/// (2019). Every write visible to a reader must precede the version that it read; the model holds if and only if these
+/// edges and reads-from are acyclic.
 /// </summary>
 internal sealed class VisibilityCheck(KeyIndex index, ExternalReads reads, VersionFacts facts, bool[] committed, IDependencyProof proof, AnomalyLog log, CheckBudget budget)
 {
     private readonly EdgeList _edges = new(budget);
     private readonly Dictionary<(int Earlier, int Later), MissedWrite> _inferred = [];
 
-    /// <param name="graph">What is known of the order of transactions.</param>
-    /// <param name="isCausal">Whether what a transaction saw includes all that this follows from.</param>
+    /// <param name="graph">The known dependencies.</param>
+    /// <param name="isCausal">Whether visibility is transitive.</param>
     public void Check(DependencyGraph graph, bool isCausal)
     {
         var name = isCausal ? AnomalyName.CausalityViolation : AnomalyName.FracturedRead;

@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Visibility;
 
-/// <summary>Puts in words which write a reader missed, and how it is known that it should have seen it.</summary>
+/// <summary>
+/// Describes fractured reads and causality violations: the missed write and why it should have been visible.
+/// </summary>
 internal sealed class VisibilityText(
     KeyIndex index, ExternalReads reads, VersionFacts facts, IDependencyProof proof, Dictionary<(int Earlier, int Later), MissedWrite> inferred) : IDependencyProof
 {

@@ -3,27 +3,27 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 
-/// <summary>What a POSIX extended header says of the member behind it: lines of length, name and value, in their order.</summary>
+/// <summary>The name-value records of a PAX extended header, which describe the following tar member.</summary>
 internal sealed class PaxRecords
 {
     private const string AttributePrefix = "SCHILY.xattr.";
 
     private readonly List<(string Name, string Value)> _records = [];
 
-    /// <summary>Every record, also such as have the same name.</summary>
+    /// <summary>All records in order, including repeated names.</summary>
     public IReadOnlyList<(string Name, string Value)> All => _records;
 
     /// <summary>The extended attributes of the member (xattr(7)), as GNU tar and star keep them.</summary>
     public List<(string Name, byte[] Value)> Attributes { get; } = [];
 
-    /// <summary>The value that counts: the last of its name, null if there is none.</summary>
+    /// <summary>Returns the last value with the given name, or null.</summary>
     public string? Find(string name) => _records.FindLast(record => record.Name == name).Value;
 
-    /// <summary>The value as a number that is not negative, null if there is none.</summary>
-    /// <exception cref="InvalidDataException">It is no such number.</exception>
+    /// <summary>Returns a record's value as a non-negative number, or null if it is absent.</summary>
+    /// <exception cref="InvalidDataException">The value is not a non-negative number.</exception>
     public long? FindNumber(string name) => Find(name) is { } text ? ParseNumber(text) : null;
 
-    /// <exception cref="InvalidDataException">It is no number that is not negative.</exception>
+    /// <exception cref="InvalidDataException">The text is not a non-negative number.</exception>
     public static long ParseNumber(string text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
         ? number
         : throw new InvalidDataException("an extended header of the archive has an invalid number");

@@ -2,24 +2,26 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 
-/// <summary>Which ranges of a sparse file an archive stores: GNU tar's old form, and its three forms in extended headers (0.0, 0.1, 1.0).</summary>
+/// <summary>
+/// Parses the extent maps of sparse tar members, in the old GNU format and the PAX formats 0.0, 0.1 and 1.0.
+/// </summary>
 internal static class SparseMap
 {
-    /// <summary>More ranges than this are refused: each costs memory before a byte was read.</summary>
+    /// <summary>The largest number of extents accepted, which bounds the memory that a header can claim.</summary>
     public const int MaximumExtents = 1_000_000;
 
     private const int PairSize = 24;
     private const int NumberSize = 12;
 
-    /// <summary>Takes the pairs of offset and length out of a header block; an offset of nothing ends them.</summary>
-    /// <exception cref="InvalidDataException">There are too many, or one is no number.</exception>
+    /// <summary>Parses offset-length pairs from a header block, up to the first empty offset.</summary>
+    /// <exception cref="InvalidDataException">There are too many pairs, or a number is invalid.</exception>
     public static void AddPairs(ReadOnlySpan<byte> pairs, List<TarExtent> extents)
     {
         for (; pairs.Length >= PairSize && pairs[0] != 0; pairs = pairs[PairSize..])
             Add(extents, TarHeader.Number(pairs[..NumberSize]), TarHeader.Number(pairs.Slice(NumberSize, NumberSize)));
     }
 
-    /// <summary>The ranges that extended headers of the forms 0.0 and 0.1 list; null when they list none.</summary>
+    /// <summary>Returns the extents in a PAX 0.0 or 0.1 sparse header, or null if there is none.</summary>
     /// <exception cref="InvalidDataException">They are malformed.</exception>
     public static List<TarExtent>? Of(PaxRecords records)
     {
@@ -43,8 +45,10 @@ internal static class SparseMap
         extents.Add(new TarExtent(offset, length));
     }
 
-    /// <summary>The ranges, if they lie in order inside the file and hold exactly what is stored.</summary>
-    /// <exception cref="InvalidDataException">They do not.</exception>
+    /// <summary>
+    /// Verifies that the extents are ordered, lie within the file and sum to the stored size, and returns them.
+    /// </summary>
+    /// <exception cref="InvalidDataException">The extents are invalid.</exception>
     public static ImmutableArray<TarExtent> Validate(List<TarExtent> extents, long length, long stored)
     {
         var position = 0L;

@@ -26,8 +26,8 @@ internal sealed record TarHeader(string Name, UnixFileMode Mode, long Size, char
     private const int FieldOfChecksum = 8;
     private const int PermissionBits = 0xFFF;
 
-    /// <summary>Takes a block apart; null when its checksum says that it is no header.</summary>
-    /// <exception cref="InvalidDataException">A number in it is none.</exception>
+    /// <summary>Parses a header block. Returns null if its checksum is wrong.</summary>
+    /// <exception cref="InvalidDataException">A numeric field is invalid.</exception>
     public static TarHeader? Parse(ReadOnlySpan<byte> block)
     {
         if (!IsHeader(block))
@@ -45,7 +45,7 @@ internal sealed record TarHeader(string Name, UnixFileMode Mode, long Size, char
             Text(block.Slice(157, 100)));
     }
 
-    /// <summary>Whether a block carries the sum of its own bytes, as every header does.</summary>
+    /// <summary>Checks whether a block has a valid tar header checksum.</summary>
     public static bool IsHeader(ReadOnlySpan<byte> block)
     {
         if (block.Length < BlockSize || !TryOctal(block.Slice(ChecksumAt, FieldOfChecksum), out var stored))
@@ -56,8 +56,8 @@ internal sealed record TarHeader(string Name, UnixFileMode Mode, long Size, char
         return sum == stored;
     }
 
-    /// <summary>An octal number, or in GNU's form for large ones a big-endian one behind a byte 80.</summary>
-    /// <exception cref="InvalidDataException">It is neither, or too large.</exception>
+    /// <summary>Parses an octal field, or GNU's big-endian base-256 form marked by a leading 0x80.</summary>
+    /// <exception cref="InvalidDataException">The field is invalid or too large.</exception>
     public static long Number(ReadOnlySpan<byte> field)
     {
         if (field[0] == 0x80)

@@ -3,12 +3,12 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Formats.Images.Tar;
 
 /// <summary>
-/// Goes through an archive member by member: POSIX and GNU forms, long names, large sizes, sparse files. What is no file (folders, links that
-/// lead elsewhere, devices) is passed over.
+/// Reads the files of a POSIX or GNU tar archive in order, supporting long names, large sizes and sparse files.
+/// Folders, symbolic links and devices are only recorded as metadata.
 /// </summary>
 public sealed class TarWalk(Stream archive)
 {
-    /// <summary>Longer names and extended headers are refused.</summary>
+    /// <summary>The largest accepted name or extended header, in bytes.</summary>
     private const int MaximumText = 1 << 20;
 
     private readonly byte[] _block = new byte[TarHeader.BlockSize];
@@ -17,13 +17,15 @@ public sealed class TarWalk(Stream archive)
     private long _left;
     private long _padding;
 
-    /// <summary>What stands in the archive beside the contents of files, as far as it was read: targets of links, names of folders, pipes and devices, extended attributes.</summary>
+    /// <summary>
+    /// The metadata read so far: link targets, extended attributes, and the names of folders, pipes and devices.
+    /// </summary>
     public List<(string Name, byte[] Content)> Beside { get; } = [];
 
-    /// <summary>The symbolic links, each with where it leads.</summary>
+    /// <summary>The symbolic links read so far, with their targets.</summary>
     public List<(string Name, string Target)> Links { get; } = [];
 
-    /// <summary>The next file; null behind the last.</summary>
+    /// <summary>Advances to the next file. Returns null at the end of the archive.</summary>
     /// <exception cref="InvalidDataException">The archive is damaged or cut off.</exception>
     public TarMember? Next()
     {
@@ -60,8 +62,8 @@ public sealed class TarWalk(Stream archive)
         return null;
     }
 
-    /// <summary>Reads from what the archive stores of the last member; 0 at its end.</summary>
-    /// <exception cref="InvalidDataException">The archive ends before.</exception>
+    /// <summary>Reads the current member's stored bytes. Returns 0 at their end.</summary>
+    /// <exception cref="InvalidDataException">The archive is truncated.</exception>
     public int Read(Span<byte> buffer)
     {
         var wanted = (int)Math.Min(buffer.Length, _left);
@@ -103,7 +105,9 @@ public sealed class TarWalk(Stream archive)
     private static long RealSize(PaxRecords pax) => pax.FindNumber("GNU.sparse.realsize") ?? pax.FindNumber("GNU.sparse.size")
         ?? throw new InvalidDataException("a sparse file in the archive has no length");
 
-    /// <summary>Four ranges stand in the header itself, more in blocks behind it.</summary>
+    /// <summary>
+    /// Reads an old GNU sparse member, which lists four extents in its header and any more in following blocks.
+    /// </summary>
     private TarMember OldSparse(TarHeader header, string name, long stored)
     {
         const int Pairs = 386;
@@ -123,7 +127,9 @@ public sealed class TarWalk(Stream archive)
         return new TarMember(name, header.Mode, length, SparseMap.Validate(extents, length, stored), LinkTo: null);
     }
 
-    /// <summary>The form 1.0: numbers in lines before the content, their own number first, filled up to a whole block.</summary>
+    /// <summary>
+    /// Reads a PAX 1.0 sparse map: a count and then offset-length pairs, one number per line, padded to a whole block.
+    /// </summary>
     private List<TarExtent> ReadMap()
     {
         var extents = new List<TarExtent>();
@@ -151,7 +157,7 @@ public sealed class TarWalk(Stream archive)
         throw new InvalidDataException("the sparse map of a file in the archive is malformed");
     }
 
-    /// <summary>The next header; null at the mark of the end.</summary>
+    /// <summary>Reads the next header. Returns null at the end-of-archive marker.</summary>
     private TarHeader? ReadHeader()
     {
         SkipRest();

@@ -9,7 +9,9 @@ internal sealed class UnpackedArchive : Bytes.ReadOnlyStream
 {
     private const int MagicSize = 6;
 
-    /// <summary>The default for xz and zstd, in which a few megabytes can take many minutes to unpack.</summary>
+    /// <summary>
+    /// The default unpacked size limit for xz and zstd, of which a few megabytes can take minutes to unpack.
+    /// </summary>
     private const long DenseLimit = 8L << 30;
 
     private const long DefaultLimit = 64L << 30;
@@ -19,7 +21,6 @@ internal sealed class UnpackedArchive : Bytes.ReadOnlyStream
     private readonly long _limit;
     private long _position;
 
-    /// <param name="archive">The file.</param>
     /// <param name="limit">The most bytes to unpack; null for the default of its compression.</param>
     public UnpackedArchive(Stream archive, long? limit)
     {
@@ -45,8 +46,10 @@ internal sealed class UnpackedArchive : Bytes.ReadOnlyStream
         _ => null,
     };
 
-    /// <summary>Refuses at once if so many more bytes would exceed the limit.</summary>
-    /// <exception cref="InvalidDataException">They would; the cause is an <see cref="OverflowException"/>.</exception>
+    /// <summary>Throws if unpacking <c>count</c> more bytes would exceed the size limit.</summary>
+    /// <exception cref="InvalidDataException">
+    /// The limit is exceeded. The inner exception is an <see cref="OverflowException"/>.
+    /// </exception>
     public void Expect(long count)
     {
         if (count > _limit - _position)
@@ -71,7 +74,9 @@ internal sealed class UnpackedArchive : Bytes.ReadOnlyStream
         base.Dispose(disposing);
     }
 
-    /// <summary>The decoders of xz and zstd report damage with exceptions of many types.</summary>
+    /// <summary>
+    /// Reads decompressed bytes, converting the various xz and zstd errors to <c>InvalidDataException</c>.
+    /// </summary>
     private int Decompress(Span<byte> buffer)
     {
         try
