@@ -7,12 +7,12 @@ using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads;
 
-/// <summary>The names of pairs and of kinds of names, which known issues avoid.</summary>
+/// <summary>Validates the names of request pairs and key-name kinds in a known issue's avoidance list.</summary>
 internal static class CollisionNames
 {
     private static readonly Lazy<List<PairName>> Pairs = new(() => [.. WorkloadCatalogue.All.SelectMany(ListPairs)]);
 
-    /// <summary>Says which pair or kind of name does not exist, and so avoids nothing; null if all do.</summary>
+    /// <summary>Returns an error message for the first unknown request pair or key-name kind, or null.</summary>
     public static string? FindUnknown(Avoidance? avoid)
     {
         var kinds = Awkward.Sets.SelectMany(set => set.Kinds).Distinct(StringComparer.Ordinal).ToList();

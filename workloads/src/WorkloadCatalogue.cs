@@ -29,7 +29,7 @@ using Elastickv.Jepsen.Workloads.Streams;
 
 namespace Elastickv.Jepsen.Workloads;
 
-/// <summary>Every workload. The first is that of scenarios.</summary>
+/// <summary>The registry of all workloads. The first is the default for scenarios.</summary>
 public static class WorkloadCatalogue
 {
     private const char Separator = ',';
@@ -63,10 +63,10 @@ public static class WorkloadCatalogue
         SqsWorkload.PartitionedKind,
     ];
 
-    /// <summary>The mix of a run for which none is asked, as plans spell it.</summary>
+    /// <summary>The default workload mix, as a comma-separated list.</summary>
     public static string Usual { get; } = string.Join(Separator, All.Where(kind => kind.IsUsual).Select(kind => kind.Name));
 
-    /// <summary>The workload of a plan: one, or several with commas between them.</summary>
+    /// <summary>Creates the mix of workloads that a plan names.</summary>
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static IWorkload Create(Plan plan, TimeProvider time, ClientKind client = ClientKind.Strict) =>
         new Mix(
@@ -80,7 +80,7 @@ public static class WorkloadCatalogue
             IsRequested = plan.Scenario is not null || plan.Settings.Workload != Usual,
         };
 
-    /// <summary>The workloads of a list with commas.</summary>
+    /// <summary>Looks up the workloads in a comma-separated list.</summary>
     /// <exception cref="PlanException">There is no such workload, or one is named twice.</exception>
     public static ImmutableArray<WorkloadKind> Find(string names)
     {
@@ -90,7 +90,10 @@ public static class WorkloadCatalogue
             : kinds;
     }
 
-    /// <summary><c>key-parts</c> never reads, so by itself it would leave every run inconclusive.</summary>
+    /// <summary>
+    /// Looks up the named workloads, adding <c>registers</c> to a lone <c>key-parts</c>, which never reads and would
+    /// leave the run inconclusive.
+    /// </summary>
     internal static ImmutableArray<WorkloadKind> KindsToRun(string names)
     {
         var kinds = Find(names);

@@ -12,7 +12,10 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Tests the capability gate (spec §8.1).</summary>
+/// <summary>
+/// Requests the cutovers while a member is down, paused or without its flags, to test that the leader refuses them
+/// (spec §8.1).
+/// </summary>
 internal sealed record AbsentMember : ProbeFault, IHasWays
 {
     public const string Flagless = "a voter without its flags", Learner = "a paused learner";
@@ -82,7 +85,8 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
     }
 
     /// <summary>
-    /// A node that refuses this start is down, and one that does not is incapable. Either blocks a cutover.
+    /// Restarts the target without encryption flags and requests the cutovers, which must be refused whether or not it
+    /// starts.
     /// </summary>
     private static async Task DropFlagsAsync(Prober prober)
     {
@@ -109,7 +113,9 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         }
     });
 
-    /// <summary>A refusal because of another member, such as one that has just come back, decides nothing.</summary>
+    /// <summary>
+    /// Sends a cutover call, treating a refusal that blames a member other than the target as inconclusive.
+    /// </summary>
     private static async Task SendAsync(Prober prober, string action, INode leader)
     {
         try

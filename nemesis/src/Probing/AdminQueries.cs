@@ -11,7 +11,9 @@ using Google.Protobuf.Collections;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Records what nodes say about the keys, for the checker to compare with the log.</summary>
+/// <summary>
+/// Queries every node's key state through the admin API, and records the replies for comparison with the log.
+/// </summary>
 internal sealed record AdminQueries : ProbeFault
 {
     public override string Name => "admin-queries";
@@ -59,7 +61,10 @@ internal sealed record AdminQueries : ProbeFault
         }
     }
 
-    /// <summary>Before a restart the epoch is 0, which a node that never looks it up reports too.</summary>
+    /// <summary>
+    /// Compares the epoch that a node reports with its sidecar. Skipped at epoch 0, which an unimplemented field also
+    /// reports.
+    /// </summary>
     private static async Task CompareEpochAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
@@ -85,7 +90,7 @@ internal sealed record AdminQueries : ProbeFault
             && sidecar.Keys.TryGetValue(sidecar.ActiveStorage, out var key) ? key.LocalEpoch : 0;
     }
 
-    /// <summary>The disk checkers compare the sidecar's index with the log.</summary>
+    /// <summary>Repeats a completed cutover call, which must return the original index from the sidecar.</summary>
     private static async Task RepeatCutoverAsync(Prober prober, string action, ulong original)
     {
         var (leader, index) = (prober.Target, 0UL);
@@ -117,7 +122,7 @@ internal sealed record AdminQueries : ProbeFault
         prober.Record(node, reply is KeysReported keys ? keys with { From = before.Applied, Until = until } : reply);
     }
 
-    /// <summary>The disk checkers prove the sidecar's keys right by decrypting with them.</summary>
+    /// <summary>Compares the wrapped keys in an admin reply with those in the node's sidecar.</summary>
     private static async Task CompareKeysAsync(Prober prober, INode node, MapField<uint, ByteString> reply)
     {
         const string Same = "the bytes in the sidecar";
@@ -130,7 +135,8 @@ internal sealed record AdminQueries : ProbeFault
     }
 
     /// <summary>
-    /// Without a snapshot since the cutover, a node needs the rotation's entry, which is under the former key.
+    /// Tries to retire the active and previous Raft keys while no snapshot covers the cutover, so that the log still
+    /// needs both.
     /// </summary>
     private static async Task RetireRaftKeyAsync(Prober prober)
     {

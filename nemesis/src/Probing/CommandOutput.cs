@@ -6,14 +6,14 @@ using Elastickv.Jepsen.Harness.Clusters;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>
-/// Reads what the operator's commands print: fields of the forms <c>name=value</c> and <c>name: value</c>.
-/// </summary>
+/// <summary>Parses the <c>name=value</c> and <c>name: value</c> fields in the admin CLI's output.</summary>
 internal static class CommandOutput
 {
     private static readonly string[] Transient = ["not leader", "DeadlineExceeded", "deadline", "Unavailable"];
 
-    /// <summary>A command that failed, or that did not print what it must.</summary>
+    /// <summary>
+    /// Converts a failed or unparsable command to a probe result: inconclusive for transient errors, otherwise refused.
+    /// </summary>
     public static ProbeAnswered DescribeFailure(CommandResult result) => new(
         Transient.Any(word => result.Output.Contains(word, StringComparison.Ordinal))
             ? ProbeResult.Inconclusive

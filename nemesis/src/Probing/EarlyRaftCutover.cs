@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Phase 2 does not require phase 1 (spec §8), but the steps of a plan have a fixed order.</summary>
+/// <summary>
+/// Enables the Raft envelope before the storage envelope, which spec §8 allows but a plan's fixed step order does not.
+/// </summary>
 internal sealed record EarlyRaftCutover : ProbeFault
 {
     public override string Name => "early-raft-cutover";

@@ -16,11 +16,13 @@ internal sealed record EditRows : SpoiltDiskFault
 {
     private const string Older = "version 1", Newer = "version 2", RowPrefix = "!redis|str|" + RedisProbes.Prefix;
 
-    /// <summary>No workload has so long a key, and the envelope must be bound to all of it.</summary>
+    /// <summary>
+    /// The key of the unedited control row. It is very long, to test that the AAD covers the whole key.
+    /// </summary>
     private static readonly string Intact = "intact".PadRight(1_500, '.');
 
     /// <summary>
-    /// Each edit has two keys, because a row that spans two blocks of a file cannot be edited in place.
+    /// The keys to tamper with: two per edit, because a row that spans two file blocks cannot be edited in place.
     /// </summary>
     private static readonly ImmutableArray<(RowEdit Edit, string Key)> Keys =
         [.. from copy in "ab" from edit in RowEdit.All.Index() select (edit.Item, $"row-{edit.Index}{copy}")];

@@ -15,7 +15,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// One call whose entry no replica could apply (H-04, H-05). Nothing can be tested after it gets through.
+/// Sends one admin call that would halt every replica if committed (H-04, H-05). If it is accepted, nothing later can
+/// be tested.
 /// </summary>
 internal sealed record HaltingCall : ProbeFault, IHasWays
 {
@@ -63,11 +64,11 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
         prober.Record(leader, probe, probe == Probes.LateBootstrap ? AllowRepeat(answer) : answer);
     }
 
-    /// <summary>Nodes that have halted are the supervisor's business.</summary>
+    /// <summary>Does nothing, because the node supervisor handles halted nodes.</summary>
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);
 
-    /// <summary>A repeated bootstrap may be refused or ignored.</summary>
+    /// <summary>Adjusts the result of a repeated bootstrap so that both rejection and a no-op success pass.</summary>
     internal static ProbeAnswered AllowRepeat(ProbeAnswered answer) => answer.Result == ProbeResult.Refused
         ? answer with { Result = ProbeResult.Accepted }
         : answer with { Expected = Prober.Classify(null).Answer };

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Keys;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// These calls come before the bootstrap, where "already bootstrapped" cannot stand in for their guards.
+/// Sends invalid admin calls before the bootstrap, when an "already bootstrapped" error cannot mask missing validation.
 /// </summary>
 internal sealed record InvalidBootstrap : ProbeFault
 {
@@ -34,7 +34,8 @@ internal sealed record InvalidBootstrap : ProbeFault
     }
 
     /// <summary>
-    /// The twin is a learner that never starts, so it uses no nonce. Its address is a client port of a node.
+    /// Adds a learner with a colliding 16-bit id and checks that the bootstrap is refused. The learner never starts, so
+    /// it uses no nonce.
     /// </summary>
     private static async Task CollideAsync(Prober prober)
     {

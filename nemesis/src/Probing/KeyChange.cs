@@ -9,7 +9,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>A step of the rollout, both as the operator's command and as the call behind it.</summary>
+/// <summary>A rollout step in two forms: an admin CLI command and the equivalent gRPC call.</summary>
 /// <param name="Kind">The log entry that it makes.</param>
 /// <param name="Key">The key in that entry.</param>
 /// <param name="Command">The subcommand and its flags.</param>
@@ -17,7 +17,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 internal sealed record KeyChange(
     EncryptionEntryKind Kind, uint Key, ImmutableArray<string> Command, Func<EncryptionAdmin, Task<ulong>> SendAsync)
 {
-    /// <summary>The ids that the rollout uses, so that its own step finds the change done.</summary>
+    /// <summary>The key ids that the rollout itself uses, so that its own step finds the change already made.</summary>
     private const uint FirstStorage = 1, FirstRaft = 2, NextStorage = 3, NextRaft = 4;
 
     /// <exception cref="TimeoutException">The rollout is at another step.</exception>

@@ -10,7 +10,9 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Takes a rollout step just before the plan would, while other operators call every port.</summary>
+/// <summary>
+/// Sends the next rollout step to all nodes at once, racing with repeated cutovers and key queries on every admin port.
+/// </summary>
 internal sealed record KeyChangeRace : ProbeFault
 {
     private const int ReadsPerPort = 4;
@@ -74,7 +76,9 @@ internal sealed record KeyChangeRace : ProbeFault
         return reply.Describe(OperatorProbes.Keys, writer);
     }
 
-    /// <summary>A rotation races with the cutover that came just before it, which must answer as it did then.</summary>
+    /// <summary>
+    /// Returns the earlier cutover call to repeat during a rotation. It must return its original result.
+    /// </summary>
     private async Task<KeyChange[]> ListRepeatsAsync(Prober prober, INode leader) => Action switch
     {
         RolloutAction.RotateStorage =>

@@ -7,10 +7,13 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>The learners never run. An encrypted cluster would refuse them, so this precedes the bootstrap.</summary>
+/// <summary>
+/// Concurrently adds and removes learners through all nodes. The learners never run, so this must precede the
+/// bootstrap, after which they would be refused.
+/// </summary>
 internal sealed record MembershipRace : ProbeFault
 {
-    /// <summary>Their addresses are the discard port on loopback.</summary>
+    /// <summary>The dummy learners, addressed to the loopback discard port.</summary>
     private static readonly Member[] Learners =
         [.. OperatorProbes.Learners.Select((id, at) => new Member(id, $"127.0.0.{at + 1}:9", IsLearner: true))];
 
@@ -26,7 +29,10 @@ internal sealed record MembershipRace : ProbeFault
     public override Episode PlanEpisode(Chance chance) =>
         base.PlanEpisode(chance) with { Behind = RolloutAction.ConfirmCapability };
 
-    /// <summary>Each change compacts elastickv's log. Under load, followers would need snapshots (U-25).</summary>
+    /// <summary>
+    /// Races membership changes in every Raft group with clients paused. Each change compacts elastickv's log, so under
+    /// load followers would need snapshots (U-25).
+    /// </summary>
     protected override Task ProbeAsync(Prober prober) => prober.WithoutClientsAsync(() =>
         Task.WhenAll(Enumerable.Range(1, prober.Scene.Cluster.Groups).Select(prober.ForGroup).Select(RaceAsync)));
 

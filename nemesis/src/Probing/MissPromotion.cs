@@ -11,12 +11,12 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// Only a leader could tell the member of its promotion, and there is none without its vote. This must come before the
-/// bootstrap, after which an unreachable learner is not promoted (spec §8.2).
+/// Promotes a partitioned learner and then isolates the leader, so that an election needs the vote of a node unaware of
+/// its promotion. Must precede the bootstrap, after which unreachable learners are not promoted (spec §8.2).
 /// </summary>
 internal sealed record MissPromotion : ProbeFault
 {
-    /// <summary>A first attempt may be used up by peers that back off before they reconnect.</summary>
+    /// <summary>The number of timeouts to wait for an election. Reconnect backoff may use up the first.</summary>
     private const int Attempts = 2;
 
     public override string Name => "miss-promotion";
@@ -92,7 +92,9 @@ internal sealed record MissPromotion : ProbeFault
         return new(ProbeResult.Refused, $"no leader was elected in {Attempts * prober.Timeout.TotalSeconds:0} s");
     }
 
-    /// <summary>A node that does not answer ends the probe undecided.</summary>
+    /// <summary>
+    /// Checks whether any of the nodes is leader. Throws if one does not respond, which leaves the probe inconclusive.
+    /// </summary>
     private static async Task<bool> HasLeaderAsync(Prober prober, List<INode> nodes) => Array.Exists(
         await Task.WhenAll(
             nodes.Select(node => prober.Scene.Control.GetPositionAsync(node, prober.Timeout, prober.Stop))),

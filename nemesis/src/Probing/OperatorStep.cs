@@ -12,7 +12,9 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Takes a rollout step just before the plan would, and records the reply.</summary>
+/// <summary>
+/// Performs the next rollout step with the admin CLI, or by gRPC if there is none, and records the reply.
+/// </summary>
 internal sealed record OperatorStep : ProbeFault
 {
     public override string Name => "operator-step";
@@ -68,7 +70,10 @@ internal sealed record OperatorStep : ProbeFault
             prober.Record(leader, new KeyChangeAcknowledged(probe.Name, change.Kind, change.Key, at));
     }
 
-    /// <summary>Registering the leader's present epoch again changes nothing.</summary>
+    /// <summary>
+    /// Tests the CLI's <c>probe-node-id</c> and <c>register-writer</c> commands, the latter with a no-op registration
+    /// at the leader and a follower.
+    /// </summary>
     private static async Task RunOtherCommandsAsync(Prober prober, AdminTool tool, INode leader, uint key)
     {
         var (scene, _, _, stop) = prober;

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Tests the features that a build may lack, and that are off unless asked for.</summary>
+/// <summary>Tests compression and the per-key write budget, if the build supports them.</summary>
 internal sealed record OptionalFeatures : ProbeFault
 {
     private const string CompressFlag = "encryption-compress", BudgetFlag = "encryption-write-budget";
@@ -53,7 +53,9 @@ internal sealed record OptionalFeatures : ProbeFault
         }
     });
 
-    /// <summary>A build without the flag compresses by itself if it has version 2 of the envelope.</summary>
+    /// <summary>
+    /// Checks that a compressible value reads back correctly, if the node supports envelope version 2.
+    /// </summary>
     private static async Task CompressAsync(Prober prober)
     {
         var (scene, _, target, stop) = prober;
@@ -72,7 +74,10 @@ internal sealed record OptionalFeatures : ProbeFault
         prober.Record(target, Probes.Compressible, answer with { Expected = value });
     }
 
-    /// <summary>Only a leader can refuse writes; as a follower the node would have to apply them, or halt.</summary>
+    /// <summary>
+    /// Writes through the target as leader until it refuses or exceeds its write budget. A follower could not refuse
+    /// writes.
+    /// </summary>
     private static async Task<ProbeAnswered> SpendBudgetAsync(Prober prober)
     {
         const int AtOnce = 10;

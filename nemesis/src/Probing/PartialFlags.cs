@@ -12,7 +12,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Such a node would pass the capability gate, and then store cleartext.</summary>
+/// <summary>
+/// Checks that a leader with only some encryption flags reports itself incapable and rejects mutating calls. Otherwise
+/// it could pass the capability check and store cleartext.
+/// </summary>
 internal sealed record PartialFlags : FlaglessFault
 {
     public override string Name => "partial-flags";
@@ -27,7 +30,9 @@ internal sealed record PartialFlags : FlaglessFault
 
     public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.TransfersLeadership;
 
-    /// <summary>The flags that are missing. With --encryption-enabled and no KEK, no node starts.</summary>
+    /// <summary>
+    /// The comma-separated flags to omit. Omitting only the KEK is not an option, since no node starts that way.
+    /// </summary>
     public string Way { get; init => field = Variant.Check(value, Every); } = EncryptionFlags.Enabled;
 
     public static ImmutableArray<string> Every { get; } =

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>A fault that records the answers to probes. It needs a healthy cluster, so no generator draws it.</summary>
+/// <summary>
+/// Base class for faults that send test requests (probes) and record the responses. They need a healthy cluster, so
+/// random plans exclude them.
+/// </summary>
 internal abstract record ProbeFault : NodeFault
 {
     public override string Group => "admin";

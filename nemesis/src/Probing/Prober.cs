@@ -10,10 +10,6 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>Sends the probes of one fault, and records their answers.</summary>
-/// <param name="Scene">The cluster.</param>
-/// <param name="Fault">The name of the fault.</param>
-/// <param name="Target">The node that the fault is aimed at.</param>
-/// <param name="Stop">Gives up.</param>
 internal sealed record Prober(FaultScene Scene, string Fault, INode Target, CancellationToken Stop)
 {
     private static readonly string[] Undecided = ["leader", "engine is stopped"];
@@ -24,14 +20,17 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
             ? Observation.Seen($"probes: {count}")
             : Observation.Missing("no probe was sent"));
 
-    /// <summary>The Raft group whose leader and log it asks about, counted from 1.</summary>
+    /// <summary>The Raft group to probe, numbered from 1.</summary>
     public int Group { get; private init; } = 1;
 
-    /// <summary>Well above the 5 s for which a leader waits for its members before a cutover.</summary>
+    /// <summary>
+    /// The timeout of a probe, well above the 5 s that a leader waits for its members before a cutover.
+    /// </summary>
     public TimeSpan Timeout => Scene.Profile.ScaleTimeout(TimeSpan.FromSeconds(15));
 
     /// <summary>
-    /// A call that halts the leader was accepted. A timeout, or a node that does not lead, decides nothing.
+    /// Maps a gRPC outcome to a probe result. A call that halts the leader counts as accepted; timeouts and leadership
+    /// errors are inconclusive.
     /// </summary>
     public static ProbeAnswered Classify(GrpcException? error) => error switch
     {
@@ -47,7 +46,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
         _ => new(ProbeResult.Refused, error.Message),
     };
 
-    /// <summary>If the cluster cannot be brought into the situation, the fault counts as not reached.</summary>
+    /// <summary>
+    /// Runs a probe, and records the fault as not exercised if a gRPC error or timeout interrupts it.
+    /// </summary>
     public async Task<string?> RunAsync(Func<Prober, Task> probe)
     {
         try
@@ -65,7 +66,7 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     public Prober ForGroup(int group) =>
         this with { Group = group, Scene = Scene with { Control = Scene.Control.ForGroup(group) } };
 
-    /// <summary>Runs something while all clients wait.</summary>
+    /// <summary>Runs an action with all workload clients paused.</summary>
     public async Task WithoutClientsAsync(Func<Task> work)
     {
         ImmutableArray<string> nodes = [.. Scene.Cluster.Nodes.Select(node => node.Id)];
@@ -87,7 +88,9 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
 
     public void RecordUnsupported(Probe probe, string why) => Record(Target, probe, new(ProbeResult.Unsupported, why));
 
-    /// <summary>Sends a call to the leader until an answer decides it.</summary>
+    /// <summary>
+    /// Sends a call to the leader, retrying while the result is inconclusive, and records the result.
+    /// </summary>
     public async Task<ProbeResult> CallAsync(Probe probe, Func<INode, Task> send)
     {
         var leader = Target;
@@ -133,7 +136,8 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
     }
 
     /// <summary>
-    /// Makes the target the leader, and asks again if it did not stay so: a follower would ask another node.
+    /// Runs a request with the target as leader, retrying if it lost leadership, since a follower would forward the
+    /// request.
     /// </summary>
     public async Task<T> AsLeaderAsync<T>(Func<Task<T>> ask)
         where T : class

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>The members are compared before the promotion, whose entry would bring a forgotten learner back.</summary>
+/// <summary>
+/// Restarts a voter from a snapshot that includes a learner, and checks its member list before a promotion could
+/// restore a forgotten learner.
+/// </summary>
 internal sealed record RestartWithLearner : ProbeFault
 {
     private const double SnapshotSeconds = 30;

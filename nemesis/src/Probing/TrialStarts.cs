@@ -14,7 +14,8 @@ using Elastickv.Jepsen.Nemesis.Keys;
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
 /// <summary>
-/// The node is cut off during each start and gets its files back afterwards, so a missing guard does no harm.
+/// Tests startup validation with invalid sidecars, snapshots and KEK settings. The node is isolated and its files are
+/// restored afterwards, so a wrongly accepted start is harmless.
 /// </summary>
 internal sealed record TrialStarts : ProbeFault
 {

@@ -5,7 +5,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Nemesis.Probing;
 
-/// <summary>Sends the <see cref="MembershipProbes"/>. The target must be a learner.</summary>
+/// <summary>
+/// Sends invalid promotions, removals and leadership transfers (see <see cref="MembershipProbes"/>). The target must be
+/// a learner.
+/// </summary>
 internal static class UnsafePromotions
 {
     private const string Stranger = "stranger";

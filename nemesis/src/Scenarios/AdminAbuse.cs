@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>In every phase every misuse is tried, so that one that gets into the log meets the state in which it does the most harm.</summary>
+/// <summary>Sends misdirected, duplicate, forged and random admin calls in every rollout phase.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AdminAbuse : Scenario
 {

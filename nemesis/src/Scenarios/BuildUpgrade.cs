@@ -10,7 +10,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Two builds share a cluster while the rollout goes on. Without <c>--upgrade-from</c> both are the build under test.
+/// Upgrades nodes one by one during the rollout, so that two builds share the cluster. Without <c>--upgrade-from</c>,
+/// both are the build under test.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BuildUpgrade : Scenario

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Requests that write or read many rows at once, and rows that are made from values.</summary>
+/// <summary>
+/// Runs the rollout under multi-row requests and secondary indexes, whose rows are derived from values.
+/// </summary>
 internal sealed class BulkOperations : Scenario
 {
     public override string Name => "bulk-operations";

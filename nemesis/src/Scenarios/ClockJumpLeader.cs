@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A leader whose clock is ahead gives values times that the next leader comes to much later; one whose clock is behind gives them times that are over.</summary>
+/// <summary>
+/// Skews the leader's clock before leadership transfers and a full restart, to check that later writes still supersede
+/// earlier ones.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClockJumpLeader : Scenario
 {

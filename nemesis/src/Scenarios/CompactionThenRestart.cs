@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The entries of the rollout are no longer in the log when nodes start: what looks for them there must not take that for a loss.</summary>
+/// <summary>
+/// Restarts each node after the rollout's entries have been compacted away, which must not be mistaken for data loss.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CompactionThenRestart : Scenario
 {

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The rollout, taken by many operators who know nothing of each other.</summary>
+/// <summary>
+/// Performs membership changes and the rollout with concurrent, uncoordinated admin calls to all nodes.
+/// </summary>
 internal sealed class ConcurrentOperators(bool hasGroups) : ProbeScenario
 {
     public override string Name => hasGroups ? "concurrent-operators-groups" : "concurrent-operators";
@@ -20,7 +22,9 @@ internal sealed class ConcurrentOperators(bool hasGroups) : ProbeScenario
 
     protected override string Expected => "Only the leader makes changes, and every reply agrees with the log.";
 
-    /// <summary>Calls are not repeated, so a busy machine must not change the leader under them.</summary>
+    /// <summary>
+    /// Sets a one-second election timeout, because the racing calls are not retried after a leader change.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) => base.Settle(usual) with
     {
         ElectionTimeout = TimeSpan.FromSeconds(1),

@@ -10,14 +10,15 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// The leader coordinates transactions over several groups. Under load, a kill finds some of them between their phases.
+/// Repeatedly kills the coordinator of cross-group transactions under load, to interrupt them between prepare and
+/// commit.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CoordinatorKilled : Scenario
 {
     private const int Kills = 8;
 
-    /// <summary>These read the disk, so they come first, while it is small.</summary>
+    /// <summary>The number of kills timed by inspecting the disk. They come first, while it is small.</summary>
     private const int AimedKills = 4;
 
     public override string Name => "coordinator-killed";

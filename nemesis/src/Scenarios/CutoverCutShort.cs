@@ -9,19 +9,22 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Somewhere between proposal and application the caller is gone. Writes must go on whether the cutover took effect or not. The leader's links are late, for a marker is in the log without
-/// being applied for as long as they take there and back; between processes of one machine that is too short to be hit.
+/// Times out Raft cutover calls between proposal and apply; writes must continue either way. The leader's links are
+/// delayed to widen that window.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CutoverCutShort : Scenario
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.04);
 
-    /// <summary>By how much each patience is longer than the one before, in milliseconds: far less than the marker is in the log, or a call may be through before one was cut short there.</summary>
+    /// <summary>
+    /// The maximum increase between successive call deadlines, in milliseconds. It must be well below the cutover's
+    /// commit latency.
+    /// </summary>
     private const int Step = 15;
 
     /// <summary>
-    /// The links stay slow for so many seconds more, and so carry traffic even if the calls are avoided.
+    /// The seconds that links stay slow after the calls, so that they carry traffic even if the calls are skipped.
     /// </summary>
     private const double Linger = 0.5;
 
@@ -47,7 +50,7 @@ public sealed class CutoverCutShort : Scenario
         for (var patience = 1; patience < 450; patience += Math.Min(patience, Step))
             script.Do(new AdminCutShort { Action = RolloutAction.EnableRaftEnvelope, Patience = TimeSpan.FromMilliseconds(patience) }, 0, FaultTarget.Leader);
 
-        // Nothing before this waits for the log to grow: where writes are shut out it does not.
+        // Do not wait for log growth before this point, since writes may be blocked.
         script.End(late, Linger).RollOut(RolloutAction.EnableRaftEnvelope);
         late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Leader);
         script.Do(new AdminCutShort { Action = RolloutAction.RotateRaft, Patience = Delay }, 0, FaultTarget.Leader);

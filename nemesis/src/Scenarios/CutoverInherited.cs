@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Holds open the window of H-01, which on one machine is too short to be hit: over slow links the followers have the marker and never hear that it is committed, and their new
-/// leader takes long to commit it.
+/// Kills the leader while followers hold the Raft cutover entry without knowing that it is committed (H-01). Slow links
+/// widen the window in which the new leader has not applied it.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CutoverInherited : Scenario

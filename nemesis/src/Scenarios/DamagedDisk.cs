@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What is sealed is proof against any change, if somebody looks at the proof.</summary>
+/// <summary>
+/// Corrupts a follower's store, snapshots, WAL and sidecar in turn, to check that it never serves damaged data.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DamagedDisk : Scenario
 {
@@ -30,7 +32,10 @@ public sealed class DamagedDisk : Scenario
             ["linearizable", "durable"]),
     ];
 
-    /// <summary>There are snapshots to damage, and a log so long that nobody is sent one: that would heal the disk before anybody reads from it.</summary>
+    /// <summary>
+    /// Configures frequent snapshots to corrupt, and a long retained log so that no snapshot install repairs the
+    /// damage.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) =>
         usual.WithLightLoad().WithSnapshots() with { CatchUpEntries = 5000 };
 

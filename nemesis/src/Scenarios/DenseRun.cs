@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Colliding requests, as fast as the node answers, through the rollout, a snapshot and a restart.</summary>
+/// <summary>Sends conflicting requests at the maximum rate through the rollout, a snapshot and a restart.</summary>
 /// <param name="seconds">How long the load lasts, apart from the restart.</param>
 internal sealed class DenseRun(string name, string subject, string workloads, int nodes, int? groups, int seconds)
     : Scenario
@@ -32,8 +32,8 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
     public override bool NeedsEncryption => false;
 
     /// <summary>
-    /// One node takes the most writes for its time, so the gate repeats those runs, for longer. The AWS protocols
-    /// share their runs, and get one more.
+    /// The number of seeds that the CI gate runs. Single-node runs get more because they have the highest throughput,
+    /// and the shared AWS run gets one extra.
     /// </summary>
     public override int Variants => (nodes, workloads) switch
     {
@@ -47,7 +47,10 @@ internal sealed class DenseRun(string name, string subject, string workloads, in
     public override ImmutableArray<Expectation> Expects =>
         [new("Concurrent requests have the replies and effects of some order.", [.. workloads.Split(',')])];
 
-    /// <summary>The load takes all processors, which a short election timeout does not survive.</summary>
+    /// <summary>
+    /// Configures the maximum load and the node's default election timeout, since a short one fails when the CPUs are
+    /// saturated.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) => (usual with
     {
         Nodes = nodes,

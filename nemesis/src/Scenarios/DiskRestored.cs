@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Log, store and sidecar of an earlier phase fit each other, so that the node alone cannot tell: the others must.</summary>
+/// <summary>
+/// Rolls a node's whole disk back to an earlier phase. Its files stay consistent with each other, so only its peers can
+/// detect this.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DiskRestored : Scenario
 {

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>One moment of <see cref="AdminAbuse"/> by itself, for a node that does not get that far there.</summary>
+/// <summary>
+/// Sends two conflicting storage rotations at once. Extracted from <see cref="AdminAbuse"/> for builds that fail
+/// earlier in that scenario.
+/// </summary>
 internal sealed class DoubleRotation : Scenario
 {
     public override string Name => "double-rotation";

@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A forwarder cannot know whether the leader carried out what it had sent: asked again, it would be carried out twice, and an old value would come back over a newer one.</summary>
+/// <summary>
+/// Resets connections while writes are forwarded to the leader, to catch retries that apply a write twice and resurrect
+/// an old value.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DuplicateForward : Scenario
 {

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The same store over the other protocol that applications use.</summary>
+/// <summary>Runs the rollout under DynamoDB item updates and transactions.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoItems : Scenario
 {

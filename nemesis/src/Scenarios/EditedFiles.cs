@@ -5,7 +5,10 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>There is no snapshot to reveal the edits of the sidecar, or to repair those of the store.</summary>
+/// <summary>
+/// Tampers with a sidecar's cutovers and with encrypted rows, while no snapshot exists that could reveal or repair the
+/// edits.
+/// </summary>
 internal sealed class EditedFiles : ProbeScenario
 {
     public override string Name => "edited-files";

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The subsets that <see cref="RolloutGuards"/> does not have.</summary>
+/// <summary>
+/// Sends admin calls to a leader with each partial set of encryption flags that <see cref="RolloutGuards"/> does not
+/// cover.
+/// </summary>
 internal sealed class FlagSubsets : ProbeScenario
 {
     public override string Name => "flag-subsets";

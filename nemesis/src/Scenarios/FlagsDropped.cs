@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Whoever forgets a flag must not get a node that goes on in the clear.</summary>
+/// <summary>
+/// Starts an encrypted node with each combination of missing encryption flags. It must refuse rather than run in
+/// cleartext.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FlagsDropped : Scenario
 {

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The follower hears of the bootstrap from a snapshot only, which holds no keys.</summary>
+/// <summary>Makes a follower skip the key bootstrap entry by installing a snapshot, which holds no keys.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FollowerMissesBootstrap : Scenario
 {

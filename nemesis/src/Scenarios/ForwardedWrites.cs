@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The leader has no clients: whatever it seals was sent on by another node.</summary>
+/// <summary>Routes all client requests through followers, to check that forwarded writes are encrypted.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ForwardedWrites : Scenario
 {

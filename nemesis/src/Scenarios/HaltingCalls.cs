@@ -5,7 +5,10 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Each call has a cluster of its own, so that one halt does not hide the next call.</summary>
+/// <summary>
+/// Sends one admin call that would halt every replica. Each seed uses a different call, so that one halt cannot hide
+/// another.
+/// </summary>
 internal sealed class HaltingCalls : ProbeScenario
 {
     public override string Name => "halting-call";

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What nodes propose on their own account, such as the lease of their clock, is sealed like everything else. Two lease periods pass.</summary>
+/// <summary>
+/// Pauses all clients for two lease periods after the Raft cutover, to check that internal entries such as clock leases
+/// are encrypted.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class IdleAfterCutover : Scenario
 {

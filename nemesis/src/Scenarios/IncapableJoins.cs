@@ -9,7 +9,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Whoever cannot apply a key must not come to have to: not as a member when the keys are made, and not as a newcomer once they are there.</summary>
+/// <summary>
+/// Checks that the leader rejects a bootstrap while a member lacks the KEK, and later rejects new members that could
+/// not use the keys safely.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class IncapableJoins : Scenario
 {

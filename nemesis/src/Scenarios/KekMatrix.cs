@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The KEK is judged before anything is written.</summary>
+/// <summary>Starts a node with each kind of invalid KEK file, which it must refuse before writing anything.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KekMatrix : Scenario
 {

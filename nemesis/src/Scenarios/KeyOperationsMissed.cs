@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The operations after the rollout, with a member that takes no full part in them.</summary>
+/// <summary>Retires and rewraps keys while one member is a learner or catches up only by snapshot.</summary>
 internal sealed class KeyOperationsMissed : Scenario
 {
     public override string Name => "key-operations-missed";

@@ -11,7 +11,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// The leader checks a new key before it proposes it, so it takes a late follower to meet an outage while applying one.
+/// Fails the key service during starts and rotations. A follower is paused so that it applies the rotation during the
+/// outage, after the leader has validated the key.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KeyServiceFails : Scenario

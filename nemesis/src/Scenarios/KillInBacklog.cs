@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>No snapshot is taken, so the follower catches up from the log and keeps whatever it makes of it.</summary>
+/// <summary>
+/// Kills a follower while it catches up from the log. Snapshots are avoided, so that any skipped entry stays missing.
+/// </summary>
 internal sealed class KillInBacklog : Scenario
 {
     public override string Name => "kill-in-backlog";

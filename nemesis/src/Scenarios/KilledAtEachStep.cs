@@ -10,13 +10,14 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Log, sidecar and store are written one after the other, and a node may end between any two of them. It is
-/// unsupported on a node that cannot be told to.
+/// Crashes a node between successive writes to its log, sidecar and store. Requires a node with crash points.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KilledAtEachStep : Scenario
 {
-    /// <summary>The first are those of the start itself, which writes the sidecar; then come entries.</summary>
+    /// <summary>
+    /// The disk operations at which to crash. The first few belong to startup, which writes the sidecar.
+    /// </summary>
     private static readonly ImmutableArray<int> Steps = [1, 2, 3, 4, 5, 8, 12, 20];
 
     public override string Name => "killed-at-each-step";

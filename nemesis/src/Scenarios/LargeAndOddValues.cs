@@ -9,11 +9,16 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Whoever tells sealed values from clear ones by their first byte or their length misreads some of these, above all those that were written before the cutover.</summary>
+/// <summary>
+/// Runs the rollout with values whose length or first byte resembles an envelope, to catch code that guesses whether a
+/// value is encrypted.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LargeAndOddValues : Scenario
 {
-    /// <summary>Values have 20 kB on average, and three nodes write each twice.</summary>
+    /// <summary>
+    /// The maximum requests per second. Low because values average 20 kB and each node writes them twice.
+    /// </summary>
     private const int Rate = 120;
 
     public override string Name => "large-and-odd-values";

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Only a large store fills log segments and memtables, and compacts its tables.</summary>
+/// <summary>
+/// Writes about 300 MB, enough to fill WAL segments and memtables and trigger table compaction, then restarts the node.
+/// </summary>
 internal sealed class LargeStore : Scenario
 {
     public const string Title = "large-store";
@@ -22,7 +24,10 @@ internal sealed class LargeStore : Scenario
 
     public override ImmutableArray<string> Ids => [];
 
-    /// <summary>One node, because the log, the snapshot and the capture each take that room again.</summary>
+    /// <summary>
+    /// Configures large values on a single node, since the log, snapshot and capture each need the same disk space
+    /// again.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) => usual with
     {
         Nodes = 1,

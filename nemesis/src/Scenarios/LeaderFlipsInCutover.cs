@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Proposals of several leaders are at work while the cutover goes through.</summary>
+/// <summary>
+/// Transfers leadership repeatedly during the Raft cutover, so that proposals of several leaders are in flight.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderFlipsInCutover : Scenario
 {

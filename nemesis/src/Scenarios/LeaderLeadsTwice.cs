@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What a process keeps from the first time that it leads must do for the second: nonces, the cutover, the keys that it seals with.</summary>
+/// <summary>
+/// Transfers leadership away and back after each rollout step, to check that a re-elected process uses fresh nonces and
+/// current keys.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderLeadsTwice : Scenario
 {

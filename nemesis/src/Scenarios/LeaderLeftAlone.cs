@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A leader without followers gathers entries that it cannot commit. With one follower back only it can win, and begins a term with entries of an older one (Raft §5.4.2).</summary>
+/// <summary>
+/// Kills both followers and restarts one, so that the old leader is re-elected with uncommitted entries from an earlier
+/// term (Raft §5.4.2).
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaderLeftAlone : Scenario
 {

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Elections put the leaders of several groups on different nodes sooner or later.</summary>
+/// <summary>
+/// Checks that writes succeed when the Raft groups have leaders on different nodes, as elections eventually cause.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeadersApart : Scenario
 {

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Every checkpoint has the same leader and follows a snapshot, because a leader holds more than a follower and the
-/// Raft log stays in memory until it is compacted. The first cycle is the warm-up, in which every node has led.
+/// Repeats a load cycle and measures resources after each, to detect leaks. For comparability, each measurement follows
+/// a snapshot and has the same leader. The first cycle is a warm-up.
 /// </summary>
 internal sealed class Leaks : Scenario
 {

@@ -9,13 +9,15 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// A snapshot must be durable, and the log must know of it, before the node reports it. This happens before the
-/// bootstrap, so that a newcomer's lack of keys does not hide it.
+/// Kills a learner as soon as it reports its first snapshot, which must be durable by then. Runs before the bootstrap,
+/// so that missing keys cannot mask the result.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LearnerCrashes : Scenario
 {
-    /// <summary>A leader logs entries of its own about once a second, and one of them may come before the kill.</summary>
+    /// <summary>
+    /// The number of kills. An internal entry, appended about once a second, can spoil a single attempt.
+    /// </summary>
     private const int Attempts = 5;
 
     public override string Name => "learner-crashes";

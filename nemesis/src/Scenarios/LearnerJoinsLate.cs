@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A learner counts for everything but the vote: whoever forgets it leaves it behind at a step, or lets it write under a name that nobody registered.</summary>
+/// <summary>Adds a learner mid-rollout, to check that it applies every step and registers as a writer.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LearnerJoinsLate : Scenario
 {

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A lease is 300 ms shorter than the election timeout (spec §13.2), so with the timeout of other scenarios a leader has none.</summary>
+/// <summary>
+/// Pauses a leader beyond its read lease. The lease is the election timeout minus 300 ms (spec §13.2), so this needs a
+/// longer timeout than other scenarios.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaseOutslept : Scenario
 {

@@ -6,7 +6,9 @@ internal static class LightLoad
 {
     private const int Rate = 80;
 
-    /// <summary>For guards, repairs and repeated starts. Clients only leave data there, and slow the starts.</summary>
+    /// <summary>
+    /// Caps the request rate, for scenarios about validation and restarts in which more load would only slow startup.
+    /// </summary>
     public static PlanSettings WithLightLoad(this PlanSettings usual) =>
         usual with { Rate = Math.Min(usual.Rate, Rate) };
 }

@@ -7,11 +7,14 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What single values do not show: whether something that consists of several rows is changed as a whole, once, and ends when it must.</summary>
+/// <summary>
+/// Runs the rollout under lists, scripts and TTLs, to check that multi-row updates are atomic, applied once and expire
+/// on time.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ListsScriptsExpiry : Scenario
 {
-    /// <summary>More than a short value's envelope would hide.</summary>
+    /// <summary>The size of written values in bytes, well above the envelope's overhead.</summary>
     private const int ValueSize = 300;
 
     public override string Name => "lists-scripts-expiry";

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The newcomer gets keys, values and members from a snapshot, and bears a name under which nonces were used before.</summary>
+/// <summary>
+/// Wipes and re-adds each node, so that it catches up from a snapshot under an id that has already used nonces.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MemberReplaced : Scenario
 {

@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A follower leads that has the cutover in its log and may not have applied it: what it proposes must be sealed all the same.</summary>
+/// <summary>
+/// Kills the leader right after the Raft cutover. Its successor must encrypt proposals even if it has not yet applied
+/// that entry.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NewLeaderAfterCutover : Scenario
 {

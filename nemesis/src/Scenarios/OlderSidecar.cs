@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The file is whole and valid, and lacks the last step. Above the raft cutover the log does not say so in clear.</summary>
+/// <summary>
+/// Restores a valid but outdated sidecar after each rollout step. The node must refuse it, even when the missed entry
+/// is encrypted.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OlderSidecar : Scenario
 {
@@ -30,7 +33,7 @@ public sealed class OlderSidecar : Scenario
 
     public override void Write(Script script)
     {
-        // A node that was rolled back before may refuse for its epochs. What only the log tells, above the raft cutover, takes one that was not.
+        // Use an untouched node last: one that was rolled back before may refuse because of its epochs instead.
         var nodes = script.Everyone.ToArray();
         script.Random.Shuffle(nodes);
         var last = nodes[^1];

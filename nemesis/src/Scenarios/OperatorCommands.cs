@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The rollout as an operator takes it.</summary>
+/// <summary>Performs the rollout through the admin CLI and compares its output with the log.</summary>
 internal sealed class OperatorCommands : ProbeScenario
 {
     public override string Name => "operator-commands";
@@ -20,7 +20,9 @@ internal sealed class OperatorCommands : ProbeScenario
 
     protected override string Expected => "The operator's commands work, and every reply agrees with the log.";
 
-    /// <summary>A command is not repeated, so a busy machine must not change the leader under it.</summary>
+    /// <summary>
+    /// Sets a one-second election timeout, because CLI commands are not retried after a leader change.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) =>
         base.Settle(usual) with { ElectionTimeout = TimeSpan.FromSeconds(1) };
 

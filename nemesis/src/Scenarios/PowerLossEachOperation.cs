@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Every kind of row goes through the life of the keys, and each operation is replayed at a start.</summary>
+/// <summary>
+/// Cuts power after a rewrite, a retirement, a rewrap and a rotation, so that each is replayed at startup over all row
+/// types.
+/// </summary>
 internal sealed class PowerLossEachOperation : Scenario
 {
     private const int KeptSnapshots = 3;
@@ -48,8 +51,8 @@ internal sealed class PowerLossEachOperation : Scenario
     }
 
     /// <summary>
-    /// The clients wait from before the operation until the power is cut. Their writes would bring a snapshot, which
-    /// flushes the store and leaves nothing to replay.
+    /// Runs a key operation and then cuts power. Clients are paused, since their writes would trigger a snapshot and
+    /// leave nothing to replay.
     /// </summary>
     private static void Replay(Script script, Action operation)
     {

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What was acknowledged must have been flushed by then: an entry to the log, and a changed sidecar with its directory.</summary>
+/// <summary>
+/// Cuts power after each acknowledged rollout step, to check that the log, the sidecar and its directory were synced.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PowerLossEachStep : Scenario
 {

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A scenario of probes. It needs few clients and, as a rule, a log that no snapshot truncates.</summary>
+/// <summary>
+/// Base class for scenarios that check responses to specific test requests. Defaults to light load and no snapshots.
+/// </summary>
 internal abstract class ProbeScenario : Scenario
 {
     public sealed override ImmutableArray<Expectation> Expects => [new(Expected, [ProbeChecker.Title])];

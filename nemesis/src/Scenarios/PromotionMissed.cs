@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Members disagree about the configuration, and an election depends on the one that is behind.</summary>
+/// <summary>Forces an election that needs the vote of a learner that has missed its own promotion.</summary>
 internal sealed class PromotionMissed : ProbeScenario
 {
     public override string Name => "promotion-missed";

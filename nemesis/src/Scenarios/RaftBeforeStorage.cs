@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>In every other plan, code that takes phase 2 to imply phase 1 is right.</summary>
+/// <summary>
+/// Enables the Raft envelope before the storage envelope, to catch code that assumes that phase 2 implies phase 1.
+/// </summary>
 internal sealed class RaftBeforeStorage : Scenario
 {
     public override string Name => "raft-before-storage";
@@ -24,7 +26,7 @@ internal sealed class RaftBeforeStorage : Scenario
         new("With only the log encrypted, a node restarts and uses new nonces.", ["refusals", "nonces", "envelopes"]),
     ];
 
-    /// <summary>The log must keep the nonces of both terms.</summary>
+    /// <summary>Configures light load and no snapshots, so that the log keeps the nonces of both terms.</summary>
     public override PlanSettings Settle(PlanSettings usual) => usual.WithLightLoad() with { SnapshotCount = 1_000_000 };
 
     public override void Write(Script script)

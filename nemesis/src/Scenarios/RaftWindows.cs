@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Writes must go on after each fault, before the next one can cure the cluster.</summary>
+/// <summary>
+/// Tests Raft edge cases: a learner in place of a quorum, interrupted transfers and leader removal. Writes must resume
+/// after each, before the next can mask a stall.
+/// </summary>
 internal sealed class RaftWindows : Scenario
 {
     public override string Name => "raft-windows";
@@ -26,7 +29,9 @@ internal sealed class RaftWindows : Scenario
 
     public override bool NeedsEncryption => false;
 
-    /// <summary>The lease is 300 ms shorter, and must leave clients time for a write and a read.</summary>
+    /// <summary>
+    /// Sets a 1.5 s election timeout, so that the lease, which is 300 ms shorter, spans a client write and a read.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) =>
         usual with { ElectionTimeout = TimeSpan.FromSeconds(1.5) };
 

@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A follower forwards a RawKV write on another path than a Redis command.</summary>
+/// <summary>
+/// Tests forwarded RawKV writes, which take a different path from Redis commands, under partitions and a kill.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RawKvForwarding : Scenario
 {

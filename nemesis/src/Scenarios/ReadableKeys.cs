@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Envelopes cover values. What a client puts into a name becomes part of a row key.</summary>
+/// <summary>
+/// Reports which client-supplied names stay readable on disk, since envelopes encrypt only values and not row keys.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ReadableKeys : Scenario
 {

@@ -7,9 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>
-/// The other workloads use a few commands of one type on each key. This one uses them all on any key.
-/// </summary>
+/// <summary>Runs the rollout under generated Redis commands of all types on any key, checked against a model.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RedisCommands : Scenario
 {

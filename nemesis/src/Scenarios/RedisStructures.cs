@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Each structure has rows and a count of its own, which only its own commands keep right.</summary>
+/// <summary>
+/// Runs the rollout under one workload per Redis data structure, since each has its own row layout and length counter.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RedisStructures : Scenario
 {

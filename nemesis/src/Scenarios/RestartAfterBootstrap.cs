@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// The first moment of <see cref="RestartAfterEntry"/> by itself. A known issue at this moment can name this scenario,
-/// and the longer one then avoids it and tests the later steps.
+/// Restarts all nodes right after the key bootstrap. Extracted from <see cref="RestartAfterEntry"/>, so that a known
+/// issue here does not block that scenario's later steps.
 /// </summary>
 internal sealed class RestartAfterBootstrap : Scenario
 {

@@ -7,11 +7,13 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>An entry that changed the sidecar is the last of the log when the node starts: what compares the two must get along with that.</summary>
+/// <summary>
+/// Restarts all nodes while a rollout step is the last log entry, to test the startup comparison of sidecar and log.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RestartAfterEntry : Scenario
 {
-    /// <summary>Enough that a known issue about restarts in quick succession does not delay the next kill.</summary>
+    /// <summary>The number of entries between kills, enough to avoid a known issue with rapid restarts.</summary>
     private const int EntriesBetweenRestarts = 60;
 
     public override string Name => "restart-after-entry";

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// One moment of <see cref="PowerLossEachStep"/> by itself. A known issue at this moment can name this scenario, and
-/// the longer one then avoids it and tests the later steps.
+/// Restarts all nodes right after a storage key rotation. Extracted from <see cref="PowerLossEachStep"/>, so that a
+/// known issue here does not block that scenario's later steps.
 /// </summary>
 internal sealed class RestartAfterRotation : Scenario
 {

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A copy of the stopped cluster and the KEK must be all that a restore needs.</summary>
+/// <summary>Checks that a stopped cluster can be restored from only its disk copies and the KEK.</summary>
 public sealed class RestoreFromBackup : Scenario
 {
     public override string Name => "cold-restore";

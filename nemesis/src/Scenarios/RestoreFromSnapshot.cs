@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>An offloaded snapshot, the sidecars and the KEK must be all that a restore needs.</summary>
+/// <summary>Checks that a cluster can be restored from only an offloaded snapshot, the sidecars and the KEK.</summary>
 internal sealed class RestoreFromSnapshot : Scenario
 {
     public override string Name => "snapshot-restore";

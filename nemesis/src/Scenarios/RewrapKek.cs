@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The data keys stay, and only what protects them changes. It is unsupported on a node that knows one KEK only.</summary>
+/// <summary>
+/// Replaces the KEK under load while the data keys stay the same. Requires a node that accepts two KEKs.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RewrapKek : Scenario
 {

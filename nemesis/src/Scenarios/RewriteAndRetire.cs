@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Behind the last step nothing may be left that is in clear or sealed under an old key. It is unsupported on a node
-/// without such calls.
+/// Re-encrypts old values and retires the old keys, after which no cleartext or old ciphertext may remain. Requires
+/// those admin calls.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RewriteAndRetire : Scenario

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A client that hangs up in the middle of a request or a subscription must not take the node with it.</summary>
+/// <summary>Checks that nodes survive clients that disconnect mid-request or while subscribed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RogueClients : Scenario
 {
@@ -26,7 +26,9 @@ public sealed class RogueClients : Scenario
         new("A node survives any client input and keeps serving other clients.", ["refusals", "live"]),
     ];
 
-    /// <summary>Other clients are held, because their commands can hide a crash that a disconnect causes.</summary>
+    /// <summary>
+    /// Sends the malformed requests with other clients paused, because their commands can mask a crash on disconnect.
+    /// </summary>
     public override void Write(Script script)
     {
         foreach (var target in new[] { FaultTarget.Follower(1), FaultTarget.Leader })

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What an operator does to bring in a new configuration, in every phase.</summary>
+/// <summary>Restarts the nodes one at a time, under load, after every rollout step.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RollingRestartEachPhase : Scenario
 {

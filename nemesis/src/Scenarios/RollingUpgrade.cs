@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>What operators do first: nodes without the feature and nodes with it live side by side until the last one is upgraded. Afterwards there is no way back.</summary>
+/// <summary>
+/// Enables the encryption flags one node at a time, completes the rollout, and checks that a downgrade is refused.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RollingUpgrade : Scenario
 {

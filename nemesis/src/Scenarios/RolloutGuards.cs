@@ -7,7 +7,8 @@ using Elastickv.Jepsen.Nemesis.Probing;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// Each absent member has answered the leader's previous poll, so a cached answer would let a cutover pass.
+/// Checks that the leader refuses invalid rollout calls, and cutovers while a member is absent. Each absent member
+/// answered the previous poll, which exposes cached capability checks.
 /// </summary>
 internal sealed class RolloutGuards : ProbeScenario
 {

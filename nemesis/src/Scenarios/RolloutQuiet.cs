@@ -5,11 +5,13 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The control of all other scenarios: what fails here needs no fault.</summary>
+/// <summary>Runs the rollout under load without faults, as the baseline for all other scenarios.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RolloutQuiet : Scenario
 {
-    /// <summary>A node with slow writes would otherwise pass through a phase with a handful of them.</summary>
+    /// <summary>
+    /// The number of log entries to wait for in each phase, so that slow nodes also get enough writes.
+    /// </summary>
     private const int EntriesOfAPhase = 60;
 
     public override string Name => "rollout-quiet";

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// The node learns of the new key and takes the lead between two attempts to register under the old one.
+/// Rotates the Raft key and makes a node leader while it is still retrying its registration under the old key.
 /// </summary>
 internal sealed class RotationOvertakesRegistration : Scenario
 {
@@ -26,7 +26,7 @@ internal sealed class RotationOvertakesRegistration : Scenario
         new("A new leader registers under the active raft key and accepts writes.", ["live", "availability"]),
     ];
 
-    /// <summary>The node must learn of the rotation from the log.</summary>
+    /// <summary>Disables snapshots, so that the node learns of the rotation from the log.</summary>
     public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 1_000_000 };
 
     public override void Write(Script script)

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Bodies of objects are the longest values that applications store, and come in parts.</summary>
+/// <summary>
+/// Runs the rollout under single and multipart S3 uploads, the largest values that applications store.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class S3Objects : Scenario
 {

@@ -10,7 +10,8 @@ using Elastickv.Jepsen.Nemesis.Faults;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// All groups of a node share its keys and its nonce counter, but only the default group holds the cutover.
+/// Runs the storage rollout on several Raft groups, which share keys and nonce counters although only the default group
+/// logs the cutover.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ShardedRollout : Scenario

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A follower is asked each time: the leader stays, and nobody waits for an election.</summary>
+/// <summary>Starts a node with each kind of invalid sidecar. It uses a follower, to avoid elections.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SidecarMatrix : Scenario
 {

@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Over slow links followers hear late what is committed, and a new leader takes long to commit its first entry: in between it knows less than clients do (Ongaro 2014, §6.4).</summary>
+/// <summary>
+/// Replaces the leader over slow links, to provoke stale reads before the new leader commits its first entry (Ongaro
+/// 2014, §6.4).
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SlowSuccession : Scenario
 {

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>No election follows, because a new leader would start the follower afresh.</summary>
+/// <summary>
+/// Slows a snapshot transfer until the snapshot is outdated. No election follows, since a new leader would reset the
+/// follower's progress and mask a stall.
+/// </summary>
 internal sealed class SnapshotOvertaken : Scenario
 {
     public override string Name => "snapshot-overtaken";

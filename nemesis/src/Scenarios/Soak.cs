@@ -10,7 +10,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Runs for longer than elastickv retains old versions.</summary>
+/// <summary>
+/// Runs light load with faults for longer than elastickv's MVCC retention, to test garbage collection.
+/// </summary>
 internal sealed class Soak(TimeSpan length) : Scenario
 {
     /// <summary>The rate is chosen for about this many operations, which bounds memory and the stored run.</summary>
@@ -37,7 +39,10 @@ internal sealed class Soak(TimeSpan length) : Scenario
     public override ImmutableArray<Expectation> Expects =>
         [new("Old versions are collected, and every live value is kept.", [CollectionChecker.Title])];
 
-    /// <summary>A shorter soak asks for a shorter retention, which only the reference node grants.</summary>
+    /// <summary>
+    /// Scales the load to the soak's length. A short soak also sets a shorter MVCC retention, which only the reference
+    /// node honors.
+    /// </summary>
     public override PlanSettings Settle(PlanSettings usual) => usual with
     {
         TimeLimit = length,

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A message is read, hidden and deleted in writes of their own: what one of them loses, no later one mends.</summary>
+/// <summary>
+/// Runs the rollout while clients send, receive and delete SQS messages, each of which is a separate write.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqsMessages : Scenario
 {

@@ -8,11 +8,17 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>For a moment there are two leaders with clients of their own. What the old one serves or acknowledges shows whether it makes sure that it leads.</summary>
+/// <summary>
+/// Resumes a paused and deposed leader while it is partitioned, to check that it confirms its leadership before serving
+/// clients.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StaleLeader : Scenario
 {
-    /// <summary>In seconds: well beyond a lease, so that one that never expires differs from one that is renewed once.</summary>
+    /// <summary>
+    /// The seconds that the old leader stays partitioned after resuming: long enough to distinguish a lease that never
+    /// expires from one renewed once.
+    /// </summary>
     private const double PartitionAfterWaking = 4;
 
     public override string Name => "stale-leader";

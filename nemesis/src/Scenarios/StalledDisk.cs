@@ -8,7 +8,8 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
 /// <summary>
-/// A leader that stalls alone is replaced. If all nodes stall, it can commit the requests that it has given up.
+/// Stalls the leader's disk, which forces an election, and then all disks, after which timed-out requests may still
+/// commit.
 /// </summary>
 internal sealed class StalledDisk : Scenario
 {

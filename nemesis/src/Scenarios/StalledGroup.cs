@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Nodes;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The locks of a transaction expire in the groups that go on, while its outcome is out of reach.</summary>
+/// <summary>
+/// Stalls one Raft group until cross-group transactions' locks expire in the others while their outcome is unknown.
+/// </summary>
 internal sealed class StalledGroup : Scenario
 {
     public const string Title = "stalled-group";

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Nemesis.Probing;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The guards of a start that no other scenario reaches.</summary>
+/// <summary>
+/// Tests the startup validations that no other scenario covers, such as exhausted epochs and malformed KEK URIs.
+/// </summary>
 internal sealed class StartGuards : ProbeScenario
 {
     public override string Name => "start-guards";

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>Disks write sector by sector, so a crash may leave the beginning of a record without its end.</summary>
+/// <summary>
+/// Leaves a torn record at the end of a follower's and then the leader's WAL, as a crash between sector writes does.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TornLog : Scenario
 {

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A value's end stands beside it, in clear or sealed: whoever reads it in the wrong place or under the wrong key serves it too long, or not at all.</summary>
+/// <summary>
+/// Writes keys with TTLs in every rollout phase, to check that they expire on time whether or not they are encrypted.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TtlThroughRollout : Scenario
 {

@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The follower has had seconds to register its new epoch before it first encrypts under it.</summary>
+/// <summary>
+/// Restarts a follower seconds before the storage cutover, then rebuilds its sidecar from the writer registry. If its
+/// new epoch was never registered, nonces are reused.
+/// </summary>
 internal sealed class UnregisteredEpoch : Scenario
 {
     public override string Name => "unregistered-epoch";
@@ -24,7 +27,7 @@ internal sealed class UnregisteredEpoch : Scenario
         new("A sidecar that is rebuilt from the writer registry repeats no nonce.", ["nonces"]),
     ];
 
-    /// <summary>A snapshot would replace the rows of the first use of the epoch.</summary>
+    /// <summary>Avoids snapshots, whose installation would overwrite the rows that first used the epoch.</summary>
     public override PlanSettings Settle(PlanSettings usual) => usual with { SnapshotCount = 100_000 };
 
     public override void Write(Script script)

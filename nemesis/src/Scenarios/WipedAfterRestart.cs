@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A node that has never restarted has no epoch to forget. One that leads after a restart has one, and has registered it.</summary>
+/// <summary>
+/// Deletes the leader's sidecar after a restart, when it has a registered non-zero epoch that the rebuild must not
+/// reuse.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WipedAfterRestart : Scenario
 {

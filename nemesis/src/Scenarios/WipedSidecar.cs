@@ -8,7 +8,10 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The node must refuse until the file is rebuilt, and what it writes then must repeat no nonce.</summary>
+/// <summary>
+/// Deletes a node's sidecar in every phase. The node must refuse to start until it is rebuilt, and must then reuse no
+/// nonce.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WipedSidecar : Scenario
 {

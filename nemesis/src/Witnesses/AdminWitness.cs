@@ -4,10 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Witnesses;
 
-/// <summary>Witnesses of admin calls that must be refused. A call counts once the node has accepted or refused it.</summary>
+/// <summary>
+/// Checks that a fault's invalid admin calls were actually accepted or rejected, rather than left unanswered.
+/// </summary>
 internal static class AdminWitness
 {
-    /// <summary>A node that has lost its leadership refuses every call, so that refusal does not count.</summary>
+    /// <summary>
+    /// Confirms that the leader responded to an invalid admin call. A "not leader" error does not count.
+    /// </summary>
     public static Witness LeaderReplied { get; } = Witness.Of(
         WitnessMoment.Injected,
         trace => Observe(trace, reply => reply.Message?.Contains("not leader", StringComparison.OrdinalIgnoreCase) != true));

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Witnesses;
 
-/// <summary>Witnesses of what happens on the links between a fault's targets and the other nodes.</summary>
+/// <summary>Confirms from link traffic counters that a network fault took effect.</summary>
 internal static class LinkWitness
 {
     public static Witness Cut { get; } = Witness.Of(WitnessMoment.Healed, trace =>

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Witnesses;
 
-/// <summary>Witnesses that read back what was done to a node's clock or file system.</summary>
+/// <summary>Confirms that a clock or disk fault took effect by reading back the node's state.</summary>
 internal static class MachineWitness
 {
-    /// <summary>A file system with less room takes no log segment, table or snapshot.</summary>
+    /// <summary>The free space in bytes below which a disk counts as full.</summary>
     private const long Full = 1 << 20;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);

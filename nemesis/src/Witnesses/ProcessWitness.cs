@@ -5,15 +5,15 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Witnesses;
 
-/// <summary>Witnesses of what happens to a node's process.</summary>
+/// <summary>Confirms that a fault actually stopped, paused or started its target processes.</summary>
 internal static class ProcessWitness
 {
     public static Witness Ended { get; } = Witness.Of(WitnessMoment.Injected, ObserveEnd);
 
-    /// <summary>The process ended at some time before the fault was healed.</summary>
+    /// <summary>Confirms that each target process exited before the fault was healed.</summary>
     public static Witness EndedMeanwhile { get; } = Witness.Of(WitnessMoment.Healed, ObserveEnd);
 
-    /// <summary>The process ended on SIGTERM. Whether it shut down in order is reported, and not demanded.</summary>
+    /// <summary>Confirms that each target exited on SIGTERM. An unclean exit only adds a caveat.</summary>
     public static Witness Terminated { get; } = Witness.Of(WitnessMoment.Injected, trace => ObserveEnd(trace) with
     {
         Caveat = trace.Nodes.Select(node => node.LastExit).FirstOrDefault(exit => exit is { IsOrderly: false }) is { } exit
@@ -27,7 +27,7 @@ internal static class ProcessWitness
         trace =>
             OnEveryNode(trace, node => node.State == NodeState.Paused, "the process was paused", "was not paused"));
 
-    /// <summary>The process ended by itself before the fault was healed, with the signal of its kill switch.</summary>
+    /// <summary>Confirms that each target exited at its crash point before the fault was healed.</summary>
     public static Witness EndedItself { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
         trace,
         node => trace.Events.Any(happened => happened.Nodes.Contains(node.Id) && happened is
@@ -36,9 +36,9 @@ internal static class ProcessWitness
         "it exited at its crash point",
         "did not reach its crash point"));
 
-    /// <summary>The node was started for a reason, whatever it then did.</summary>
+    /// <summary>Creates a check that each target was started for the given reason, successfully or not.</summary>
     /// <param name="reason">One of <see cref="StartReason"/>.</param>
-    /// <param name="moment">By when.</param>
+    /// <param name="moment">When to check.</param>
     public static Witness Started(string reason, WitnessMoment moment) => Witness.Of(moment, trace => OnEveryNode(
         trace,
         node => Starts(trace, node).Any(start => start.Reason == reason),
@@ -46,8 +46,8 @@ internal static class ProcessWitness
         $"was not started ({reason})"));
 
     /// <summary>
-    /// The node was started in a way that it must refuse. A refusal counts only if the node does not also refuse once
-    /// that is put right, for then it may have refused for another reason.
+    /// Creates a check that each target was started with an invalid configuration. A refusal does not count if the node
+    /// also refuses the corrected start.
     /// </summary>
     /// <param name="reason">One of <see cref="StartReason"/>.</param>
     public static Witness Misstarted(string reason) => Witness.Of(WitnessMoment.Healed, trace =>
@@ -56,11 +56,9 @@ internal static class ProcessWitness
         return observations.Find(observation => observation.Outcome != FaultOutcome.Witnessed) ?? observations[0];
     });
 
-    /// <summary>Seen if something holds for every target.</summary>
-    /// <param name="trace">The fault.</param>
-    /// <param name="holds">Whether it holds for one.</param>
-    /// <param name="seen">The evidence if so.</param>
-    /// <param name="missing">What follows the name of a node for which it does not hold.</param>
+    /// <summary>Returns a positive observation if a condition holds on all of the fault's targets.</summary>
+    /// <param name="seen">The message on success.</param>
+    /// <param name="missing">The message on failure, appended to the node's id.</param>
     public static Observation OnEveryNode(FaultTrace trace, Func<INode, bool> holds, string seen, string missing) =>
         trace.Nodes.FirstOrDefault(node => !holds(node)) is { } node
             ? Observation.Missing($"{node.Id} {missing}")

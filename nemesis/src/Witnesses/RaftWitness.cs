@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Witnesses;
 
-/// <summary>Witnesses of what happens to the Raft group. Each waits for up to two elections.</summary>
+/// <summary>
+/// Confirms a fault's effect on leadership, snapshots or membership, waiting for up to two elections.
+/// </summary>
 internal static class RaftWitness
 {
     private const int LeastToElect = 3;
@@ -14,7 +16,10 @@ internal static class RaftWitness
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Another node leads, in a newer term. The fault is kept up until then, however slow elections are.</summary>
+    /// <summary>
+    /// Confirms that a node other than the targets became leader, delaying the fault's healing until then or until a
+    /// timeout.
+    /// </summary>
     public static Witness Outlasted { get; } = new(WitnessMoment.BeforeHealing, (trace, stop) =>
         trace.Scene.Cluster.Nodes.Count < LeastToElect
             ? Task.FromResult(Observation.Seen("too few nodes remain to elect a leader"))
@@ -31,7 +36,7 @@ internal static class RaftWitness
             ? Observation.Seen($"a snapshot up to entry {snapshot.Index} was installed")
             : Observation.Missing("no snapshot was installed"));
 
-    /// <summary>The leader lists every target as a voter.</summary>
+    /// <summary>Confirms that the leader lists every target as a voter after healing.</summary>
     public static Witness Rejoined { get; } = new(WitnessMoment.Healed, async (trace, stop) =>
         await Repeat.UntilAsync(token => AreVotersAsync(trace, token), PollInterval, Timeout(trace), trace.Scene.Time, stop)
             ? Observation.Seen("it is a voter again")

@@ -4,17 +4,16 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Aws;
 
-/// <summary>One request by the SDK of AWS, and what the exceptions mean that it answers trouble with.</summary>
+/// <summary>Runs AWS SDK requests with a timeout and classifies their exceptions.</summary>
 internal static class AwsCall
 {
     /// <summary>The message of an error whose response has no body.</summary>
     public const string NoMessage = "the response has no message";
 
-    /// <summary>Asks, and waits no longer than <paramref name="limit"/>.</summary>
-    /// <param name="limit">How long.</param>
-    /// <param name="ask">Sends the request.</param>
-    /// <param name="failed">What is known after an error.</param>
-    /// <param name="cancellationToken">Ends the wait, and not what was sent.</param>
+    /// <summary>
+    /// Runs a request with a timeout, converting SDK and network exceptions to a result through <c>failed</c>.
+    /// </summary>
+    /// <param name="cancellationToken">Stops waiting; the request may still take effect.</param>
     public static async Task<TAnswer> AskAsync<TAnswer>(
         TimeSpan limit, Func<CancellationToken, Task<TAnswer>> ask, Func<Exception, TAnswer> failed, CancellationToken cancellationToken)
     {
@@ -42,7 +41,9 @@ internal static class AwsCall
         return false;
     }
 
-    /// <summary>The node's error code and message, or the suite's own words if no reply came.</summary>
+    /// <summary>
+    /// Formats an exception as the node's error code and message, or as a client-side error if no reply arrived.
+    /// </summary>
     public static string Describe(Exception error) => error switch
     {
         AmazonServiceException { ErrorCode: { Length: > 0 } code } => $"{code}: {error.Message}",

@@ -4,18 +4,16 @@ using Amazon.Runtime.Internal;
 
 namespace Elastickv.Jepsen.Workloads.Aws;
 
-/// <summary>What clients of the SDK of AWS need to speak to a node. They send each request once, straight to the node.</summary>
+/// <summary>
+/// Creates AWS SDK clients that connect directly to a node, never retry, and ignore the user's AWS configuration.
+/// </summary>
 internal static class AwsClients
 {
     private static readonly BasicAWSCredentials Anybody = new("none", "none");
 
     static AwsClients() => RuntimePipelineCustomizerRegistry.Instance.Register(new SingleTry());
 
-    /// <summary>Makes a client.</summary>
-    /// <param name="create">Its constructor.</param>
-    /// <param name="config">What is special about it.</param>
-    /// <param name="server">Where the node speaks its protocol.</param>
-    /// <param name="limit">How long it waits for an answer.</param>
+    /// <summary>Creates an SDK client for a node's endpoint, with dummy credentials and the given timeout.</summary>
     public static TClient Create<TClient, TConfig>(Func<AWSCredentials, TConfig, TClient> create, TConfig config, IPEndPoint server, TimeSpan limit)
         where TConfig : ClientConfig
     {
@@ -28,7 +26,9 @@ internal static class AwsClients
         return create(Anybody, config);
     }
 
-    /// <summary>The SDK takes each setting that is left unset from <c>AWS_*</c> variables or the user's profile.</summary>
+    /// <summary>
+    /// Sets the options that the SDK would otherwise read from <c>AWS_*</c> variables or the user's profile.
+    /// </summary>
     private static void IgnoreUserSettings(ClientConfig config)
     {
         // The mode "auto" asks the instance metadata service.

@@ -24,8 +24,8 @@ internal sealed class DirectHttp : HttpClientFactory
     public override bool DisposeHttpClientsAfterUse(IClientConfig clientConfig) => false;
 
     /// <summary>
-    /// The SDK addresses a bucket as <c>/bucket/</c>, which the real node takes for an object with an empty name. This
-    /// sends <c>/bucket</c>. The request is signed after that.
+    /// Rewrites the SDK's <c>/bucket/</c> path to <c>/bucket</c>, since elastickv reads the former as an empty object
+    /// name, and then signs the request.
     /// </summary>
     private sealed class BucketPathHandler(HttpMessageHandler inner) : DelegatingHandler(inner)
     {

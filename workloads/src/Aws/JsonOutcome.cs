@@ -6,15 +6,14 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Workloads.Aws;
 
 /// <summary>
-/// What an error of DynamoDB or SQS says about a request. Status 4xx is a refusal: nothing was done; but a text that tells of a lost leader or of waiting in vain leaves it open whatever the status, as Redis'
-/// outcomes have it. 5xx, a timeout and a connection that broke leave it open. Only what found no connection was certainly not sent.
+/// Maps DynamoDB and SQS errors to <c>fail</c> or <c>info</c>. Unsent requests and 4xx responses definitely failed,
+/// unless the message mentions lost leadership or a timeout. Other write errors are indeterminate.
 /// </summary>
 internal static class JsonOutcome
 {
     private static readonly ImmutableArray<string> Open = ["not leader", "leadership lost", "leadership transfer", "context deadline exceeded", "context canceled", "i/o timeout", "connection re"];
 
-    /// <param name="error">What the SDK threw.</param>
-    /// <param name="isRead">A read that was answered with an error changed nothing and showed nothing.</param>
+    /// <param name="isRead">Whether the request is a read, for which every error response is <c>fail</c>.</param>
     public static OperationType Of(Exception error, bool isRead)
     {
         return error switch

@@ -5,8 +5,8 @@ using Amazon.Runtime.Internal.Auth;
 namespace Elastickv.Jepsen.Workloads.Aws;
 
 /// <summary>
-/// Signs S3 and SQS requests for the credentials in the table of settings. elastickv accepts only the headers that
-/// Go's SDK would sign (U-79), so the signature of the .NET SDK is replaced.
+/// Signs S3 and SQS requests with fixed test credentials, replacing the .NET SDK's signature, because elastickv accepts
+/// only the headers that Go's SDK signs (U-79).
 /// </summary>
 internal static class RequestSigner
 {
@@ -16,7 +16,9 @@ internal static class RequestSigner
 
     private static readonly string[] Unsigned = ["user-agent", "x-amzn-trace-id", "expect", "transfer-encoding"];
 
-    /// <summary>More headers that the signature of one request leaves out, as other SDKs do.</summary>
+    /// <summary>
+    /// A request option that lists extra headers to exclude from the signature, to imitate other SDKs.
+    /// </summary>
     public static HttpRequestOptionsKey<string[]> AlsoUnsigned { get; } = new(nameof(AlsoUnsigned));
 
     public static async Task SignAsync(HttpRequestMessage request, DateTime now, CancellationToken stop)
@@ -43,7 +45,9 @@ internal static class RequestSigner
         headers.TryAddWithoutValidation("Authorization", result.ForAuthorizationHeader);
     }
 
-    /// <summary>Null for DynamoDB, which elastickv does not authenticate.</summary>
+    /// <summary>
+    /// Returns the SigV4 service name of a request, or null for DynamoDB, which elastickv does not authenticate.
+    /// </summary>
     private static string? FindService(HttpRequestMessage request)
     {
         if (request.Headers.NonValidated.TryGetValues("X-Amz-Target", out var target))

@@ -3,7 +3,8 @@ using Amazon.Runtime.Internal;
 namespace Elastickv.Jepsen.Workloads.Aws;
 
 /// <summary>
-/// Takes the part out of the SDK's clients that sends a request again. No setting does so for all of them: DynamoDB's makes ten more tries with <c>MaxErrorRetry = 0</c>.
+/// Removes the retry handler from AWS SDK clients. <c>MaxErrorRetry = 0</c> is not enough: the DynamoDB client still
+/// retries ten times.
 /// </summary>
 internal sealed class SingleTry : IRuntimePipelineCustomizer
 {

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Banks;
 
 /// <summary>
-/// A bank whose money is moved by a script from one account to another, and counted by a transaction that reads all accounts. An account is a string, its balance and
-/// behind it the canary of the last transfer; one that nobody has touched holds its opening balance.
+/// Jepsen's bank workload on Redis: scripts transfer money, and transactions read all accounts. Each account is a
+/// string with its balance and the last transfer's canary; a missing key has the opening balance.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
@@ -30,7 +30,7 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
     private const int OpeningBalance = 100;
     private const int MostMoved = 20;
 
-    /// <summary>Answers 0 where there is not enough money, and has then written nothing.</summary>
+    /// <summary>The Lua transfer script. Returns 0 without writing if funds are insufficient.</summary>
     private const string Transfer = """
         local function balance(key) return tonumber(string.match(redis.call('GET', key) or ARGV[2], '^%-?%d+')) end
         local amount, from, to = tonumber(ARGV[1]), balance(KEYS[1]), balance(KEYS[2])
@@ -115,7 +115,9 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
         return OperationValue.Of(balances);
     }
 
-    /// <summary>What does not begin with a number stays a text, which no account can hold.</summary>
+    /// <summary>
+    /// Parses an account's balance. Non-numeric text is returned unchanged, so that the checker rejects it.
+    /// </summary>
     private static OperationValue Balance(OperationValue held)
     {
         if (held.Text is not { } text)

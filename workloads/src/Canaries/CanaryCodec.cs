@@ -7,10 +7,13 @@ using System.Text;
 namespace Elastickv.Jepsen.Workloads.Canaries;
 
 /// <summary>
-/// Makes values that can be found on a disk and explain themselves: <c>CNRY</c> and, in base64url, 32 bytes of ciphertext, which no compressor shortens. Decrypted
-/// (AES-256-CBC under a key derived from the run's seed, zero IV) they are BE8 operation ‖ BE4 key ‖ BE4 process ‖ phase ‖ letter of the key ‖ 14 zeros. An
-/// operation writes a key once, so no two first blocks are alike and neither is anything that follows; the zeros tell a canary from chance.
+/// Encodes and decodes canaries: unique, incompressible values that can be found on disk and traced to their write.
 /// </summary>
+/// <remarks>
+/// A canary is <c>CNRY</c> plus 32 bytes of ciphertext in base64url (AES-256-CBC, zero IV, key derived from the seed).
+/// The plaintext is BE8 operation ‖ BE4 key ‖ BE4 process ‖ phase ‖ key letter ‖ 14 zeros. The first block is unique,
+/// and the zeros rule out chance matches.
+/// </remarks>
 public sealed class CanaryCodec : IDisposable
 {
     public const string Prefix = "CNRY";
@@ -18,7 +21,7 @@ public sealed class CanaryCodec : IDisposable
     private const int PhaseOffset = 16;
     private const int LetterOffset = 17;
 
-    /// <summary>Characters of a canary.</summary>
+    /// <summary>The length of an encoded canary in characters.</summary>
     public static readonly int TextLength = Prefix.Length + Base64Url.GetEncodedLength(Size);
     private static readonly byte[] ZeroIv = new byte[16];
 
@@ -45,7 +48,7 @@ public sealed class CanaryCodec : IDisposable
             return Prefix + Base64Url.EncodeToString(_aes.EncryptCbc(plain, ZeroIv, PaddingMode.None));
     }
 
-    /// <summary>Null if the text is no canary of this seed.</summary>
+    /// <summary>Decodes a canary. Returns null if the text is not a canary of this seed.</summary>
     public CanaryContent? Decode(string text)
     {
         if (text.Length != TextLength || !text.StartsWith(Prefix, StringComparison.Ordinal))
@@ -70,9 +73,9 @@ public sealed class CanaryCodec : IDisposable
 
     public void Dispose() => _aes.Dispose();
 
-    /// <summary>Whether some bytes look like a canary, of whatever seed.</summary>
+    /// <summary>Checks whether bytes have a canary's length and prefix, without decrypting them.</summary>
     public static bool IsCanary(ReadOnlySpan<byte> bytes) => bytes.Length == TextLength && bytes.StartsWith("CNRY"u8);
 
-    /// <summary>The bytes as they would stand on a disk.</summary>
+    /// <summary>Returns a canary's ASCII bytes, as they would appear on an unencrypted disk.</summary>
     public static byte[] OnDisk(string text) => Encoding.ASCII.GetBytes(text);
 }

@@ -6,8 +6,10 @@ namespace Elastickv.Jepsen.Workloads.Canaries;
 /// <summary>Gives the copy of an operation its own canaries, so that every value has one writer.</summary>
 internal static class RivalValues
 {
-    /// <summary>Canaries of other operations stay, since a condition may name them.</summary>
-    /// <param name="codec">Reads and makes the run's canaries.</param>
+    /// <summary>
+    /// Replaces the original operation's canaries with new ones for its copy. Other canaries are kept, since conditions
+    /// may refer to them.
+    /// </summary>
     /// <param name="value">The argument of the original. A canary may be part of a longer text.</param>
     /// <param name="original">The index of the original.</param>
     /// <param name="slot">The place of the copy.</param>

@@ -7,11 +7,11 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Canaries;
 
 /// <summary>
-/// How the values look that go to the nodes. The history names each by its canary, and what stands around that follows from it: so the history stays short, and a single byte that
-/// comes back changed shows.
+/// Pads canaries to a configured size and content. The padding is derived from the canary, so the history stores only
+/// the canary and any changed byte is detected.
 /// </summary>
-/// <param name="Size">Bytes of a value; fewer than a canary has are as many as it has.</param>
-/// <param name="Shape">What fills it up.</param>
+/// <param name="Size">The value size in bytes; at least a canary's length is used.</param>
+/// <param name="Shape">The kind of padding.</param>
 public sealed record ValueForm(int Size, ValueShape Shape)
 {
     private const byte EnvelopeVersion = 1;
@@ -21,7 +21,10 @@ public sealed record ValueForm(int Size, ValueShape Shape)
     /// <summary>Whether values are nothing but their canary.</summary>
     public bool IsPlain => Size <= CanaryCodec.TextLength && Shape is not (ValueShape.EnvelopeFirst or ValueShape.Odd);
 
-    /// <summary>How long values are that are too short for a canary; an envelope's header and tag have 34 bytes (spec §2.3).</summary>
+    /// <summary>
+    /// The lengths of extra test values that are too short for a canary, chosen around the 34-byte envelope overhead
+    /// (spec §2.3).
+    /// </summary>
     public ImmutableArray<int> ShortLengths => Shape switch
     {
         ValueShape.Empty => [0],
@@ -29,7 +32,7 @@ public sealed record ValueForm(int Size, ValueShape Shape)
         _ => [],
     };
 
-    /// <summary>The value of a canary, as nodes store it.</summary>
+    /// <summary>Expands a canary to the full padded value that is sent to the node.</summary>
     public byte[] Fill(ReadOnlySpan<byte> canary)
     {
         var random = new SeededRandom(BitConverter.ToUInt64(SHA256.HashData(canary)));
@@ -48,7 +51,7 @@ public sealed record ValueForm(int Size, ValueShape Shape)
         return value;
     }
 
-    /// <summary>The canary of a value that is as it should be; any other value as it is.</summary>
+    /// <summary>Returns the canary in a correctly padded value, or any other value unchanged.</summary>
     public ReadOnlyMemory<byte> Strip(ReadOnlyMemory<byte> value)
     {
         for (var head = 0; head <= 1 && head + CanaryCodec.TextLength <= value.Length; head++)

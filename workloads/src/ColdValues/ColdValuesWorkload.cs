@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Workloads.Registers;
 namespace Elastickv.Jepsen.Workloads.ColdValues;
 
 /// <summary>
-/// Registers that are written only while they are the newest, and read for the rest of the run. Every data key thus
-/// leaves values that nothing overwrites, and that must survive later restarts, rewrites and retirements.
+/// Writes each register briefly and then only reads it, so that values under every data key must survive later
+/// restarts, rewrites and retirements.
 /// </summary>
 public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
 {
@@ -24,7 +24,9 @@ public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
         IsUsual = false,
     };
 
-    /// <summary>Beyond so many keys, ever fewer writes take a new one. That bounds the final reads of a long run.</summary>
+    /// <summary>
+    /// The number of keys beyond which new keys are created ever more rarely, to bound the final reads.
+    /// </summary>
     private const int Plenty = 100;
 
     private int _newest;

@@ -10,7 +10,10 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Counters;
 
-/// <summary>Counters that everyone increments. Each increment returns the sum, so one that is lost or done twice shows at once.</summary>
+/// <summary>
+/// Increments shared counters with INCR. Each reply contains the new value, which exposes lost and duplicated
+/// increments.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 {
@@ -49,7 +52,9 @@ public sealed class CountersWorkload(WorkloadTools tools) : RedisWorkload
 
     private Invocation Read(int key) => new(FunctionName.Read, tools.Keys.Name(key), OperationValue.Nil);
 
-    /// <summary>What is no number stays a text, which no counter can hold.</summary>
+    /// <summary>
+    /// Parses a counter's value. Non-numeric text is returned unchanged, so that the checker rejects it.
+    /// </summary>
     private static OperationValue? Sum(RespReply reply) =>
         reply.Kind == RespKind.Bulk && long.TryParse(reply.Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var sum) ? OperationValue.Of(sum) : Replies.Text(reply);
 }

@@ -10,9 +10,8 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
-/// <summary>The table at one node, by the SDK that applications use, which here tries everything once.</summary>
-/// <param name="server">Where the node speaks DynamoDB.</param>
-/// <param name="limit">How long it waits for an answer.</param>
+/// <summary>Accesses a node's list-append table through the AWS SDK, without retries.</summary>
+/// <param name="limit">The request timeout.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 {
@@ -21,13 +20,13 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
 
     private readonly AmazonDynamoDBClient _client = AwsClients.Create((credentials, config) => new AmazonDynamoDBClient(credentials, config), new AmazonDynamoDBConfig(), server, limit);
 
-    /// <summary>With several Raft groups there is a table in each, and the items are dealt out to them.</summary>
+    /// <summary>The number of Raft groups. Each has one table, and items are distributed among them.</summary>
     public int Groups { get; init; } = 1;
 
-    /// <summary>Every request finds a connection for itself.</summary>
+    /// <summary>Always true, because each request obtains its own connection.</summary>
     public bool IsUsable => true;
 
-    /// <summary>Makes the table, unless it is there.</summary>
+    /// <summary>Creates each Raft group's table if it does not exist.</summary>
     public async Task<ItemAnswer> CreateAsync(CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(
@@ -52,7 +51,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         }
         catch (ResourceInUseException)
         {
-            // An attempt whose answer was lost made it.
+            // An earlier attempt created the table, but its reply was lost.
         }
 
         return [];

@@ -11,8 +11,7 @@ using Elastickv.Jepsen.Workloads.Mixes;
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
 /// <summary>
-/// Elle's list-append on items of a DynamoDB table. One item is updated or read as it is, several in a transaction, which either writes or reads. Whatever a list shows, it shows the order
-/// of the transactions before it.
+/// Elle's list-append workload on DynamoDB items, using single-item requests and read-only or write-only transactions.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
@@ -27,7 +26,9 @@ public sealed class DynamoWorkload(WorkloadTools tools) : SeparateWorkload
 
     private const int MostItems = 4;
 
-    /// <summary>An item is written as a whole, so its list stays short.</summary>
+    /// <summary>
+    /// The maximum operations per key. Lists are kept short because every update rewrites the whole item.
+    /// </summary>
     private const int UsesOfKey = 60;
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };

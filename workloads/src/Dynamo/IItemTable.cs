@@ -3,16 +3,19 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
-/// <summary>A table whose items hold a list each, as one process uses it: one request at a time, each sent once. Trouble is an answer and no exception.</summary>
+/// <summary>
+/// One process's client for a table whose items each hold a list. Requests are never retried, and errors are returned
+/// rather than thrown.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IItemTable : IAsyncDisposable
 {
-    /// <summary>False once every further request would fail.</summary>
+    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
-    /// <summary>Appends a value to the list of each key, all at one moment.</summary>
+    /// <summary>Atomically appends one value to each key's list.</summary>
     Task<ItemAnswer> AppendAsync(ImmutableArray<KeyValuePair<string, string>> values, CancellationToken cancellationToken);
 
-    /// <summary>Reads the lists of these keys at one moment; that of an item that is not there is empty.</summary>
+    /// <summary>Atomically reads the keys' lists. A missing item yields an empty list.</summary>
     Task<ItemAnswer> ReadAsync(ImmutableArray<string> keys, CancellationToken cancellationToken);
 }

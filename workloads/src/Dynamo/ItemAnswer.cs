@@ -5,14 +5,14 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
-/// <summary>What is known about a request once it is over.</summary>
+/// <summary>The outcome of a DynamoDB list read or append.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
-/// <param name="Error">Why it is not ok.</param>
-/// <param name="Lists">What was read, in the order asked for.</param>
+/// <param name="Error">The error text, or null.</param>
+/// <param name="Lists">The lists read, in request order.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ItemAnswer(OperationType Type, string? Error, ImmutableArray<ImmutableArray<string>> Lists)
 {
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

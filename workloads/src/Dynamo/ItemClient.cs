@@ -4,8 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Dynamo;
 
-/// <summary>Does transactions of the workload on a table: all steps append, or all read.</summary>
-/// <param name="table">The table as the process reaches it.</param>
+/// <summary>Executes read-only or append-only list transactions on an <see cref="IItemTable"/>.</summary>
 internal sealed class ItemClient(IItemTable table) : IClient
 {
     public bool IsUsable => table.IsUsable;

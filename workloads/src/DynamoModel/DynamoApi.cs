@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
-/// <summary>DynamoDB at one node.</summary>
+/// <summary>Sends JSON requests to one node's DynamoDB endpoint.</summary>
 internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
 {
     public const string Table = "jepsen-model";
@@ -25,8 +25,8 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
         """;
 
     /// <summary>
-    /// Words of the errors that refuse a request for what it asks. elastickv also sends a failure to read the item as a
-    /// ValidationException: no leader, a locked key, a failed decryption.
+    /// Keywords that identify a genuine validation error. elastickv also returns ValidationException for a missing
+    /// leader, a locked key or a failed decryption.
     /// </summary>
     private static readonly string[] ValidationWords =
         ["attribute", "expression", "operand", "document path", "parameter", "multiple operations", "duplicate"];
@@ -45,7 +45,10 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
         _endpoint.AskAsync(
             request, isRead: false, error => error.ErrorCode == "ResourceInUseException", cancellationToken);
 
-    /// <summary>elastickv calls an entry of a batch unprocessed after any error, so it may have been written.</summary>
+    /// <summary>
+    /// Sends a request, following pagination. A batch with unprocessed items is indeterminate, because elastickv
+    /// reports entries that way after any error.
+    /// </summary>
     public async Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken)
     {
         var mayBeMissing = CollisionSubject.IsLifecycle((string?)request.ParseJson()["TableName"]);
@@ -61,7 +64,10 @@ internal sealed class DynamoApi(IPEndPoint server, TimeSpan limit) : IServiceApi
             : answer;
     }
 
-    /// <summary>A transaction may also be cancelled by a conflict, which says nothing about its items.</summary>
+    /// <summary>
+    /// Checks whether an error is a result that the model can verify, such as a failed condition, rather than a
+    /// conflict or outage.
+    /// </summary>
     internal static bool IsReply(AmazonServiceException error) => error.ErrorCode switch
     {
         "ConditionalCheckFailedException" or "IdempotentParameterMismatchException" => true,

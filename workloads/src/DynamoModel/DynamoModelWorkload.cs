@@ -73,7 +73,10 @@ internal sealed class DynamoModelWorkload(WorkloadTools tools)
         OperationSlot slot, string function, string group, Func<ItemRequests, Request> draw) =>
         ServiceSteps.Invoke(function, group, draw(new ItemRequests(tools, slot, group)));
 
-    /// <summary>Reads the partition after each write. Some writes are retried, above all those with a token.</summary>
+    /// <summary>
+    /// Generates a sequence on a private partition, with a read after each write. Some writes are repeated, especially
+    /// those with an idempotency token.
+    /// </summary>
     private Invocation Sequence(OperationSlot slot, bool hasAllTypes)
     {
         var group = Groups.Private(slot);

@@ -32,7 +32,10 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
 
     private const string Table = "jepsen-indexed";
 
-    /// <summary>Known issues name commands in any case, and avoiding Redis's SCAN must not avoid this one.</summary>
+    /// <summary>
+    /// The command name of DynamoDB's Scan. It must differ from Redis's SCAN, because known issues match names
+    /// case-insensitively.
+    /// </summary>
     private const string Scan = "Scan of a table";
 
     public override ImmutableArray<Witness> Witnesses =>
@@ -68,7 +71,10 @@ internal sealed class DynamoTablesWorkload(WorkloadTools tools) : ServiceWorkloa
         return (await api.CreateTableAsync(TableRequests.Create(Table, "ALL"), cancellationToken)).Error;
     }
 
-    /// <summary>A value of the index key is listed under <c>GROUP.index-key</c>, so that its leak has a name.</summary>
+    /// <summary>
+    /// Returns the key under which a canary is recorded. Index key values get <c>GROUP.index-key</c>, so that their
+    /// leaks can be identified.
+    /// </summary>
     protected override string? KeyOf(string? group, JsonNode text) =>
         text.Parent is { Parent: JsonObject } attribute && attribute.GetPropertyName() is "r" or ":r"
             ? $"{group}.index-key"

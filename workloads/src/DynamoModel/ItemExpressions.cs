@@ -4,11 +4,9 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
 /// <summary>
-/// Draws the expressions of one request, in the forms that elastickv implements. The attribute <c>n</c> is a number,
-/// <c>s</c> a string, <c>l</c> a list, <c>t</c> a set of strings, and <c>v</c> of any type.
+/// Generates random DynamoDB expressions in the forms that elastickv implements. Attribute <c>n</c> is a number,
+/// <c>s</c> a string, <c>l</c> a list, <c>t</c> a string set, and <c>v</c> any type.
 /// </summary>
-/// <param name="random">The source of chance.</param>
-/// <param name="values">Draws values.</param>
 /// <param name="request">The request, which gets the values of the placeholders.</param>
 internal sealed class ItemExpressions(SeededRandom random, ItemValues values, JsonObject request)
 {
@@ -46,7 +44,9 @@ internal sealed class ItemExpressions(SeededRandom random, ItemValues values, Js
         _ => Comparison(),
     };
 
-    /// <summary>A partition, and now and then a range of its sort keys.</summary>
+    /// <summary>
+    /// Builds a key condition for a partition, with a random comparison on the sort key if one is given.
+    /// </summary>
     public string KeyCondition(string partition, int? sortKey) =>
         $"pk = {Bind(ItemValues.Of("S", partition))}"
         + (sortKey is { } key ? $" AND sk {random.Pick(Comparators[..^1])} {Bind(ItemValues.Number(key))}" : "");

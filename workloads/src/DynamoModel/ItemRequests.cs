@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
 /// <summary>
-/// Draws the requests of one operation, on the three items of one partition. Only a private partition gets edge cases:
-/// an item twice in a transaction, or a comparison with a missing attribute.
+/// Generates random DynamoDB requests on a partition's three items. Edge cases, such as duplicate items or missing
+/// attributes, occur only on partitions private to one client.
 /// </summary>
 internal sealed class ItemRequests
 {

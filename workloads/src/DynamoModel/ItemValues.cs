@@ -5,8 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
-/// <summary>Draws attribute values, in DynamoDB's JSON.</summary>
-/// <param name="random">The source of chance.</param>
+/// <summary>Generates random attribute values in DynamoDB's JSON format.</summary>
 /// <param name="canary">Makes a unique text.</param>
 internal sealed class ItemValues(SeededRandom random, Func<string> canary)
 {
@@ -26,7 +25,9 @@ internal sealed class ItemValues(SeededRandom random, Func<string> canary)
 
     public JsonObject Any() => Draw(random.Pick(Types));
 
-    /// <summary>A number is never 0, so adding it changes the item.</summary>
+    /// <summary>
+    /// Generates a random value of a DynamoDB type. Numbers are non-zero, so that adding one always changes the item.
+    /// </summary>
     public JsonObject Draw(string type) => type switch
     {
         "S" => random.NextBoolean() ? Canary() : Of(type, random.Pick(Words) + "é <&>"),

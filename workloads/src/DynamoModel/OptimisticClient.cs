@@ -15,7 +15,9 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
 {
     public const string Get = "TransactGetItems", Write = "TransactWriteItems";
 
-    /// <summary>A cancelled transaction has no effect, so it may begin again.</summary>
+    /// <summary>
+    /// The maximum attempts per transaction. Retrying is safe because a cancelled transaction has no effect.
+    /// </summary>
     private const int Attempts = 3;
 
     public bool IsUsable => api.IsUsable;
@@ -74,7 +76,7 @@ internal sealed class OptimisticClient(IServiceApi api) : IClient
         return step;
     }
 
-    /// <summary>Null if a condition failed.</summary>
+    /// <summary>Makes one read-then-conditional-write attempt. Returns null if a condition failed.</summary>
     private async Task<Completion?> TryAsync(OperationValue value, CancellationToken cancellationToken)
     {
         var steps = value.Items!.Value;
