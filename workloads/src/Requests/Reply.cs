@@ -18,6 +18,12 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     public bool IsLost => Loss is not null;
 
+    public bool IsTimeout => Loss is "timeout" or "DeadlineExceeded";
+
+    /// <summary>Whether a busy machine or other clients can explain it.</summary>
+    public bool MayBeFromLoad =>
+        IsLost || IsTurnedAway || (IsError && Overload.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error])));
+
     public bool IsError => Raw is JsonObject members && members.ContainsKey(ReplyJson.Error);
 
     public bool IsSuccess => !IsLost && !IsError;
@@ -46,6 +52,9 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     [GeneratedRegex(@"\bBUSY\b|write conflict|txn locked|""SlowDown""", RegexOptions.None, 60_000)]
     private static partial Regex TurnedAway { get; }
+
+    [GeneratedRegex("deadline|timed? ?out|cancel|leader|exhausted|retry|dropped", RegexOptions.IgnoreCase, 60_000)]
+    private static partial Regex Overload { get; }
 
     public static Reply Lose(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };
 

@@ -3,6 +3,8 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Rows that work on the same data.</summary>
 internal sealed class RequestSection(string name)
 {
+    public string Name { get; } = name;
+
     public SectionTier Tier { get; } = name.Split('/') switch
     {
         ["more", _] => SectionTier.More,

@@ -17,6 +17,9 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
 
     public SectionTier Tier { get; init; }
 
+    /// <summary>The name of the section whose rows it sends as they are written; null for any other.</summary>
+    public string? Section { get; init; }
+
     /// <summary>Draws sequences that together send every row, also in a transaction and a script if allowed.</summary>
     /// <param name="drawsStates">Whether each case meets one state, and not all.</param>
     public static List<RequestSequence> DrawPass(
@@ -34,7 +37,10 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
                     var draw = new RequestDraw(table, random);
                     ImmutableArray<Request> reads = [.. section.Last.Select(draw.Fill)];
                     var rows = section.First.Concat(hand);
-                    var drawn = new RequestSequence(table, [.. rows.Select(draw.Fill), .. reads]);
+                    var drawn = new RequestSequence(table, [.. rows.Select(draw.Fill), .. reads])
+                    {
+                        Section = section.Name,
+                    };
                     sequences.AddRange(section.Routes.DefaultIfEmpty(Route.Direct)
                         .Select(route => drawn with { FinalReads = reads, Route = route, Tier = section.Tier }));
                 }

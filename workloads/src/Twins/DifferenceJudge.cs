@@ -12,6 +12,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// <summary>Decides whether a difference is a known issue, wrong, or possibly intended.</summary>
 internal sealed class DifferenceJudge
 {
+    private const string NoAnswer = "the node does not answer";
+
     /// <summary>The issues that the node under test is known to have.</summary>
     public IReadOnlyList<KnownIssue> Known { get; init; } = [];
 
@@ -23,6 +25,9 @@ internal sealed class DifferenceJudge
 
     /// <summary>Whether a difference fails the comparison, with the approvals taken into account.</summary>
     public Predicate<TwinDifference> Fails { get; init; } = _ => true;
+
+    public IEnumerable<string> FixedIds =>
+        Listed.Select(issue => issue.Id).Except(Known.Select(issue => issue.Id), StringComparer.Ordinal);
 
     public ReproductionWriter Writer { get; init; } = new();
 
@@ -52,17 +57,22 @@ internal sealed class DifferenceJudge
             Wrong = suspect.Opinion.Wrong,
             ConfirmedBy = suspect.Opinion.ConfirmedBy,
             Fixes = suspect.Opinion.Fixes,
+            Returns = suspect.Opinion.Returns,
             Like = suspect.Like,
             Inside = suspect.Actual.Sent.Inside,
             SharedExit = suspect.EndsBoth ? FormatSignature(suspect.Actual.Exit!) : null,
-            Approval = suspect.Actual.IsLost ? null : line,
-            Reproduction = suspect.Opinion.ConfirmedBy is null
+            Approval = suspect.Actual.IsLost || suspect.Opinion.Returns is not null ? null : line,
+            Reproduction = suspect.Opinion is { ConfirmedBy: null, Fixes: null }
                 ? Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Baseline, suspect.Trial.Candidate)
                 : Writer.Format(suspect.Sequence, suspect.At, suspect.Trial.Candidate, suspect.Trial.Baseline),
         };
     }
 
-    /// <summary>An exit that only the candidate had fails, even if no replay repeats it, unless it is listed.</summary>
+    /// <summary>Whether <see cref="AddExits"/> will fail the comparison.</summary>
+    public bool HasFailedNode(TwinPair pair) =>
+        pair.Hang is not null || pair.CandidateExits.Any(one => FindOpenBug(one.Exit) is null);
+
+    /// <summary>A hang or an unlisted exit of only the candidate fails, even if no replay repeats it.</summary>
     public TwinReport AddExits(TwinReport report, TwinPair pair)
     {
         foreach (var (exit, sequence) in pair.CandidateExits)
@@ -70,7 +80,7 @@ internal sealed class DifferenceJudge
             var text = $"the node exited: {exit.Signature}";
             if (report.Differences.Any(one => one.Candidate.Contains(text, StringComparison.Ordinal)))
                 continue;
-            if (Known.FirstOrDefault(issue => Lists(issue, exit) || Resembles(issue, exit)) is { Id: var id })
+            if (FindOpenBug(exit) is { } id)
             {
                 report = report with { Notes = report.Notes.Add($"{id} ended the {report.Candidate} node") };
                 continue;
@@ -86,14 +96,16 @@ internal sealed class DifferenceJudge
             report = report with { Differences = report.Differences.Add(difference) };
         }
 
-        return report;
+        return pair.Hang is not { } hang || report.Differences.Any(one => one.Wrong == NoAnswer)
+            ? report
+            : report with { Differences = report.Differences.Add(DescribeHang(hang, report.Candidate)) };
     }
 
     /// <summary>Asks the model, and then Redis.</summary>
     public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
     {
         if (suspect.Actual is { IsLost: true, Exit: var exit })
-            return new() { Wrong = exit is null ? "the node does not answer" : "no request may end a node" };
+            return new() { Wrong = exit is null ? NoAnswer : "no request may end a node" };
         if (suspect.Actual.IsServerError && !suspect.Expected.IsServerError)
             return new() { Wrong = "a healthy node reports an error of its own" };
         var model = ModelOpinion.Ask(suspect, Known, Listed);
@@ -119,6 +131,19 @@ internal sealed class DifferenceJudge
             .Order(StringComparer.Ordinal).ToList();
         return fields.Count > 1 ? $"(varies) in {string.Join(", ", fields)}" : "(varies)";
     }
+
+    private string? FindOpenBug(NodeError exit) =>
+        Known.FirstOrDefault(issue => Lists(issue, exit) || Resembles(issue, exit))?.Id;
+
+    private static TwinDifference DescribeHang(Suspect hang, string side) => new(
+        $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",
+        [.. PasteText.Format(hang.Sequence.Take(hang.At + 1))],
+        hang.Actual.Sent.Name,
+        TwinDifference.Shorten(hang.Expected.Text),
+        hang.Actual.Text)
+    {
+        Wrong = "it timed out twice in a row while the other answered, even if a new node does not repeat that",
+    };
 
     private static string FormatSignature(NodeError exit) => Signatures.Join(Cause.NodeDown, exit.Signature);
 

@@ -8,12 +8,33 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// Names the listed bug behind an answer that became right, where the model has no name for it. That is the bug whose
 /// request file has a row of the same operation that is wrong on the base, and right on the candidate.
 /// </summary>
-internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge)
+/// <param name="isReversed">Whether the builds change places, to name a bug that the candidate brings back.</param>
+internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isReversed)
 {
     private readonly Dictionary<string, List<int>> _fixedRows = new(StringComparer.Ordinal);
     private List<(string Id, RequestFile File)>? _files;
 
-    public async Task<string?> FindAsync(Suspect suspect, CancellationToken stop)
+    /// <summary>The opinion of the referees, with the name of the fixed bug if there is one.</summary>
+    public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
+    {
+        suspect = isReversed ? suspect with { Trial = suspect.Trial.Swap() } : suspect;
+        var opinion = await judge.AskAsync(suspect, stop);
+        return opinion is { IsRejected: false, Fixes: null }
+            ? opinion with { Fixes = await FindAsync(suspect with { Opinion = opinion }, stop) }
+            : opinion;
+    }
+
+    /// <summary>No referee judges some refusals. One is a bug's own if its file names that very error.</summary>
+    private static bool NamesRefusal(RequestRow row, Suspect suspect) =>
+        suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation) && row.Wrong is not null
+        && row.Judge(suspect.Expected.Raw, Placeholders.ShownNamespace) == Verdict.Invalid
+        && ((suspect.Opinion.IsPlausible && suspect.Actual.IsSuccess)
+            || row.Judge(suspect.Actual.Raw, Placeholders.ShownNamespace) == Verdict.Valid);
+
+    private static bool Names(RequestRow? row, string? operation) =>
+        row?.Text.Split(' ', '\'').Contains(operation, StringComparer.Ordinal) == true;
+
+    private async Task<string?> FindAsync(Suspect suspect, CancellationToken stop)
     {
         _files ??=
         [
@@ -27,6 +48,7 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge)
         {
             var rows = file.DrawRound(1).FindAll(row => row.Protocol == suspect.Sequence.Table.Protocol);
             if (!rows.Where((row, at) => row.Right.Count > 0 && Score(rows, at, suspect) > 0).Any()
+                || (suspect.Opinion.ConfirmedBy is null && !rows.Exists(row => NamesRefusal(row, suspect)))
                 || (file.Groups > 1 && suspect.Sequence.Route.Groups == 1))
                 continue;
             var key = $"{id} {rows[0].Protocol}";
@@ -44,9 +66,6 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge)
         var write = rows[..at].FindLast(row => row.Right.Count == 0 && !row.Sides[0][0].IsSleep);
         return (Names(rows[at], suspect.Actual.Sent.Operation) || Names(rows[at], suspect.Writer) ? 2 : 0)
             + (Names(write, suspect.Writer ?? suspect.Previous) ? 1 : 0);
-
-        static bool Names(RequestRow? row, string? operation) =>
-            row?.Text.Split(' ', '\'').Contains(operation, StringComparer.Ordinal) == true;
     }
 
     private async Task<List<int>> ListFixedAsync(RequestFile file, List<RequestRow> rows, CancellationToken stop)
@@ -59,6 +78,7 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge)
         };
         var sequence = new RequestSequence(rows[0].Table, [.. rows.SelectMany(row => row.Sides[0])]) { Route = route };
         var (trial, places, start) = (await pair.SendAsync(sequence, stop), new List<int>(), 0);
+        trial = isReversed ? trial.Swap() : trial;
         foreach (var (at, row) in rows.Index())
         {
             if (Judge(row, trial.Baseline) == Verdict.Invalid && Judge(row, trial.Candidate) == Verdict.Valid)

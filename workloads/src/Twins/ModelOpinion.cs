@@ -39,12 +39,10 @@ internal static class ModelOpinion
 
         var earlier = (old?.Findings ?? []).RemoveAll(finding => finding.IsDoubt);
         var gone = earlier.ExceptBy(mistakes.Select(one => one.Variant), one => one.Variant, StringComparer.Ordinal);
-
-        // The AWS models take no notice of a refusal, but can vouch for the answer that replaces it.
-        var isBetter = gone.Any() || (old is null && suspect.Expected.IsError && mistakes.IsEmpty);
-        if (isBetter && now.Findings.All(one => one.IsDeviation && (IsOld(one) || FindIssue([one], open) is not null)))
+        if (gone.Any()
+            && now.Findings.All(one => one.IsDeviation && (IsOld(one) || FindIssue([one], open) is not null)))
             return new() { ConfirmedBy = $"the {protocol} model", Fixes = FindIssue(gone, listed) };
-        return new() { IsRejected = !mistakes.All(IsOld) };
+        return new() { IsRejected = !mistakes.All(IsOld), IsPlausible = now.Findings.IsEmpty };
 
         bool IsOld(Finding mistake) => earlier.Any(one => one.Message == mistake.Message);
     }

@@ -14,4 +14,10 @@ internal sealed record Opinion
 
     /// <summary>The listed bug that gave the base its wrong answer.</summary>
     public string? Fixes { get; init; }
+
+    /// <summary>The bug that is marked as fixed, and gives the candidate its wrong answer.</summary>
+    public string? Returns { get; init; }
+
+    /// <summary>Whether the model finds no mistake in the candidate's replies. It may still be lenient.</summary>
+    public bool IsPlausible { get; init; }
 }

@@ -10,6 +10,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
 
     private readonly HashSet<Request> _unanswered = [];
     private readonly Dictionary<Route, int> _losses = [];
+    private readonly OverlapCheck _overlaps = new(pair, ledger);
 
     /// <summary>Operations that are never sent, with the known issue that says so.</summary>
     public required ILookup<string, string> Avoided { get; init; }
@@ -28,45 +29,49 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     public RequestSequence Reduce(RequestSequence sequence) =>
         sequence.Without(request => IsLeftOut(sequence.Table, request));
 
-    /// <summary>
-    /// Sends the sequences of each route together, and counts those with equal replies. All others are returned, to be
-    /// sent alone, so overlapping requests never cause a difference or a doubt.
-    /// </summary>
+    /// <summary>Sends the sequences of each route together, and those that differ again to the same clusters.</summary>
     /// <param name="hasTime">Is asked after each loss, which takes new clusters.</param>
-    public async Task<List<RequestSequence>> ScreenAsync(
-        List<RequestSequence> batch, Func<bool> hasTime, CancellationToken stop)
+    /// <returns>How many sequences were left out for lack of time.</returns>
+    public async Task<int> CompareTogetherAsync(List<RequestSequence> batch, Func<bool> hasTime, CancellationToken stop)
     {
-        var left = new List<RequestSequence>();
-        foreach (var same in batch.GroupBy(one => (one.Route, Alone: TwinSchedule.Flushes(one) ? one : null)))
+        var left = 0;
+        foreach (var same in batch.Where(one => !TwinSchedule.Flushes(one)).GroupBy(one => one.Route))
         {
-            for (var waiting = same.ToList(); waiting.Count > 0 && IsOpen(same.Key.Route);)
+            for (var waiting = same.ToList(); waiting.Count > 0 && IsOpen(same.Key);)
             {
                 var trials = await pair.SendTogetherAsync(waiting.ConvertAll(Reduce), usesStore: true, stop);
-                var hasLoss = trials.Exists(trial => trial.HasLoss);
+                var (byEquality, hasLoss) = (trials.ToLookup(one => one.IsEqual), trials.Exists(one => one.HasLoss));
+                var departures = new List<Suspect>();
                 waiting = [];
-                foreach (var trial in trials)
+                foreach (var trial in byEquality[true])
+                    Count(trial);
+                foreach (var trial in byEquality[false])
                 {
-                    if (trial.IsEqual)
-                        Count(trial);
-                    else if (!hasLoss)
-                        left.Add(trial.Sequence);
-                    else if (!hasTime())
-                        ledger.Omit("sequences beside one that got no answer, for lack of time");
-                    else if (trial.HasLoss)
-                        await CompareAsync(trial.Sequence, stop);
-                    else
+                    ledger.RecordServerErrors(trial.Baseline);
+                    if (hasLoss && !hasTime())
+                        left++;
+                    else if (hasLoss && !trial.HasLoss)
                         waiting.Add(trial.Sequence);
+                    else if (await CompareAsync(trial.Sequence, stop) is { IsEqual: true } alone
+                        && alone.Sequence == trial.Sequence
+                        && OverlapCheck.FindDeparture(alone, trial.Candidate) is { } departure)
+                        departures.Add(departure);
                 }
+
+                await _overlaps.RepeatAsync(departures, trials.ConvertAll(one => Reduce(one.Sequence)), stop);
             }
         }
 
+        foreach (var sequence in batch.Where(TwinSchedule.Flushes))
+            await CompareAsync(sequence, stop);
         return left;
     }
 
-    public async Task CompareAsync(RequestSequence sequence, CancellationToken stop)
+    /// <summary>Returns the trial that counted; null if its route has been given up.</summary>
+    public async Task<Trial?> CompareAsync(RequestSequence sequence, CancellationToken stop)
     {
         if (!IsOpen(sequence.Route))
-            return;
+            return null;
         var trial = await pair.SendAsync(Reduce(sequence), stop);
 
         // The cause may be a busy machine, or a crash that the previous sequence set off.
@@ -99,6 +104,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         var rest = sequence.Without(suspects.IsWriter);
         if (rest.Requests.Length < sequence.Requests.Length && Enumerable.Range(0, trial.Comparable).Any(trial.Differs))
             await CompareAsync(rest, stop);
+        return trial;
     }
 
     private static Request Generalize(Request request) =>

@@ -31,6 +31,11 @@ internal sealed record Suspect(Trial Trial, int At)
         ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
         : Symptom;
 
+    /// <summary>The same for all requests that get one new error in place of one old error, or of a success.</summary>
+    public string? ErrorChange => !Actual.IsError ? null : $"{Sequence.Table.Protocol}: " + (Expected.IsError
+        ? $"{Expected.Code} {Subtract(Expected, Actual)} > {Actual.Code} {Subtract(Actual, Expected)}"
+        : Actual.Text);
+
     public bool EndsBoth => Trial.EndsBoth(At);
 
     /// <summary>Names the mechanism as far as requests show it.</summary>

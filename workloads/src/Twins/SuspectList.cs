@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Requests;
 
@@ -20,7 +21,11 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// <summary>After so many failures, similar differences are left for the next comparison.</summary>
     private const int MaxFailures = 30;
 
-    private readonly FixFinder _fixes = new(pair, judge);
+    private readonly FixFinder _fixes = new(pair, judge, isReversed: false);
+    private readonly FixFinder _returns = new(pair, judge, isReversed: true);
+
+    /// <summary>The operations that were grouped under the example of each <see cref="Suspect.ErrorChange"/>.</summary>
+    private readonly HashSet<(string? Change, string Operation)> _grouped = [];
 
     /// <summary>The first example of each cause; all that are reported; and all that were shrunk.</summary>
     private readonly List<Suspect> _leaders = [], _reported = [], _shrunk = [];
@@ -36,6 +41,12 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     {
         if (judge.FindKnownExit(suspect) is not null)
             return ReplayResult.Repeated;
+        if (IsGrouped(suspect))
+        {
+            _grouped.Add((suspect.ErrorChange, suspect.Actual.Sent.Operation));
+            return ReplayResult.Repeated;
+        }
+
         if (FindLeader(suspect) is null)
         {
             if (await ReplayAsync(suspect, stop) is not ReplayResult.Repeated and var result)
@@ -45,7 +56,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             Report(_leaders[^1]);
         }
 
-        if (suspect.Actual.IsLost || _failures >= MaxFailures || IsRecurrence(suspect))
+        if (suspect.Actual.IsLost || _failures >= MaxFailures || IsGrouped(suspect) || IsRecurrence(suspect))
             return ReplayResult.Repeated;
         var shrunk = await ShrinkAsync(suspect with { Sought = suspect.Changes }, stop);
         if (IsCovered(shrunk, _reported.FindAll(one => one.Explains(suspect) || one.Kind == suspect.Kind)))
@@ -65,24 +76,24 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             progress($"Replaying on two new clusters; differences: {_reported.Count}");
         await pair.RenewAsync();
         var confirmed = new List<Suspect>();
-        foreach (var suspect in _reported.OrderByDescending(one => one.Opinion.Wrong is not null))
+        foreach (var suspect in _reported.OrderBy(one => (one.Opinion.Returns is null, one.Opinion.Wrong is null)))
         {
             var same = confirmed.FindAll(one =>
                 (one.Writer ?? one.Kind, one.ApprovedCause) == (suspect.Writer ?? suspect.Kind, suspect.ApprovedCause));
-            if (IsCovered(suspect, same))
+            if (IsCovered(suspect, same) || IsReturnShown(suspect, confirmed))
                 continue;
             var result = await pair.ReplayAsync(suspect, suspect.Actual.IsLost ? FinalLossReplays : FinalReplays, stop);
             if (result == ReplayResult.Repeated)
             {
                 var again = suspect.Actual.IsLost ? null : await pair.SendAsync(suspect.Sequence, stop);
                 var difference = judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At));
+                difference = difference with { AlsoIn = ListGrouped(suspect) };
                 report = report with { Differences = report.Differences.Add(difference) };
                 confirmed.Add(suspect);
             }
             else if (result == ReplayResult.NotRepeated && !suspect.Actual.IsLost)
             {
-                var doubt = $"{suspect.Cause}, repeatedly, but not on new clusters";
-                report = report with { Doubts = report.Doubts.Add(doubt) };
+                ledger.Doubt(suspect, "repeatedly, but not on new clusters");
             }
             else
             {
@@ -128,6 +139,27 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             || !ModelOpinion.Ask(suspect, judge.Known, judge.Listed).IsRejected);
     }
 
+    /// <summary>Whether it is a further effect of a fixed bug that is already reported as back.</summary>
+    private bool IsReturnShown(Suspect suspect, List<Suspect> confirmed) => _shrunk.Exists(one =>
+        one.Opinion.Returns is { } id && (suspect.Opinion.Returns ?? id) == id && one.SharesTrigger(suspect)
+        && confirmed.Exists(shown => shown.Opinion.Returns == id && shown.SharesTrigger(suspect)));
+
+    /// <summary>
+    /// One changed error can show in every operation, and is shrunk once. An example that passes stands neither for a
+    /// new refusal nor for an error that the model rejects.
+    /// </summary>
+    private bool IsGrouped(Suspect suspect) => suspect.ErrorChange is { } change && _reported.Exists(one =>
+        one.ErrorChange == change && one.Opinion.Fixes is null
+        && ((one.Opinion.Wrong is not null && judge.Fails(judge.Describe(one, again: null)))
+            || (suspect.Expected.IsError && one.Actual.IsServerError == suspect.Actual.IsServerError
+                && ShowFields([one], suspect) && ModelOpinion.Ask(suspect, judge.Known, judge.Listed).Wrong is null)));
+
+    private ImmutableArray<string> ListGrouped(Suspect example) =>
+    [
+        .. _grouped.Where(one => one.Change == example.ErrorChange && one.Operation != example.Actual.Sent.Operation)
+            .Select(one => one.Operation).Order(StringComparer.Ordinal),
+    ];
+
     private Suspect? FindLeader(Suspect suspect) => _leaders.Find(one => one.Explains(suspect))
         ?? _leaders.Where(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
             .ElementAtOrDefault(MaxCausesPerSymptom - 1);
@@ -151,9 +183,11 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         var shrunk = await pair.ShrinkAsync(suspect, stop);
         if (!shrunk.Actual.IsLost)
             shrunk = shrunk with { Writer = await pair.FindWriterAsync(shrunk, _leaders, stop) };
-        var opinion = await judge.AskAsync(shrunk, stop);
-        if (opinion is { ConfirmedBy: not null, Fixes: null })
-            opinion = opinion with { Fixes = await _fixes.FindAsync(shrunk, stop) };
+        var opinion = await _fixes.AskAsync(shrunk, stop);
+        if (opinion is { ConfirmedBy: null, Fixes: null } && !shrunk.Actual.IsLost && judge.FixedIds.Any()
+            && (await _returns.AskAsync(shrunk, stop)).Fixes is { } id
+            && judge.FixedIds.Contains(id, StringComparer.Ordinal))
+            opinion = opinion with { Returns = id, Wrong = opinion.Wrong ?? $"the request file of {id} names it" };
         _shrunk.Add(shrunk with { Opinion = opinion });
         return _shrunk[^1];
     }

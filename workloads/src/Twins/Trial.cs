@@ -20,6 +20,8 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
 
     public bool HasLoss => Baseline is [.., { IsLost: true }] || Candidate is [.., { IsLost: true }];
 
+    public Trial Swap() => new(Sequence, Candidate, Baseline);
+
     public bool Differs(int at) => at < Comparable && !Baseline[at].Matches(Candidate[at]);
 
     public bool EndsBoth(int at) =>

@@ -8,7 +8,8 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// <summary>Sends the tables to two clusters, and reports the differences that two new clusters repeat.</summary>
 internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> tables, TimeProvider time)
 {
-    private const int BatchRequests = 4000, MaxDeferred = 64, NightlyBorders = 4;
+    private const int BatchRequests = 4000, NightlyBorders = 4;
+    private const string Starved = "the time ran out before every row was sent";
 
     /// <summary>Each draw of the rows as written has other values and another order.</summary>
     private const int PassesPerRound = 6;
@@ -18,6 +19,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     private readonly TwinLedger _ledger = new(tables);
     private readonly List<string> _doubts = [];
+    private readonly ErrorShares _errors = new();
 
     /// <summary>Collects the requests that the baseline carries out, while that is of use.</summary>
     private HashSet<Request>? _accepted;
@@ -81,15 +83,18 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         await RepeatAsync(schedule, duration, stop);
         report = await suspects.ConfirmAsync(report, stop);
         await pair.RenewAsync();
+        var unconfirmed = _ledger.ListUnconfirmed().ToList();
         if (_ledger.IsCandidateErratic)
-            _doubts.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
+            unconfirmed.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
         var stored = pair.Recalled > 0 ? $"; the base's answers to {pair.Recalled} sequences were stored" : "";
         report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
             Differences = report.Differences.AddRange(races.Differences),
-            Doubts = [.. report.Doubts, .. _doubts.Distinct(StringComparer.Ordinal), .. _ledger.ListDoubts()],
-            NotCompared = [.. _ledger.Omissions],
+            Doubts = [.. report.Doubts, .. unconfirmed.Union(_doubts, StringComparer.Ordinal), .. _ledger.ListDoubts()],
+            HasUnconfirmed = unconfirmed.Count > 0,
+            ErrorShares = [.. _errors.List()],
+            NotCompared = [.. _ledger.Omissions, .. _errors.ListRefusingRoutes()],
             Notes = _derived + pair.Recalled > 0 ? [$"{_derived} derived sequences were compared{stored}"] : [],
         };
         return Judge.AddExits(report, pair);
@@ -101,12 +106,15 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         await SendAloneAsync(core, stop);
         await DiscardSlowedAsync(core);
         var more = schedule.DrawSections(SectionTier.More, SendsAll ? SectionTier.Nightly : SectionTier.More);
-        await SendTogetherAsync("sequences of further sections", more, Derives ? _deadline : end, stop);
+        if (!await SendTogetherAsync("sequences of further sections", more, _deadline, stop))
+            _doubts.Add(Starved);
         foreach (var route in Derives ? schedule.ListRoutes(SendsAll ? NightlyBorders : 1, Settings) : [])
         {
             var highest = route.Setting is null ? SectionTier.More : SectionTier.Core;
             var all = schedule.DrawSections(SectionTier.Core, highest, route);
-            await SendTogetherAsync($"sequences{route.Description}", all, end, stop);
+            var isRequired = MinDerived > 0 && route.Setting is null;
+            if (!await SendTogetherAsync($"sequences{route.Description}", all, end, stop) && isRequired)
+                _doubts.Add(Starved);
             if (route.Nodes == 1)
                 await pair.DiscardAsync(route);
         }
@@ -148,30 +156,27 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         }
     }
 
-    /// <summary>What differs waits a while for its turn alone, because that may take new clusters.</summary>
+    /// <summary>Returns whether all were compared.</summary>
     /// <param name="name">What the report calls those for which the time does not suffice.</param>
-    private async Task SendTogetherAsync(string? name, List<RequestSequence> all, TimeSpan end, CancellationToken stop)
+    private async Task<bool> SendTogetherAsync(
+        string? name, List<RequestSequence> all, TimeSpan end, CancellationToken stop)
     {
-        var (sent, deferred) = (0, new List<RequestSequence>());
+        var (sent, compared) = (0, 0);
         while (sent < all.Count && GoesOn())
         {
             var batch = new List<RequestSequence>();
             for (var size = 0; size < BatchRequests && sent < all.Count; size += batch[^1].Requests.Length)
                 batch.Add(ReadBack.AddTo(all[sent++]));
-            deferred.AddRange(await _comparer.ScreenAsync(batch, GoesOn, stop));
-            if (deferred.Count < MaxDeferred)
-                continue;
-            await SendAloneAsync(deferred, stop);
-            deferred.Clear();
+            compared += batch.Count - await _comparer.CompareTogetherAsync(batch, GoesOn, stop);
         }
 
-        await SendAloneAsync(deferred, stop);
         await DiscardSlowedAsync(all[..sent]);
-        if (name is not null && sent < all.Count)
-            Omit(sent == 0 ? $"all {name}" : $"{all.Count - sent} of {all.Count} {name}");
+        if (name is not null && compared < all.Count)
+            Omit(compared == 0 ? $"all {name}" : $"{all.Count - compared} of {all.Count} {name}");
+        return compared == all.Count;
 
         // A candidate that keeps exiting would use up the overtime with restarts.
-        bool GoesOn() => HasTime(pair.CandidateExits.Any() && !SendsAll ? _deadline - MaxOvertime : Extend(end));
+        bool GoesOn() => HasTime(Judge.HasFailedNode(pair) && !SendsAll ? _deadline - MaxOvertime : Extend(end));
     }
 
     private async Task SendAloneAsync(List<RequestSequence> all, CancellationToken stop)
@@ -181,7 +186,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             if (HasTime(_deadline + (SendsAll ? MaxOvertime : TimeSpan.Zero)))
                 await _comparer.CompareAsync(sequence, stop);
             else
-                _doubts.Add("the time ran out before every row was sent");
+                _doubts.Add(Starved);
         }
     }
 
@@ -215,6 +220,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private void Count(Trial trial)
     {
         _ledger.Count(trial);
+        _errors.Count(trial);
         Added.Count(trial);
         _derived += trial.Sequence.IsDerived ? 1 : 0;
         _accepted?.UnionWith(

@@ -13,6 +13,9 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
     private readonly HashSet<(RequestTable Table, string Name)> _shipped = [], _serverErrors = [];
+    private readonly Dictionary<string, Suspect> _unrepeatedErrors = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _baselineErrors = new(StringComparer.Ordinal);
+    private readonly List<string> _unconfirmed = [];
     private int _oddReplies;
 
     /// <summary>Chance strikes both sides alike, so far more odd replies from the candidate are not chance.</summary>
@@ -28,12 +31,32 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     {
         var varies = result == ReplayResult.BaselineVaries;
         _oddReplies += varies ? -2 : 1;
-        Omit($"{suspect.Sequence.Table.Protocol}: a reply to {suspect.Actual.Sent.Name} that "
-            + (varies ? "varies even on the baseline" : "differed, but not in enough replays"));
+        if (varies)
+            Omit($"{NameReply(suspect)} that varies even on the baseline");
+        else
+            RecordUnrepeated(suspect);
     }
+
+    public void RecordUnrepeated(Suspect suspect)
+    {
+        Omit($"{NameReply(suspect)} that differed, but not in enough replays");
+        if (suspect.Actual is { IsServerError: true, MayBeFromLoad: false } error)
+            _unrepeatedErrors.TryAdd(error.Text, suspect);
+    }
+
+    /// <summary>A server error that the baseline has given is not held against the candidate.</summary>
+    public void RecordServerErrors(List<Reply> baseline) =>
+        _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
+
+    public void Doubt(Suspect suspect, string when) => _unconfirmed.Add(Describe(suspect, when));
+
+    /// <summary>The differences that load cannot explain, and that new clusters did not confirm.</summary>
+    public IEnumerable<string> ListUnconfirmed() => _unconfirmed.Concat(_unrepeatedErrors
+        .Where(one => !_baselineErrors.Contains(one.Key)).Select(one => Describe(one.Value, "but not in replays")));
 
     public void Count(Trial trial)
     {
+        RecordServerErrors(trial.Baseline);
         foreach (var (reply, other) in trial.Baseline.Zip(trial.Candidate).Where(one => !one.First.Sent.IsSleep))
         {
             var (table, isEqual) = (trial.Sequence.Table, !reply.IsLost && reply.Matches(other));
@@ -85,6 +108,12 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
                 yield return $"{string.Join(", ", broken)} never succeeded, and got server errors on both sides";
         }
     }
+
+    private static string NameReply(Suspect suspect) =>
+        $"{suspect.Sequence.Table.Protocol}: a reply to {suspect.Actual.Sent.Name}";
+
+    private static string Describe(Suspect suspect, string when) =>
+        $"{suspect.Cause}, {when}: {ApprovedChanges.FormatChange(suspect.Expected.Text, suspect.Actual.Text)}";
 
     private static bool IsReadBack(Reply reply) => reply is { IsError: false, IsLost: false }
         && reply.Text.Contains(RequestTable.Marker, StringComparison.Ordinal)

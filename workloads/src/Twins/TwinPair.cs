@@ -14,8 +14,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     private readonly HashSet<string> _baselineExits = new(StringComparer.Ordinal);
     private readonly List<(NodeError Exit, RequestSequence? Sequence)> _candidateExits = [];
 
-    /// <summary>The routes on which only the candidate has got some sequences, so that the contents differ.</summary>
-    private readonly HashSet<Route> _uneven = [];
+    /// <summary>For each route, what only the candidate has been sent, because the answers were stored.</summary>
+    private readonly Dictionary<Route, List<(RequestSequence, string)>> _skipped = [];
 
     private int _spaces;
 
@@ -23,6 +23,9 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     /// <summary>How many sequences were compared with stored answers.</summary>
     public int Recalled { get; private set; }
+
+    /// <summary>The first request at which only the candidate stopped answering, without an exit.</summary>
+    public Suspect? Hang { get; private set; }
 
     public string LastNamespace => Placeholders.FormatNamespace(_spaces);
 
@@ -32,13 +35,13 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     public async Task<Trial> SendAsync(RequestSequence sequence, CancellationToken stop)
     {
-        if (_uneven.Contains(sequence.Route))
+        if (_skipped.ContainsKey(sequence.Route) && TwinSchedule.Flushes(sequence))
             await DiscardAsync(sequence.Route);
-        var space = Placeholders.FormatNamespace(++_spaces);
-        var replies = await Task.WhenAll(
-            baseline.SendAsync(sequence, space, stop), candidate.SendAsync(sequence, space, stop));
-        var trial = new Trial(sequence, replies[0], replies[1]);
-        if (RecordExits(trial) || trial.HasLoss)
+        var trial = await SendToBothAsync(sequence, stop);
+        var hasExit = RecordExits(trial);
+        if (!hasExit)
+            await RecordHangAsync([trial], stop);
+        if (hasExit || trial.HasLoss)
             await DiscardAsync(sequence.Route);
         return trial;
     }
@@ -96,9 +99,12 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             trials.Add(new(sequences[at], old, now));
         }
 
-        if (asked.Count < batch.Count)
-            _uneven.Add(route);
-        if (RecordExits(trial: null) || trials.Exists(trial => trial.HasLoss))
+        if (batch.Where((_, at) => store?.Has(ids[at]) == true).ToList() is [_, ..] skipped)
+            _skipped[route] = [.. _skipped.GetValueOrDefault(route, []), .. skipped];
+        var hasExit = RecordExits(trial: null);
+        if (!hasExit)
+            await RecordHangAsync(trials, stop);
+        if (hasExit || trials.Exists(trial => trial.HasLoss))
         {
             await DiscardAsync(route);
             return trials;
@@ -112,7 +118,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     public async Task RenewAsync()
     {
         await Task.WhenAll(baseline.DiscardAsync(), candidate.DiscardAsync());
-        _uneven.Clear();
+        _skipped.Clear();
         RecordExits(trial: null);
     }
 
@@ -120,7 +126,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     public async Task DiscardAsync(Route route)
     {
         await Task.WhenAll(baseline.DiscardAsync(route), candidate.DiscardAsync(route));
-        _uneven.Remove(route);
+        _skipped.Remove(route);
         RecordExits(trial: null);
     }
 
@@ -142,7 +148,24 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             (hits, misses) = isHit ? (hits + 1, 0) : (hits, misses + 1);
         }
 
-        return hits == times ? ReplayResult.Repeated : ReplayResult.NotRepeated;
+        if (hits < times)
+            return ReplayResult.NotRepeated;
+        return await CatchUpAsync(suspect.Sequence.Route, stop)
+            ? await ReplayAsync(suspect, times, stop)
+            : ReplayResult.Repeated;
+    }
+
+    /// <summary>
+    /// Sends the baseline what stored answers have spared it, since a reply may depend on all that a node holds.
+    /// Returns whether there was anything to send.
+    /// </summary>
+    public async Task<bool> CatchUpAsync(Route route, CancellationToken stop)
+    {
+        if (!_skipped.Remove(route, out var skipped))
+            return false;
+        if ((await baseline.SendTogetherAsync(skipped, stop)).Any(replies => replies is [.., { IsLost: true }]))
+            await DiscardAsync(route);
+        return true;
     }
 
     /// <summary>Removes the other nodes, then requests, then transactions and scripts, while it differs.</summary>
@@ -187,6 +210,26 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         }
 
         return null;
+    }
+
+    private async Task<Trial> SendToBothAsync(RequestSequence sequence, CancellationToken stop)
+    {
+        var space = Placeholders.FormatNamespace(++_spaces);
+        var replies = await Task.WhenAll(
+            baseline.SendAsync(sequence, space, stop), candidate.SendAsync(sequence, space, stop));
+        return new(sequence, replies[0], replies[1]);
+    }
+
+    /// <summary>Load can explain one time-out, so the same nodes are asked again before they are replaced.</summary>
+    private async Task RecordHangAsync(List<Trial> trials, CancellationToken stop)
+    {
+        if (Hang is not null || trials.Exists(trial => trial.Baseline is [.., { IsLost: true }])
+            || trials.Find(trial => trial.Candidate is [.., { IsTimeout: true }]) is not { Sequence: var sequence }
+            || sequence.Table.Protocol == RequestTable.Admin)
+            return;
+        var again = await SendToBothAsync(sequence, stop);
+        if (!RecordExits(again) && again is { Baseline: [.., { IsLost: false }], Candidate: [.., { IsTimeout: true }] })
+            Hang = new(again, again.Candidate.Count - 1);
     }
 
     /// <summary>Returns whether there was any. If one sequence ends both sides, their words may differ.</summary>

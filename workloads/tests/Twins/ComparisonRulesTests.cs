@@ -45,6 +45,48 @@ internal sealed class ComparisonRulesTests
         return report.Label(report.Differences[0]);
     }
 
+    [Test]
+    public async Task A_fixed_bug_that_is_back_is_named_and_cannot_be_approved()
+    {
+        var report = await CompareAsync(CountTwice(1), CountTwice(2), Shipped);
+
+        Assert.That(report.FormatHeadline(), Does.StartWith("INVALID: U-20 is back"));
+        Assert.That(report.Differences.Select(report.FindRemedy), Is.All.Null);
+    }
+
+    [TestCase("ERR the bug", ExpectedResult = Verdict.Valid)]
+    [TestCase("ERR no such queue", ExpectedResult = Verdict.Invalid)]
+    public async Task<Verdict> A_fix_covers_only_the_refusal_that_its_file_names(string error)
+    {
+        var file = RequestFile.Parse("""INFO own => "" not {"error":"the bug"}""", "x");
+        var judge = new DifferenceJudge { Listed = [new("X-1", "")], FindRequests = _ => file };
+        var old = new SetStore
+        {
+            Answer = row => row.Operation == "INFO"
+                ? new JsonObject { ["error"] = row.Arguments == "own" ? "ERR the bug" : error }
+                : null,
+        };
+
+        return (await CompareAsync(old, new SetStore(), judge)).Verdict;
+    }
+
+    [TestCase("not the leader", ExpectedResult = 1)]
+    [TestCase("out of memory", ExpectedResult = 2)]
+    public async Task<int> One_changed_error_is_shrunk_once_and_hides_no_other(string ofInfo)
+    {
+        const string Old = "NOTLEADER not the leader";
+
+        var report = await CompareAsync(Create(Old, Old), Create("not the leader", ofInfo));
+
+        Assert.That(
+            report.Differences.SelectMany(one => one.AlsoIn.Add(one.Operation)),
+            Is.EquivalentTo(["EXPIRE", "INFO", "SCARD"]));
+        return report.Differences.Length;
+
+        static SetStore Create(string usual, string info) =>
+            new() { Error = name => name switch { "EXPIRE" or "SCARD" => usual, "INFO" => info, _ => null } };
+    }
+
     [TestCase("SREM", ExpectedResult = Verdict.Valid)]
     [TestCase("PING", ExpectedResult = Verdict.Invalid)]
     public async Task<Verdict> A_bug_without_a_signature_is_known_by_its_request_file(string write)
@@ -139,7 +181,8 @@ internal sealed class ComparisonRulesTests
 
         var report = await CompareAsync(second, candidate, derives: true, stored: stored);
 
-        Assert.That(second.Received, Has.Count.LessThan(first.Received.Count / 2));
+        if (report.Differences.IsEmpty)
+            Assert.That(second.Received, Has.Count.LessThan(first.Received.Count / 2));
         return report.Verdict;
     }
 

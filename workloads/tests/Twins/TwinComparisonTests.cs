@@ -224,7 +224,7 @@ internal sealed class TwinComparisonTests
 
     [TestCase(null, ExpectedResult = Verdict.Valid)]
     [TestCase("SISMEMBER", ExpectedResult = Verdict.Invalid)]
-    public async Task<Verdict> What_differs_among_overlapping_sequences_counts_only_if_it_differs_alone(string? refused)
+    public async Task<Verdict> A_busy_reply_among_overlapping_sequences_is_no_difference(string? refused)
     {
         var (reader, time) = (new TableReader(), new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) });
         reader.Add("table", """
@@ -250,14 +250,14 @@ internal sealed class TwinComparisonTests
     }
 
     [Test]
-    public void Many_differences_inside_scripts_are_printed_as_a_few_examples()
+    public void Each_of_many_differences_is_printed_with_its_own_replies()
     {
         var differences = Enumerable.Range(0, 20)
-            .Select(at => new TwinDifference($"cause {at}", [], "", "", "") { Inside = at < 15 ? "EVAL" : null });
+            .Select(at => new TwinDifference($"cause {at}", [], "", "old", $"new {at}") { Like = "cause 0" });
         var report = new TwinReport("base", "candidate", 1) { Differences = [.. differences] };
 
-        Assert.That(report.ListDetails(), Has.Exactly(3 + 5).StartsWith("FAILED cause"));
-        Assert.That(report.ListDetails(), Has.One.Contains("12 more"));
+        Assert.That(report.ListDetails(), Has.Exactly(8).StartsWith("FAILED cause"));
+        Assert.That(report.ListDetails(), Has.One.Contains("cause 19: old -> new 19"));
         Assert.That(report.ListDetails(isWhole: true), Has.Exactly(20).StartsWith("FAILED cause"));
     }
 

@@ -35,8 +35,14 @@ internal sealed class ApprovedChanges
     public static string FormatLine(string cause, string old, string now, string shown)
     {
         var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{cause}\n{old}\n{now}")));
+        return PrintableText.Of($"{digest[..DigestLength]} {shown}: {FormatChange(old, now)}");
+    }
+
+    /// <summary>Two replies in one short line, from the place where they part.</summary>
+    public static string FormatChange(string old, string now)
+    {
         var start = Math.Max(0, old.AsSpan().CommonPrefixLength(now) - Context);
-        return PrintableText.Of($"{digest[..DigestLength]} {shown}: {Cut(old)} -> {Cut(now)}");
+        return $"{Cut(old)} -> {Cut(now)}";
 
         string Cut(string text) => (start > 0 ? "…" : "")
             + (text.Length - start > MaxShown ? $"{text.AsSpan(start, MaxShown)}…" : text[start..]);

@@ -23,6 +23,12 @@ internal sealed record TwinDifference(
     /// <summary>The listed bug whose wrong answer became the right one. Such a change needs no approval.</summary>
     public string? Fixes { get; init; }
 
+    /// <summary>The bug that is marked as fixed, and whose wrong answer is back. It cannot be approved.</summary>
+    public string? Returns { get; init; }
+
+    /// <summary>The other operations whose errors changed in the same way.</summary>
+    public ImmutableArray<string> AlsoIn { get; init; } = [];
+
     /// <summary>The cause of another difference, of which it may be a further effect.</summary>
     public string? Like { get; init; }
 

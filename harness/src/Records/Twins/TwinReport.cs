@@ -18,7 +18,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 {
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
 
-    private const int MaxExamples = 3;
+    private const int MaxExamples = 8;
 
     private static readonly JsonSerializerOptions Json = new()
     {
@@ -53,6 +53,13 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     /// <summary>What decides nothing, such as how many of the user's rows were sent.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>For each route and section, how many of the baseline's replies were errors.</summary>
+    public ImmutableArray<string> ErrorShares { get; init; } = [];
+
+    /// <summary>Whether a doubt is about a reply that was seen, so that a second comparison cannot clear it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasUnconfirmed { get; init; }
 
     public Verdict Verdict => (Differences.Any(Fails), ListDoubts().Count) switch
     {
@@ -107,12 +114,14 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         Doubts = Doubts.AddRange(other.Doubts),
         NotCompared = NotCompared.AddRange(other.NotCompared),
         Notes = Notes.AddRange(other.Notes),
+        ErrorShares = ErrorShares.AddRange(other.ErrorShares),
+        HasUnconfirmed = HasUnconfirmed || other.HasUnconfirmed,
     };
 
     /// <summary>The result in one line.</summary>
     public string Describe()
     {
-        var subject = Baseline == Clear ? "encryption" : "the candidate";
+        var subject = Baseline == Clear ? "encryption" : Candidate == "new" ? "the new build" : "the candidate";
         var more = Differences.Length > 1 ? $", and {Differences.Length - 1} more" : "";
         var first = Differences.OrderByDescending(Fails).ThenByDescending(IsOpen)
             .ThenBy(one => one.Fixes is not null).FirstOrDefault();
@@ -121,6 +130,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         {
             null => $"{subject} changes none of {Equal} answers",
             { Fixes: not null } => $"{subject} fixes {string.Join(", ", fixes)}, and changes no other answer",
+            { Returns: { } id } => $"{id} is back: {first.Cause}{more}",
             { SharedExit: not null } => $"both sides have a bug: {first.Cause}{more}",
             { IsApproved: true } => $"{subject} changes answers as approved: {first.Cause}{more}",
             _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",
@@ -140,6 +150,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
         .Concat(Notes)
         .Concat(isWhole ? Differences.SelectMany(difference => Format(difference, isWhole)) : FormatExamples())
+        .Concat(isWhole && !ErrorShares.IsEmpty ? ["", $"Errors of the {Baseline} node:", .. ErrorShares] : [])
         .Select(line => PrintableText.Of(line));
 
     public bool Fails(TwinDifference difference) => difference.SharedExit is null
@@ -148,6 +159,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public string Label(TwinDifference difference) => difference switch
     {
+        { Returns: { } id } => $"{id} is back",
         _ when Fails(difference) => "failed",
         { Fixes: { } id } => $"fixes {id}",
         { IsApproved: true } => "approved",
@@ -172,43 +184,37 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ? ["nothing was compared"]
         : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
 
-    /// <summary>One change to scripts or transactions makes every command in them differ.</summary>
+    /// <summary>The first differences in full, and a line with its own replies for each of the others.</summary>
     private IEnumerable<string> FormatExamples()
     {
-        var byEcho = Differences.ToLookup(one =>
-            Differences.Any(first => first.Like is null && first.Cause == one.Like && Label(first) == Label(one)));
-        var groups = byEcho[false].GroupBy(one => (Label: Label(one), one.Inside, IsWrong: one.Wrong is not null));
-        foreach (var same in groups)
-        {
-            var shown = same.Key.Inside is null ? same.Count() : MaxExamples;
-            foreach (var line in same.Take(shown).SelectMany(difference => Format(difference, isWhole: false)))
-                yield return line;
-            if (same.Count() <= shown)
-                continue;
-            yield return "";
-            yield return $"{same.Key.Label.ToUpperInvariant()} {same.Count() - shown} more that show only inside "
-                + $"{same.Key.Inside}, perhaps for one reason: see {TextFileName}";
-        }
-
-        foreach (var same in byEcho[true].GroupBy(one => (Label: Label(one), one.Like)))
+        var ordered = Differences.OrderByDescending(Fails).ThenBy(one => one.Like is not null).ToList();
+        foreach (var line in ordered.Take(MaxExamples).SelectMany(difference => Format(difference, isWhole: false)))
+            yield return line;
+        foreach (var same in ordered.Skip(MaxExamples).GroupBy(Label, StringComparer.Ordinal))
         {
             yield return "";
-            yield return $"{same.Key.Label.ToUpperInvariant()} {same.Count()} more like \"{same.Key.Like}\", "
-                + $"with their requests in {TextFileName}:";
-            foreach (var difference in same)
-                yield return $"    {FindRemedy(difference)?.Text ?? difference.Cause}";
+            yield return $"{same.Key.ToUpperInvariant()}: {same.Count()} more, with their requests in {TextFileName}:";
+            foreach (var one in same)
+            {
+                var change = ApprovedChanges.FormatChange(one.Baseline, one.Candidate);
+                yield return $"    {FindRemedy(one)?.Text ?? $"{one.Cause}: {change}"}";
+            }
         }
     }
 
     private IEnumerable<string> Format(TwinDifference difference, bool isWhole)
     {
         yield return "";
-        var label = difference.Fixes is { } id ? $"FIXES {id}:" : Label(difference).ToUpperInvariant();
+        var label = difference.Fixes is { } id ? $"FIXES {id}:"
+            : difference.Returns is null ? Label(difference).ToUpperInvariant()
+            : $"FAILED {Label(difference)}:";
         yield return $"{label} {difference.Cause}";
         foreach (var request in difference.Requests)
             yield return $"    {(isWhole ? request : TwinDifference.Shorten(request))}";
         yield return $"  {difference.Operation}, {Baseline}: {difference.Baseline}";
         yield return $"  {difference.Operation}, {Candidate}: {difference.Candidate}";
+        if (!difference.AlsoIn.IsEmpty)
+            yield return $"  The same change shows in: {string.Join(", ", difference.AlsoIn)}";
         if (difference.Wrong is not null)
             yield return $"  This is wrong, because {difference.Wrong}";
         if (difference.ConfirmedBy is { } referee)

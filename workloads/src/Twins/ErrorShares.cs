@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>Counts the baseline's errors. Equal errors say little about the code that a request was made for.</summary>
+internal sealed class ErrorShares
+{
+    private readonly SortedDictionary<string, (int Errors, int All)> _routes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (int Errors, int All)> _sections = new(StringComparer.Ordinal);
+
+    public void Count(Trial trial)
+    {
+        if (trial.Sequence is not { Section: { } section, Route: var route, Table.Protocol: var protocol })
+            return;
+        var (counts, name) = route == Route.Direct
+            ? (_sections, $"{protocol} section {section}")
+            : (_routes, $"{protocol} requests{route.Description}");
+        var (errors, all) = counts.GetValueOrDefault(name);
+        counts[name] = (errors + trial.Baseline.Count(reply => reply.IsError), all + trial.Baseline.Count);
+    }
+
+    public IEnumerable<string> List() => _routes.Concat(_sections).Where(one => one.Value.Errors > 0)
+        .Select(one => $"  {one.Key}: {one.Value.Errors} of {one.Value.All} replies");
+
+    /// <summary>The routes on which two replies in three are errors. Many sections ask for errors on purpose.</summary>
+    public IEnumerable<string> ListRefusingRoutes() => _routes.Where(one => 3 * one.Value.Errors > 2 * one.Value.All)
+        .Select(one => $"most {one.Key}, where {one.Value.Errors} of {one.Value.All} replies were errors");
+}

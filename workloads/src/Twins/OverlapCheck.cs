@@ -1,0 +1,59 @@
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Workloads.Twins;
+
+/// <summary>Sends sequences that differed in a batch, but not alone, together again to the same clusters.</summary>
+internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
+{
+    /// <summary>
+    /// A sign test. It counts rounds and not replies, because one stall of a node spoils many replies at once.
+    /// </summary>
+    private const int Hits = 16, MaxMisses = 2;
+
+    private const int MaxSuspects = 8, Copies = 4, Neighbours = 16;
+
+    private readonly HashSet<RequestTable> _doubted = [];
+
+    /// <param name="suspects">Each has the replies from the batch as the candidate's, beside those alone.</param>
+    public async Task RepeatAsync(List<Suspect> suspects, List<RequestSequence> batch, CancellationToken stop)
+    {
+        suspects.ForEach(ledger.RecordUnrepeated);
+        var open = suspects.Where(one => !_doubted.Contains(one.Sequence.Table)).Take(MaxSuspects).ToList();
+        if (open is [])
+            return;
+        var first = batch.IndexOf(open[0].Sequence);
+        var beside = batch.Skip(first - (Neighbours / 2)).Take(Neighbours).Where(one => !TwinSchedule.IsLarge(one));
+        List<RequestSequence> round =
+            [.. open.SelectMany(one => Enumerable.Repeat(one.Sequence, Copies)), .. beside];
+        var (hits, misses) = (new List<Suspect>(), 0);
+        while (open.Count > 0 && misses < MaxMisses + hits.Count)
+        {
+            var trials = await pair.SendTogetherAsync(round, usesStore: false, stop);
+            if (trials.Exists(trial => trial.HasLoss))
+                return;
+            open.RemoveAll(one => trials.Exists(trial => Departs(one, trial.Sequence, trial.Baseline)));
+            hits.RemoveAll(one => !open.Contains(one));
+            var hit = open.Find(one => trials.Exists(trial => Departs(one, trial.Sequence, trial.Candidate)));
+            misses = hit is null ? misses + 1 : 0;
+            hits.AddRange(hit is null ? [] : [hit]);
+            if (hits.Count == Hits / 2)
+                await pair.CatchUpAsync(round[0].Route, stop);
+            if (hits.Count < Hits)
+                continue;
+            _doubted.Add(hits[0].Sequence.Table);
+            ledger.Doubt(hits[0], "repeatedly beside other requests, but not alone");
+            return;
+        }
+    }
+
+    /// <summary>The first reply of a batch that differs from the one alone, unless load can explain it.</summary>
+    public static Suspect? FindDeparture(Trial alone, List<Reply> together)
+    {
+        var trial = new Trial(alone.Sequence, alone.Baseline, together);
+        return trial.Findings.Take(1).Where(at => !together[at].MayBeFromLoad).Select(at => new Suspect(trial, at))
+            .FirstOrDefault();
+    }
+
+    private static bool Departs(Suspect suspect, RequestSequence sequence, List<Reply> replies) =>
+        sequence == suspect.Sequence && FindDeparture(suspect.Trial, replies) is not null;
+}
