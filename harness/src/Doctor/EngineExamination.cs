@@ -22,6 +22,9 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
     private const long DiskForOneRun = 256L << 20;
     private const long EnoughDisk = 2L << 30;
 
+    /// <summary>The image under test; null for that of the reference node.</summary>
+    internal string? Image { get; init; }
+
     public async Task<IReadOnlyList<Examination>> ExamineAsync(CancellationToken cancellationToken)
     {
         try
@@ -54,6 +57,8 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
     /// </summary>
     private async Task<Examination> NodeImageAsync(EngineClient engine, CancellationToken cancellationToken)
     {
+        if (Image is not null)
+            return await ImageAsync(engine, "node image", Image, "build it, or a run will pull it", cancellationToken);
         var found = await ImageAsync(engine, "node image", DockerClusterOptions.DefaultImage, NodeRemedy, cancellationToken);
         if (found.Grade != Grade.Good || build is null)
             return found;

@@ -22,28 +22,35 @@ internal static class DoctorCommand
         {
             Description = "The node binary to look for. [default: the reference node]",
         };
+        var image = new Option<string?>("--image")
+        {
+            Description = "The node image to look for. [default: that of the reference node]",
+        };
         const string Summary =
             "Check whether this machine can run a cluster: node, memory, disk, ports, Docker Engine, images and kernel.";
-        var command = new Command("doctor", Summary) { store, binary };
+        var command = new Command("doctor", Summary) { store, binary, image };
         command.SetAction((parsed, stop) => ExamineAsync(
-            parsed.GetValue(binary), parsed.GetRequiredValue(store), faults, parsed.InvocationConfiguration.Output,
+            parsed.GetValue(binary), parsed.GetValue(image), parsed.GetRequiredValue(store), faults,
+            parsed.InvocationConfiguration.Output,
             stop));
         return command;
     }
 
     private static async Task<int> ExamineAsync(
-        string? binary, string store, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
+        string? binary, string? image, string store, ImmutableArray<Fault> faults, TextWriter output,
+        CancellationToken stop)
     {
         Examination[] machine =
         [
             .. new MachineExamination(binary ?? NodeBinary.Default, store).Examine(),
             .. await FaultExamination.ExamineProcessesAsync(faults),
         ];
-        var engine = await new EngineExamination(TimeProvider.System, NodeBinary.Digest(), faults).ExamineAsync(stop);
+        var engine = await new EngineExamination(TimeProvider.System, NodeBinary.Digest(), faults) { Image = image }
+            .ExamineAsync(stop);
         var asProcesses = Report("Processes", machine, output);
         var asContainers = Report("Containers", engine, output);
         await output.WriteLineAsync($"--driver process: {Answer(asProcesses)}; --driver docker: {Answer(asContainers)}");
-        return asProcesses || (asContainers && binary is null) ? ExitCode.Valid : ExitCode.BadInput;
+        return (asProcesses && image is null) || (asContainers && binary is null) ? ExitCode.Valid : ExitCode.BadInput;
     }
 
     /// <summary>Whether nothing that is needed is missing.</summary>
