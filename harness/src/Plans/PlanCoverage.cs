@@ -37,8 +37,12 @@ public static class PlanCoverage
     {
         if (fault.ObstacleOn(machine) is { } unavailable)
             return new Untested(UntestedReason.Unavailable, fault.Name, $"{unavailable}");
-        if (fault.ObstacleIn(node) is { } unsupported)
-            return new Untested(UntestedReason.Unsupported, fault.Name, $"{unsupported}");
+        if (fault.ObstacleIn(node) is { } obstacle)
+        {
+            var reason = obstacle.IsMissingProgram ? UntestedReason.Unavailable : UntestedReason.Unsupported;
+            return new Untested(reason, fault.Name, $"{obstacle}");
+        }
+
         return fault.OptionalCall is { } call ? FindMissingCall(fault.Name, call, profile) : null;
     }
 

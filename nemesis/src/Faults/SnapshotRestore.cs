@@ -41,6 +41,9 @@ internal sealed record SnapshotRestore : Fault
 
     public override Obstacle? ObstacleIn(NodeAbilities node) => node.SnapshotTool is null
         ? new Obstacle($"it needs {SnapshotTool.Name}", "put that beside the node's binary or on the PATH")
+        {
+            IsMissingProgram = true,
+        }
         : null;
 
     public override Obstacle? ObstacleWith(PlanSettings settings) =>

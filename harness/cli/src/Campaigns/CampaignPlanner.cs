@@ -76,7 +76,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     /// <summary>The first thing that a scenario needs and the node lacks; null if there is none, or no probe.</summary>
     public Untested? FindUnsupported(CampaignRun run) => run.Plan.Scenario is not null && subject.Support is { } support
         ? PlanCoverage.FindSkipped(run.Plan, subject.Machine, support.Abilities, support.Profile)
-            .FirstOrDefault(item => item.Reason == UntestedReason.Unsupported)
+            .FirstOrDefault()
         : null;
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 
@@ -55,9 +56,13 @@ public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<Campa
     public Campaign WaiveLacks(IEnumerable<Untested> probed)
     {
         var lacks = probed.Concat(Skipped.Select(run => run.Reason))
-            .Where(item => AcceptsKnown && item.Reason == UntestedReason.Unsupported)
-            .Select(item => item.Name)
-            .Intersect(KnownIssues.SelectMany(issue => issue.Lacks), StringComparer.Ordinal);
+            .Where(item => AcceptsKnown && KnownIssues.Any(issue => Waives(issue, item)))
+            .Select(item => item.Name);
         return this with { Waivers = new Waivers(Waivers.Names.Union(lacks)) };
+
+        // The machine need not support a fault that an open bug rules out anyway.
+        static bool Waives(KnownIssue issue, Untested item) => item.Reason == UntestedReason.Unsupported
+            ? issue.Lacks.Contains(item.Name)
+            : issue.Avoid?.Faults.Contains(new AvoidedFault(item.Name)) == true;
     }
 }

@@ -16,8 +16,9 @@ public static class GapText
         var open = gaps.Where(gap => !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
         if (!campaign.IsComplete || open.Count == 0)
             return null;
-        var names = ShellWords.Quote(string.Join(',', campaign.Waivers.Names.Union(open)));
-        return $"This campaign cannot be valid while these are untested. To accept that, run it with --allow-skip {names}";
+        var names = ShellWords.Quote(string.Join(',', open.Distinct(StringComparer.Ordinal)));
+        return "This campaign cannot be valid while these are untested. To accept that, add them to "
+            + $"\"allow-skip\" in the project file, or add --allow-skip {names}";
     }
 
     /// <summary>What to do about missing runs; null if the verdict needs none.</summary>
