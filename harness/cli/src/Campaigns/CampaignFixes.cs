@@ -54,11 +54,13 @@ internal sealed class CampaignFixes
             await output.WriteLineAsync($"\nsending the request files of fixed bugs ({sent.Count})");
         await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error);
         var (results, clock) = (new Dictionary<string, FixedBug>(StringComparer.Ordinal), Stopwatch.StartNew());
-        var setups = sent.GroupBy(one => RequestCluster.DescribeSetup(one.File), StringComparer.Ordinal);
-        await Parallel.ForEachAsync(
-            setups.OrderByDescending(same => same.Count()),
-            new ParallelOptions { MaxDegreeOfParallelism = Clusters },
-            async (same, _) => await SendAsync([.. same], clock, Report, stop));
+        var options = new ParallelOptions { MaxDegreeOfParallelism = Clusters };
+        await Parallel.ForAsync(0, sent.Count, options, async (at, _) =>
+        {
+            var (issue, file) = sent[at];
+            var share = (_budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
+            Report(Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, stop)));
+        });
         FixedBugs.Write(folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
 
         void Report(FixedBug bug)
@@ -72,48 +74,21 @@ internal sealed class CampaignFixes
         }
     }
 
-    /// <summary>Files share a node to save its start, so a failure counts only if it repeats on a new one.</summary>
-    internal static async Task<ReproResult> ConfirmAsync(Func<bool, Task<ReproResult>> send, CancellationToken stop)
+    /// <summary>Each file has its own node, so its first result stands.</summary>
+    private async Task<ReproResult> SendAsync(
+        KnownIssue issue, RequestFile file, TimeSpan limit, CancellationToken stop)
     {
-        var first = await TryAsync(isFirst: true);
-        if (first.Verdict == Verdict.Valid)
-            return first;
-        var second = await TryAsync(isFirst: false);
-        return second.Verdict == Verdict.Valid
-            ? second with { Reason = $"{second.Reason} on a new node; at the first try, {first.Reason}" }
-            : second;
-
-        async Task<ReproResult> TryAsync(bool isFirst)
+        try
         {
-            try
-            {
-                stop.ThrowIfCancellationRequested();
-                return await send(isFirst);
-            }
-            catch (Exception failure) when (stop.IsCancellationRequested
-                || failure is ClusterException or NodeFlagsException or PlanException or BadInputException)
-            {
-                return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
-            }
+            stop.ThrowIfCancellationRequested();
+            await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioOptions.Usual));
+            var trial = new RequestTrial(file, cluster) { OtherBugs = _files.FindOtherBugs(issue), TimeLimit = limit };
+            return await trial.RunAsync(stop);
         }
-    }
-
-    /// <summary>Each file may take an equal part of the time that is left. A second try gets all its rounds.</summary>
-    private async Task SendAsync(
-        List<(KnownIssue Issue, RequestFile File)> files, Stopwatch clock, Action<FixedBug> report,
-        CancellationToken stop)
-    {
-        await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioOptions.Usual));
-        foreach (var (at, (issue, file)) in files.Index())
+        catch (Exception failure) when (stop.IsCancellationRequested
+            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException)
         {
-            var share = (_budget - clock.Elapsed) / (files.Count - at);
-            report(Describe(issue, await ConfirmAsync(TryAsync, stop)));
-
-            Task<ReproResult> TryAsync(bool isFirst) => new RequestTrial(file, cluster)
-            {
-                OtherBugs = _files.FindOtherBugs(issue),
-                TimeLimit = (isFirst ? share : null) ?? TimeSpan.MaxValue,
-            }.RunAsync(stop);
+            return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
         }
     }
 

@@ -1,7 +1,5 @@
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters;
@@ -14,16 +12,6 @@ namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
 [TestFixture]
 internal sealed class FixedBugTests
 {
-    [TestCase(Verdict.Valid, Verdict.Invalid, ExpectedResult = Verdict.Valid)]
-    [TestCase(Verdict.Invalid, Verdict.Invalid, ExpectedResult = Verdict.Invalid)]
-    [TestCase(Verdict.Invalid, Verdict.Valid, ExpectedResult = Verdict.Valid)]
-    [TestCase(Verdict.Unknown, Verdict.Unknown, ExpectedResult = Verdict.Unknown)]
-    public async Task<Verdict> A_failure_must_repeat_on_a_new_node(Verdict first, Verdict second)
-    {
-        var results = new Queue<ReproResult>([new(first, ""), new(second, "")]);
-        return (await CampaignFixes.ConfirmAsync(_ => Task.FromResult(results.Dequeue()), default)).Verdict;
-    }
-
     [TestCase(true, ExpectedResult = "rollout-quiet duplicate-forward u-63")]
     [TestCase(false, ExpectedResult = "rollout-quiet")]
     public string A_complete_campaign_runs_the_scenarios_of_fixed_bugs(bool isComplete)

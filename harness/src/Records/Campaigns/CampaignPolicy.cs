@@ -50,8 +50,7 @@ internal static class CampaignPolicy
     [
         .. from same in attempts.GroupBy(attempt => attempt.Run.Id, StringComparer.Ordinal)
            select same.FirstOrDefault(attempt => attempt.Verdict == Verdict.Invalid)
-               ?? same.FirstOrDefault(attempt => attempt.Outcome is { HasUnprovenStop: true }
-                   or { Reason: OutcomeReason.HungStart or OutcomeReason.ComparisonUndecided })
+               ?? same.FirstOrDefault(attempt => attempt.Outcome is { LastingDoubt: not null } or { Reason: OutcomeReason.ComparisonUndecided })
                ?? same.Last(),
     ];
 

@@ -34,11 +34,14 @@ public sealed record OutcomePolicy
         // A bug that the base shares is as good as a known issue.
         var prevented =
             new PreventedChecks(comparison == ComparisonResult.NotCompared ? causes.Where(IsProven) : causes);
+        var undecided = FindUndecided(verdict).ToList();
         var outcome = new RunOutcome(OutcomeReason.NoViolation)
         {
             NewCauses = causes.RemoveAll(CauseIdentity.IsCovered),
             KnownCauses = [.. causes.Where(CauseIdentity.IsCovered)],
-            Undecided = [.. FindUndecided(verdict).OrderBy(prevented.Contains)],
+            Undecided = [.. undecided.OrderBy(prevented.Contains)],
+            LastingDoubt = undecided.SelectMany(check => check.Findings)
+                .FirstOrDefault(doubt => !LoadEffects.Explain(doubt) && !prevented.IsPrevented(doubt)),
         };
         var reason = CheckViolations(verdict, outcome, comparison)
             ?? CheckCoverage(verdict, outcome, comparison, prevented);
@@ -77,7 +80,7 @@ public sealed record OutcomePolicy
             return OutcomeReason.HungStart;
         var isCompared = comparison != ComparisonResult.NotCompared;
         var open = comparison == ComparisonResult.NoWorse ? [] : found.Undecided;
-        if (verdict.Results.IsDefaultOrEmpty || found.HasUnprovenStop || !open.All(prevented.Contains))
+        if (verdict.Results.IsDefaultOrEmpty || found.LastingDoubt is not null || !open.All(prevented.Contains))
             return OutcomeReason.Inconclusive;
         if (open.SelectMany(Elsewhere.FindMissing).Any())
             return MayStayUntested(found) ? OutcomeReason.NotTested : OutcomeReason.PreventedByKnownIssue;

@@ -52,7 +52,7 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
         cause.Nodes.Contains(node) || cause.Parts.Any(part => part.Nodes.Contains(node));
 
     // Older verdicts do not name the issue that excused a workload.
-    private bool IsPrevented(Finding doubt) => doubt.Issue is not null
+    public bool IsPrevented(Finding doubt) => doubt.Issue is not null
         || (doubt.Kind == CoverageKinds.MostlyExcused && !IsUnprovenStop(doubt))
         || _causes.Exists(cause => Explains(cause, doubt));
 }

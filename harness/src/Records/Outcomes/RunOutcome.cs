@@ -36,8 +36,10 @@ public sealed record RunOutcome(OutcomeReason Reason)
         _ => 2,
     };
 
-    /// <summary>Whether a stop only looks like a known issue. No other run can tell whether it was one.</summary>
-    internal bool HasUnprovenStop => Undecided.Any(check => check.Findings.Any(PreventedChecks.IsUnprovenStop));
+    /// <summary>
+    /// The first inconclusive finding that neither load nor an accepted bug explains. No other run can clear it.
+    /// </summary>
+    internal Finding? LastingDoubt { get; init; }
 
     /// <summary>Whether accepted bugs account for every check that this run did not decide.</summary>
     internal bool IsPrevented =>

@@ -152,7 +152,7 @@ public class CampaignGapTests
         var judgement = Judgement(
             Verdict.Unknown,
             [new Untested(reason, "rewrap", "why")],
-            [new Finding("kind", "why") { IsDoubt = true, Subject = "rewrap" }]);
+            [new Finding("step-not-done", "why") { IsDoubt = true, Subject = "rewrap" }]);
 
         Assert.That((CampaignSample.Outcome(Quiet, Verdict.Unknown) with { Judgement = judgement }).IsWorthRepeating, Is.EqualTo(expected));
     }

@@ -29,10 +29,33 @@ internal sealed class CampaignPolicyTests
             (Gate(run).Verdict, Gate(run, Attempt("clean")).Verdict), Is.EqualTo((Verdict.Unknown, expected)));
     }
 
-    [TestCase("silent-start", ExpectedResult = Verdict.Unknown)]
-    [TestCase("not-read", ExpectedResult = Verdict.Valid)]
-    public Verdict A_repeat_does_not_erase_a_hung_start(string doubt) =>
-        Gate(Attempt("any", doubt: doubt), Attempt("any")).Verdict;
+    [TestCase("silent-start", false)]
+    [TestCase("format-version", false)]
+    [TestCase("part-missing", false)]
+    [TestCase("wrong-refusal", false)]
+    [TestCase("a-future-kind", false)]
+    [TestCase("not-read", true)]
+    [TestCase("starved", true)]
+    [TestCase("wait-expired", true)]
+    [TestCase("fault-not-reached", true)]
+    public void A_retry_or_a_comparison_clears_only_what_load_explains(string doubt, bool isCleared)
+    {
+        var (first, expected) = (Attempt("any", doubt: doubt), isCleared ? Verdict.Valid : Verdict.Unknown);
+        var compared = Attempt("any", "proven write-lost", doubt) with { Comparison = new(Verdict.Valid, "", []) };
+
+        Assert.That(first.IsWorthRepeating, Is.EqualTo(isCleared));
+        Assert.That(Gate(first, Attempt("any")).Verdict, Is.EqualTo(expected));
+        Assert.That(compared.Verdict, Is.EqualTo(expected));
+    }
+
+    [TestCase("U-26", ExpectedResult = true)]
+    [TestCase("L-01", ExpectedResult = false)]
+    public bool A_missing_tool_is_waived_only_while_a_bug_rules_out_its_fault(string open)
+    {
+        var issues = KnownIssueFile.ReadShipped().RemoveAll(issue => issue.Id != open);
+        var gate = new Campaign("gate", IsComplete: true, []) { KnownIssues = issues, AcceptsKnown = true };
+        return gate.WaiveLacks([new(UntestedReason.Unavailable, "snapshot-restore", "")]).Waivers.Names.Count == 1;
+    }
 
     [Test]
     public void A_repeat_does_not_erase_a_stop_that_no_capture_proves()

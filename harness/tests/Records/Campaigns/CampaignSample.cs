@@ -20,7 +20,7 @@ internal static class CampaignSample
     }
 
     public static RunVerdict Judgement(Verdict verdict, string message = "r7 went back", string mechanism = "stale-read") => new(
-        [new CheckResult("linearizable", verdict, verdict == Verdict.Valid ? [] : [new Finding(mechanism, message)], ImmutableSortedDictionary<string, long>.Empty), new CheckResult("stats", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty)])
+        [new CheckResult("linearizable", verdict, verdict == Verdict.Valid ? [] : [new Finding(verdict == Verdict.Unknown ? "few-reads" : mechanism, message)], ImmutableSortedDictionary<string, long>.Empty), new CheckResult("stats", Verdict.Valid, [], ImmutableSortedDictionary<string, long>.Empty)])
     {
         Causes = verdict == Verdict.Invalid ? [new Cause(mechanism, "an older value was served after a newer one", new Finding(mechanism, message), 1)] : [],
     };

@@ -34,8 +34,8 @@ internal sealed class OutcomePolicyTests
 
     [TestCase("proven node-died", "", ComparisonResult.Worse, OutcomeReason.WorseThanBase)]
     [TestCase("new node-died", "", ComparisonResult.Undecided, OutcomeReason.ComparisonUndecided)]
-    [TestCase("new node-died", "unreadable", ComparisonResult.NoWorse, OutcomeReason.SameAsBase)]
-    [TestCase("new node-died", "unreadable", ComparisonResult.NoWorseButUntested, OutcomeReason.Inconclusive)]
+    [TestCase("new node-died", "starved", ComparisonResult.NoWorse, OutcomeReason.SameAsBase)]
+    [TestCase("new node-died", "starved", ComparisonResult.NoWorseButUntested, OutcomeReason.Inconclusive)]
     [TestCase("new node-died", "not-read", ComparisonResult.NoWorseButUntested, OutcomeReason.PreventedByKnownIssue)]
     [TestCase("new node-died", "silent-start", ComparisonResult.NoWorse, OutcomeReason.HungStart)]
     [TestCase("new node-died", "mostly-excused the stop of n1", ComparisonResult.NoWorse, OutcomeReason.Inconclusive)]

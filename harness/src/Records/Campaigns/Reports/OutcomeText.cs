@@ -29,6 +29,8 @@ public static class OutcomeText
             OutcomeReason.NotTested when decided.IsCutShort => $"{causes}; not tested because of that: {open}",
             OutcomeReason.NotTested => Join(["known issues removed faults of this scenario", causes]),
             OutcomeReason.HungStart => "a node hung when it was started, which a repeat cannot lift; see its node.log",
+            OutcomeReason.Inconclusive or OutcomeReason.ComparisonUndecided when decided.LastingDoubt is { } doubt =>
+                $"{ShortText.Of(doubt.Message)} (load does not explain this, so no retry clears it)",
             OutcomeReason.Inconclusive => Quote(decided.Undecided.FirstOrDefault()),
             OutcomeReason.DecidedElsewhere => $"{causes}; other runs decided what that prevented: {checks}",
             OutcomeReason.PreventedByKnownIssue =>
@@ -71,5 +73,8 @@ public static class OutcomeText
     internal static IEnumerable<string> Repeats(CampaignResult result) => result.Outcomes
         .GroupBy(outcome => outcome.Run.Id, StringComparer.Ordinal)
         .Where(attempts => attempts.Count() > 1)
-        .Select(attempts => $"{attempts.Key}: {string.Join(", then ", attempts.Select(attempt => VerdictName.Of(attempt.Verdict)))}");
+        .Select(attempts => $"{attempts.Key}: {string.Join(", then ", attempts.Select(DescribeAttempt))}");
+
+    private static string DescribeAttempt(CampaignOutcome attempt) =>
+        VerdictName.Of(attempt.Verdict) + (attempt.Verdict == Verdict.Unknown ? $" ({Reason(attempt)})" : "");
 }
