@@ -36,7 +36,7 @@ subject = $(call option,--defect,DEFECT) $(call option,--node-binary,NODE_BINARY
   $(call option,--groups,GROUPS) $(call option,--kek-service,KEK_SERVICE) $(call option,--upgrade-from,UPGRADE_FROM) $(call switch,--keys-in-scope,KEYS_IN_SCOPE) \
   $(known_issues) $(call each,--drop-known,$(value DROP_KNOWN)) \
   $(call switch,--accept-known,ACCEPT_KNOWN) $(call option,--store,STORE) $(call option,--archive,ARCHIVE) \
-  $(call option,--against,AGAINST) $(call option,--against-budget,AGAINST_BUDGET)
+  $(call option,--against,AGAINST) $(call option,--against-budget,AGAINST_BUDGET) $(call option,--against-commit,AGAINST_COMMIT)
 
 # Options of a single run.
 run = $(call option,--seed,SEED) $(call each,--engine,$(value ENGINE)) $(call option,--base-port,BASE_PORT) $(call option,--client,CLIENT) \
@@ -98,7 +98,7 @@ repro: build ## List the known bugs, scenarios and planted defects that make rep
 	@$(JEPSEN) defects
 
 # A bug's id goes to the command repro, unless only scenario has an option, or no node is named and the bug can be planted.
-scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE UPGRADE_FROM CAUSE AGAINST_BUDGET,$(call switch,yes,$(name))))
+scenario_only = $(strip $(foreach name,KEEP VERBOSE ARCHIVE UPGRADE_FROM CAUSE AGAINST_BUDGET AGAINST_COMMIT,$(call switch,yes,$(name))))
 plants = $(if $(value NODE_BINARY)$(value IMAGE)$(node_env),,$(shell $(JEPSEN) defects | grep -wF -- $(call quote,$*)))
 repro_command = $(if $(filter U-% C-%,$*),$(if $(or $(scenario_only),$(plants)),scenario,repro),scenario)
 
@@ -108,7 +108,7 @@ repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINAR
 # Options of a campaign: SEED, GENERATOR and NO_SCENARIOS are for nightly only.
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
-  $(call option,--diff,DIFF) $(call switch,--same-answers,SAME_ANSWERS) \
+  $(call option,--diff,DIFF) $(call switch,--same-answers,SAME_ANSWERS) $(call switch,--fail-fast,FAIL_FAST) $(call switch,--dry-run,DRY_RUN) \
   $(call option,--approved-changes,APPROVED_CHANGES) $(call option,--scenarios,SCENARIOS) $(call switch,--separate,SEPARATE) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 

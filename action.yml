@@ -28,6 +28,8 @@ inputs:
     default: "true"
   against:
     description: The base to compare with, as the same kind of build as the node, or self. Only what it does not show fails.
+  against-commit:
+    description: The hash of the commit that the base was built from, so that its stored results outlast a rebuild
   drop-known:
     description: Known issues to treat as fixed, separated by commas
   upgrade-from:
@@ -165,6 +167,7 @@ runs:
         INPUT_KNOWN_ISSUES: ${{ inputs.known-issues }}
         INPUT_ACCEPT_KNOWN: ${{ inputs.accept-known }}
         INPUT_AGAINST: ${{ steps.instrument.outputs.against || inputs.against }}
+        INPUT_AGAINST_COMMIT: ${{ inputs.against-commit }}
         INPUT_DROP_KNOWN: ${{ inputs.drop-known }}
         INPUT_UPGRADE_FROM: ${{ inputs.upgrade-from }}
         INPUT_NODE_ARGS: ${{ inputs.node-args }}

@@ -283,6 +283,7 @@ jobs:
           known-issues: ${{ inputs.known-issues }}
           accept-known: ${{ inputs.accept-known }}
           against: ${{ inputs.against || needs.prepare.outputs.base || steps.base.outputs.folder }}
+          against-commit: ${{ steps.base.outputs.commit || inputs.instrument && inputs.against == 'self' && github.sha || '' }}
           baseline: ${{ inputs.baseline || steps.previous.outputs.cache-matched-key && 'jepsen-previous' || '' }}
           drop-known: ${{ inputs.drop-known }}
           upgrade-from: ${{ inputs.upgrade-from }}

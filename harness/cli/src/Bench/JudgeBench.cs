@@ -62,7 +62,8 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
         await output.WriteLineAsync($"{name}: {PlanText.Of(plan)}");
         var subject = new CampaignSubject(
             new DriverChoice(Driver.Process, "benchmark"), MachineAbilities.OfProcesses, Subjects.Name(Driver.Process, nodeBinary, image: null, commit: null));
-        var judged = await new CampaignLauncher(store, archive: null, FaultCatalogue.All).RunAsync(subject, plan, "bench", cancellationToken);
+        var judged = await new RunLauncher(FaultCatalogue.All)
+            .RunAsync(subject.CreateRequest(plan, "bench", store), RunPurpose.Campaign, cancellationToken);
         var (time, peak, _) = await MeasuredCommand.RunAsync(["judge", judged.Folder.Root], cancellationToken);
         var result = new Result(
             judged.Verdict.Results.First(each => each.Checker == "stats").Looked["operations"],

@@ -22,21 +22,34 @@ internal sealed class AgainstOptions
             "Time limit for the extra runs of --against, such as 90s or 1h. [default: 30m; none with --repeat]",
     };
 
-    public IEnumerable<Option> All => [_base, _budget];
+    private readonly Option<string?> _commit = new("--against-commit")
+    {
+        Description = "The hash of the commit that the base was built from. Its stored results then also hold for a "
+            + "rebuilt Go binary. [default: they hold only for the same file]",
+    };
+
+    public IEnumerable<Option> All => [_base, _budget, _commit];
 
     /// <summary>Null if no base is given.</summary>
     /// <exception cref="BadInputException">The base does not fit a driver, or the budget is no duration.</exception>
     public BaseBuild? Read(ParseResult parsed, IReadOnlyList<Driver> drivers, bool repeats)
     {
         var budget = parsed.GetValue(_budget) is { } text ? Budget.Parse(text, _budget.Name) : (TimeSpan?)null;
+        var commit = parsed.GetValue(_commit);
+        if (commit is not null && (commit.Length < 7 || !commit.All(char.IsAsciiHexDigit)))
+            throw new BadInputException($"--against-commit {commit} is not a hash: give what git rev-parse prints.");
+        if (commit is not null && parsed.GetValue(_base) is null)
+            throw new BadInputException("--against-commit needs a base: add --against.");
         if (parsed.GetValue(_base) is not { } name)
             return budget is null ? null : throw new BadInputException("--against-budget needs a base: add --against.");
         if (drivers is not [var driver])
             throw new BadInputException("--against takes one driver: name only one with --driver.");
         Check(name, driver);
         return new BaseBuild(
-            Subjects.Name(driver, name, name, commit: null),
-            budget ?? (repeats ? Timeout.InfiniteTimeSpan : DefaultBudget));
+            Subjects.Name(driver, name, name, commit), budget ?? (repeats ? Timeout.InfiniteTimeSpan : DefaultBudget))
+        {
+            NamedCommit = commit,
+        };
     }
 
     public static void Check(string name, Driver driver)

@@ -6,10 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>
-/// Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive. What the list accepts is
-/// still compared with the base.
-/// </summary>
+/// <summary>Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive.</summary>
 internal static class BaseRecognition
 {
     /// <summary>Flags of elastickv for features that the suite does not need, so that no other node has them.</summary>
@@ -21,8 +18,7 @@ internal static class BaseRecognition
     {
         var plan = NodeSupport.EmptyPlan(subject.Setup.ApplyTo(RandomPlans.Defaults));
         var folder = new RunStore(store).Create(NodeSupport.FolderName, DateTimeOffset.UtcNow);
-        var request = against.Repeat(
-            new CampaignLauncher(store, archive: null, []).Request(subject, plan, NodeSupport.FolderName, folder));
+        var request = against.Repeat(subject.CreateRequest(plan, NodeSupport.FolderName, store));
         try
         {
             await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);

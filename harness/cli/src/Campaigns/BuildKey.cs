@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
 /// <summary>
-/// Names a build by its commit and build settings, so that its stored results hold when it is built again. A build that
-/// does not state both is named by its digest.
+/// The key of a base's stored results: its digest, unless the caller names its commit. The commit that Go stamps into
+/// a binary is no identity, because a worktree gets that of the checkout above it.
 /// </summary>
 internal static class BuildKey
 {
@@ -23,11 +23,12 @@ internal static class BuildKey
     public static string NameFolder(string store, string key) =>
         Path.Combine(store, "base-results", key.Split(':')[^1]);
 
-    public static async Task<string> FindAsync(RunSubject build, EngineAddress? engine, CancellationToken stop)
+    public static async Task<string> FindAsync(BaseBuild against, EngineAddress? engine, CancellationToken stop)
     {
+        var build = against.Node;
         var stated = build.Driver == RunSubject.DockerDriver
             ? (await Subjects.FindImageAsync(build.Node, engine, stop)).Labels.GetValueOrDefault(Label)
-            : ReadGoBuild(build.Node);
+            : against.NamedCommit is { } commit && ReadGoBuild(build.Node) is { } flags ? $"{commit} {flags}" : null;
         return stated is { Length: > 0 }
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(stated)))
             : await Subjects.DigestAsync(build, engine, stop) ?? "missing";
@@ -46,9 +47,11 @@ internal static class BuildKey
         {
             var (version, settings) = (reader.ReadString(), reader.ReadString());
             var hasPoints = NodeCommit.Find(path, Encoding.ASCII.GetBytes(PointProtocol.Variable)) is not null;
+            // The module's own version depends on the tags that a checkout has fetched.
+            var lines = settings.Split('\n').Where(line => !line.StartsWith("mod\t", StringComparison.Ordinal));
             return settings.Contains("\tvcs.modified=false\n", StringComparison.Ordinal)
                 && !settings.Split('\n').Any(line => line.Split('\t') is ["=>" or "dep", _, "(devel)", ..])
-                ? $"{version} {hasPoints} {settings}"
+                ? $"{version} {hasPoints} {string.Join('\n', lines)}"
                 : null;
         }
         catch (Exception e) when (e is IOException or FormatException)

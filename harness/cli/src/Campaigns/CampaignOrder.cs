@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Points;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -62,4 +63,9 @@ internal sealed record CampaignOrder
     public required string Store { get; init; }
 
     public static int CountRunShards(Shard shard, bool isSeparate) => shard.Count - (isSeparate ? 2 : 0);
+
+    public CampaignSubject FindSubject(CampaignRun run) => Subjects.First(one => one.DriverName == run.Driver);
+
+    public RolloutRequest CreateRequest(CampaignRun run) =>
+        FindSubject(run).CreateRequest(run.Plan, run.Name, Store) with { Archive = Archive };
 }

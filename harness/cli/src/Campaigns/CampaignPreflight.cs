@@ -16,7 +16,7 @@ internal static class CampaignPreflight
     {
         var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioOptions.Usual.ElectionTimeout };
         var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(settings));
-        var request = new CampaignLauncher(store, archive: null, []).Request(subject, plan, NodeSupport.FolderName, folder: null);
+        var request = subject.CreateRequest(plan, NodeSupport.FolderName, store);
         try
         {
             var support = await NodeSupport.ProbeAsync(request, output, stop);

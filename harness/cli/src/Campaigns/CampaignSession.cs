@@ -52,7 +52,7 @@ internal static class CampaignSession
         var shared = CampaignIdentity.SharedByShards(order, identity);
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
-        var launcher = new CampaignLauncher(order.Store, order.Archive, faults);
+        var launcher = new RunLauncher(faults);
         var directed = points is null ? null : new DirectedRuns(order, points, folder);
         var otherLoad = twins.BeginAsync(folder, signals.Stop);
         var result = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, order.Budget));
@@ -93,7 +93,8 @@ internal static class CampaignSession
         {
             var subject = order.Subjects.First(candidate => candidate.DriverName == run.Driver);
             await using var waiting = Heartbeat.Start($"running {run.Id}", Console.Error, seconds: 45);
-            var judged = await launcher.RunAsync(subject, run.Plan, run.Name, end, made => underWay.Begin(run.Id, made));
+            var request = order.CreateRequest(run) with { Elections = subject.Elections };
+            var judged = await launcher.RunAsync(request, RunPurpose.Campaign, end, made => underWay.Begin(run.Id, made));
             ShardFile.KeepVerdict(folder, judged.Folder);
             return judged;
         }

@@ -1,7 +1,10 @@
+using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Runs;
 
@@ -41,4 +44,16 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
     public Overrides SetupFor(string? scenario) => Setup.Avoiding(Known.FindAvoidances(Node, scenario));
+
+    /// <param name="name">The name of the run's folder in the store.</param>
+    public RolloutRequest CreateRequest(Plan plan, string name, string store) => new()
+    {
+        Plan = plan,
+        Driver = Driver,
+        Engines = ImmutableSortedDictionary<string, EngineAddress>.Empty,
+        Subject = Recorded,
+        KnownIssues = Known,
+        Store = store,
+        Name = name,
+    };
 }

@@ -31,6 +31,8 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
     /// <summary>The store that keeps the answers of the base; null to keep none.</summary>
     public string? Store { get; init; }
 
+    public BaseBuild? Against { get; init; }
+
     public Func<TwinRequest, string, TextWriter, CancellationToken, Task<TwinReport>> Compare { get; init; } =
         TwinSession.RunAsync;
 
@@ -87,6 +89,7 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
         {
             RunsEarly = runsEarly,
             Store = order.Store,
+            Against = against,
         };
 
         static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
@@ -167,7 +170,7 @@ internal sealed class CampaignTwins(TwinRequest? request, TextWriter output) : I
         try
         {
             stop.ThrowIfCancellationRequested();
-            if (Store is not null && asked.Base is { } build)
+            if (Store is not null && Against is { } build)
             {
                 var key = await BuildKey.FindAsync(build, engine: null, stop);
                 asked = asked with { BaseFolder = BuildKey.NameFolder(Store, key) };

@@ -1,5 +1,4 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
@@ -104,8 +103,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         return Find(await NodeSupport.ProbeAsync(probe, TextWriter.Null, stop));
 
         Untested? Find(NodeSupport node) => PlanCoverage
-            .FindSkipped(plan, MachineAbilities.OfProcesses, node.Abilities, node.Profile)
-            .FirstOrDefault(item => item.Reason == UntestedReason.Unsupported);
+            .FindSkipped(plan, MachineAbilities.OfContainers, node.Abilities, node.Profile)
+            .FirstOrDefault();
     }
 
     private async Task<ReproResult> RepeatScenarioAsync(KnownIssue issue, CancellationToken stop)
@@ -154,36 +153,14 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     {
         if (!Template.IsBase)
             new RunStore(Template.Store).MarkLatest(run.Folder);
-        if (Template.Compacts)
-        {
-            await new RunEnding(run.Folder, FaultCatalogue.All, Known, TextWriter.Null)
-                .CompactAsync(run.Verdict.Verdict == Verdict.Valid, stop);
-        }
-
+        await new RunLauncher(FaultCatalogue.All).KeepAsync(Template, run, stop);
         return $"Report: {run.Folder.Report}";
     }
 
-    private async Task<JudgedRun> LaunchAsync(
+    private Task<JudgedRun> LaunchAsync(
         Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, CancellationToken stop)
     {
-        var folder = new RunStore(Template.Store).Create(Template.Name, DateTimeOffset.UtcNow);
-        var request = Template with
-        {
-            Plan = plan,
-            KnownIssues = known,
-            Compacts = false,
-            Subject = recorded.RecordIn(Template.Subject),
-            Folder = folder,
-            Archive = new NoArchive(),
-        };
-        try
-        {
-            return await RolloutRun.RunQuietlyAsync(request, FaultCatalogue.All, stop);
-        }
-        catch (OperationCanceledException) when (Directory.Exists(folder.Root))
-        {
-            RunStore.Discard(folder);
-            throw;
-        }
+        var request = Template with { Plan = plan, KnownIssues = known, Subject = recorded.RecordIn(Template.Subject) };
+        return new RunLauncher(FaultCatalogue.All).RunAsync(request, RunPurpose.Trial, stop);
     }
 }

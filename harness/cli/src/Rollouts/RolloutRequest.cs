@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Workloads;
 using Elastickv.Jepsen.Harness.Records.Archives;
-using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Rollouts;
@@ -70,9 +69,6 @@ internal sealed record RolloutRequest
     public required string Store { get; init; }
 
     public required string Name { get; init; }
-
-    /// <summary>The folder of the run, where it is made already; null for a new one.</summary>
-    public RunFolder? Folder { get; init; }
 
     /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
     public ElectionTimes? Elections { get; init; }

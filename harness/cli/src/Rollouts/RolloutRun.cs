@@ -11,7 +11,6 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Judging;
-using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -23,20 +22,9 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Rollouts;
 
 /// <summary>One run from its plan to its verdict.</summary>
-internal static class RolloutRun
+internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
 {
-    /// <summary>Carries out a run without output.</summary>
-    /// <param name="end">Abandons the run.</param>
-    public static async Task<JudgedRun> RunQuietlyAsync(
-        RolloutRequest request, ImmutableArray<Fault> faults, CancellationToken end)
-    {
-        using var signals = new Signals(end);
-        var judged = await RunAsync(request, faults, TextWriter.Null, signals);
-        end.ThrowIfCancellationRequested();
-        return judged;
-    }
-
-    public static async Task<JudgedRun> RunAsync(RolloutRequest request, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+    public async Task<JudgedRun> RunAsync(RolloutRequest request, Action<RunFolder> created)
     {
         ProgramOption.Locate(request.Plan, request.Subject);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
@@ -48,12 +36,14 @@ internal static class RolloutRun
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
         await output.WriteLineAsync(Subjects.Announce(new Provenance([subject], Started: null)));
         var store = new RunStore(request.Store);
-        var folder = request.Folder ?? store.Create(request.Name, DateTimeOffset.UtcNow);
+        var folder = store.Create(request.Name, DateTimeOffset.UtcNow);
+        created(folder);
         using var inUse = RunLock.Share(folder);
         var clock = new RunClock(TimeProvider.System);
         var ending = new RunEnding(folder, faults, request.KnownIssues with { IsCarried = true, Later = null }, output)
         {
             Archive = request.Archive,
+            Purpose = purpose,
             IsVerbose = request.IsVerbose,
         };
         RunVerdict? verdict = null;
@@ -62,13 +52,12 @@ internal static class RolloutRun
             PlanFile.Write(request.Plan, folder.Plan);
             new RunLists(folder).Write(request.KnownIssues);
             RunFormats.Write(folder);
-            // A run that is a part of something larger is not what a person looks for next.
-            if (request.Folder is null)
+            if (purpose.IsShown)
                 store.MarkLatest(folder);
             await output.WriteLineAsync($"run  {folder.Root}");
             if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
                 await output.WriteLineAsync(change);
-            await RunAsync(request with { Subject = subject }, cluster, clock, folder, display, signals);
+            await RunAsync(request with { Subject = subject }, cluster, clock, folder, display);
             if (request.Keep)
             {
                 verdict = await JudgeAsync();
@@ -79,12 +68,12 @@ internal static class RolloutRun
 
         GoCoverage.Collect(folder, GoCoverage.FindTarget(request.Store, subject.Digest, request.IsBase), output);
         verdict ??= await JudgeAsync();
-        var outcome = new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown == true }.Decide(verdict);
-        if (request is { Plan.Settings.Dense: true, Compacts: true } && outcome.Verdict == Verdict.Valid)
+        var compacts = request.Compacts && purpose.IsKept;
+        if (compacts && request.Plan.Settings.Dense && request.KnownIssues.Of(verdict) == Verdict.Valid)
             HistoryCompression.Apply(folder);
         inUse.Dispose();
         // A campaign removes the disks of a valid run at once.
-        if (request.Compacts && (request.Folder is null || verdict.Verdict != Verdict.Valid))
+        if (compacts && (purpose.IsShown || verdict.Verdict != Verdict.Valid))
             await ending.CompactAsync(verdict.Verdict == Verdict.Valid, signals.Abandon);
         if (!request.Keep)
             await ending.PrintAsync();
@@ -98,7 +87,8 @@ internal static class RolloutRun
         }
     }
 
-    private static async Task RunAsync(RolloutRequest request, ICluster cluster, RunClock clock, RunFolder folder, ProgressDisplay display, Signals signals)
+    private async Task RunAsync(
+        RolloutRequest request, ICluster cluster, RunClock clock, RunFolder folder, ProgressDisplay display)
     {
         using var history = HistoryWriter.Create(folder.History);
         using var timeline = TimelineWriter.Create(folder.Timeline);

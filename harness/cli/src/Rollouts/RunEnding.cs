@@ -32,6 +32,8 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     /// <summary>Whether the whole summary is printed before the last lines.</summary>
     public bool IsVerbose { get; init; }
 
+    public RunPurpose Purpose { get; init; } = RunPurpose.Single;
+
     public static Option<bool> CreateVerboseOption() => new("--verbose")
     {
         Description = "Prints the whole of summary.txt before the verdict, and during a run a progress line every second.",
@@ -47,7 +49,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
         await output.WriteLineAsync("judging");
-        await using var progress = output == TextWriter.Null ? null : Heartbeat.Start("judging", Console.Error);
+        await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
         using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
         var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
         new RunLists(folder).WriteLater(known);
@@ -60,9 +62,10 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         _lastLines = ["", .. digest.SkipLast(1), .. change, digest[^1]];
 
         // A run without output is part of a campaign or a search, which reports for it.
-        if (output != TextWriter.Null)
+        if (Purpose.IsShown)
             await JobSummary.AppendAsync(RunMarkdown.Format(stored, verdict), output);
-        await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
+        if (Purpose.IsKept)
+            await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
         return verdict;
     }
 

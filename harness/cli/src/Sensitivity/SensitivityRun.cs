@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Cli.Defects;
 using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -23,6 +24,7 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
     {
         var records = (results?.Entries ?? []).GroupBy(record => (record.Row, record.Seed)).ToDictionary(same => same.Key, same => same.Last());
         var outcomes = new List<TrialOutcome>();
+        signals.Answer = _ => output.WriteLine(SeriesText.Stopping);
         foreach (var trial in trials)
         {
             if (records.TryGetValue((trial.Row, trial.Seed), out var record))
@@ -33,8 +35,8 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
 
             await output.WriteAsync($"{outcomes.Count + 1,4} of {trials.Length}  {trial.Row} in {trial.Scenario.Name}, seed {trial.Seed}: ");
             await output.FlushAsync();
-            var outcome = await TrialRun.RunAsync(trial, requestOf(trial), faults, signals);
-            if (signals.Stop.IsCancellationRequested)
+            var outcome = await TrialRun.RunAsync(trial, requestOf(trial), new RunLauncher(faults), signals.Stop);
+            if (outcome is null)
                 break;
             outcomes.Add(outcome);
             records[(trial.Row, trial.Seed)] = TrialRecord.Of(outcome, Subjects.SuiteVersion);

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -11,18 +8,29 @@ namespace Elastickv.Jepsen.Cli.Sensitivity;
 /// <summary>Carries out one trial. What went as expected leaves nothing in the store: hundreds of disks would fill this one.</summary>
 internal static class TrialRun
 {
-    public static async Task<TrialOutcome> RunAsync(Trial trial, RolloutRequest request, ImmutableArray<Fault> faults, Signals signals)
+    /// <returns>Null if it was stopped.</returns>
+    public static async Task<TrialOutcome?> RunAsync(
+        Trial trial, RolloutRequest request, RunLauncher launcher, CancellationToken stop)
     {
         var start = TimeProvider.System.GetTimestamp();
-        var (folder, verdict) = await RolloutRun.RunAsync(request, faults, TextWriter.Null, signals);
-        var lasted = TimeProvider.System.GetElapsedTime(start);
-        var alarms = verdict.Results.Where(result => result.Verdict == Verdict.Invalid).Select(result => result.Checker).ToImmutableArray();
-        var outcome = new TrialOutcome(trial, verdict.Verdict, alarms, lasted)
+        try
         {
-            MissedPromises = PromiseSensitivity.FindMissed(trial.Row, request.Plan, verdict),
-        };
-        if (outcome.IsExpected && verdict.Verdict != Verdict.Unknown)
-            RunStore.Discard(folder);
-        return outcome;
+            var run = await launcher.RunAsync(request, RunPurpose.Trial, stop);
+            var (verdict, lasted) = (run.Verdict, TimeProvider.System.GetElapsedTime(start));
+            var alarms = verdict.Results.Where(one => one.Verdict == Verdict.Invalid).Select(one => one.Checker);
+            var outcome = new TrialOutcome(trial, verdict.Verdict, [.. alarms], lasted)
+            {
+                MissedPromises = PromiseSensitivity.FindMissed(trial.Row, request.Plan, verdict),
+            };
+            if (outcome.IsExpected && verdict.Verdict != Verdict.Unknown)
+                RunStore.Discard(run.Folder);
+            else
+                await launcher.KeepAsync(request, run, stop);
+            return outcome;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 }

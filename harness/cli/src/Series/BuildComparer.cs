@@ -116,12 +116,15 @@ internal sealed class BuildComparer : IDisposable
         CampaignJobs.ReserveThreads(Jobs);
         if (_against.Budget != Timeout.InfiniteTimeSpan)
             group.Budget = _against.Budget.TotalSeconds;
+        foreach (var plan in plans)
+            plan.Runs.SharedProgram = plan.Requests.Select(_against.FindSharedProgram)
+                .FirstOrDefault(name => name is not null);
         var requests = plans.SelectMany(plan => plan.Requests).Select(_against.Repeat).ToList();
         try
         {
             var engine = requests[0].Engines.Values.FirstOrDefault();
             _digest = await Subjects.DigestAsync(_against.Node, engine, _end.Token);
-            _stored = new BaseResults(await BuildKey.FindAsync(_against.Node, engine, _end.Token));
+            _stored = new BaseResults(await BuildKey.FindAsync(_against, engine, _end.Token));
             group.Stored = _stored.ReadOthers(requests);
         }
         catch (Exception e) when (Explain(e, "base") is { } reason)
@@ -173,7 +176,7 @@ internal sealed class BuildComparer : IDisposable
         try
         {
             var result = await run.Result;
-            if (turn.IsBase)
+            if (turn.IsBase && turn.Runs.SharedProgram is null)
                 _stored?.Keep(run.Request, result);
             turn.Runs.Add(result, turn.IsBase);
             await _output.WriteLineAsync($"{run.Label} … {SeriesText.Describe(result)}");

@@ -37,11 +37,11 @@ internal sealed class CampaignComparison(
                 .Select(one => one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
-        if (against is null || against.Node.Node == order.Subjects[0].Node.Node)
+        if (against is not null && against.Node.Node == order.Subjects[0].Node.Node)
         {
             try
             {
-                await KeepAsBaseAsync(result);
+                await KeepAsBaseAsync(against, result);
             }
             catch (Exception e) when (e is EngineException or ClusterException or IOException)
             {
@@ -87,26 +87,21 @@ internal sealed class CampaignComparison(
         var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
         var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
         runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
-        return new PlanComparison(first, runs, [CreateRequest(order.Subjects[0], outcome.Run)], outcome.Policy, id);
+        return new PlanComparison(first, runs, [order.CreateRequest(outcome.Run)], outcome.Policy, id);
     }
 
-    private RolloutRequest CreateRequest(CampaignSubject subject, CampaignRun run) =>
-        new CampaignLauncher(order.Store, order.Archive, faults).Request(subject, run.Plan, run.Name, folder: null);
-
-    /// <summary>A build of the main branch is the base of the next pull requests.</summary>
-    private async Task KeepAsBaseAsync(CampaignResult result)
+    /// <summary>A build that is named as its own base is the base of the next pull requests.</summary>
+    private async Task KeepAsBaseAsync(BaseBuild against, CampaignResult result)
     {
-        foreach (var subject in order.Subjects.Where(one => one.Node.IsNamed && !signals.Stop.IsCancellationRequested))
+        var digest = await Subjects.DigestAsync(against.Node, engine: null, signals.Abandon);
+        var stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, signals.Abandon));
+        foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
         {
-            var digest = await Subjects.DigestAsync(subject.Node, engine: null, signals.Abandon);
-            var stored = new BaseResults(await BuildKey.FindAsync(subject.Node, engine: null, signals.Abandon));
-            foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
-            {
-                // The binary may have been rebuilt since.
-                var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
-                if (run.Folder.ReadSubject()?.Digest == digest)
-                    stored.Keep(CreateRequest(subject, outcome.Run), RunSample.Of(run, outcome.Policy));
-            }
+            var request = order.CreateRequest(outcome.Run);
+            var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+            // The binary may have been rebuilt since.
+            if (run.Folder.ReadSubject()?.Digest == digest && against.FindSharedProgram(request) is null)
+                stored.Keep(request, RunSample.Of(run, outcome.Policy));
         }
     }
 

@@ -35,7 +35,7 @@ internal sealed class ComparisonGroup(int shares)
 
     /// <summary>The runs of the base under all plans but this one.</summary>
     public List<RunSample> ListOtherRuns(PairedRuns asking) =>
-        [.. Stored, .. _plans.Where(plan => plan != asking).SelectMany(plan => plan.Base)];
+        [.. Stored, .. _plans.Where(plan => plan != asking && plan.SharedProgram is null).SelectMany(plan => plan.Base)];
 
     /// <summary>
     /// The run to begin next; null if there is none now. The base first runs each open plan once, the short ones first,
@@ -57,7 +57,7 @@ internal sealed class ComparisonGroup(int shares)
             from isBase in (bool[])[true, false]
             let isDue = isBase == plan.IsTurnOfBase
             where isDue || plan.MayRunAhead(isBase)
-            orderby !isDue, plan.Base.Count > 0, !seemsWorse, spent
+            orderby !plan.HasNewCause, !isDue, plan.Base.Count > 0, !seemsWorse, spent
             select new ComparisonTurn(plan, isBase);
         return turns.Except(running).FirstOrDefault();
     }

@@ -50,6 +50,12 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>How long the first run took.</summary>
     public double Seconds { get; init; }
 
+    /// <summary>A program that the runs of both builds start, and that may be part of the change.</summary>
+    public string? SharedProgram { get; set; }
+
+    /// <summary>Whether a cause that is not accepted is still undecided.</summary>
+    public bool HasNewCause => Open.Any(question => !question.Seen.IsAccepted);
+
     public bool IsTurnOfBase => LacksRepeats
         ? _base.Count < _candidate.Count
         : Open.Any() && _base.Count < Math.Max(
@@ -78,7 +84,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private bool IsTested => _candidate.Exists(run => run.IsConclusive);
 
-    private bool NeedsTestedRun => !IsTested && !IsTestedElsewhere && repeat == 1 && _candidate.Count < RunsToTest;
+    private bool NeedsTestedRun => !IsTested && !IsTestedElsewhere && repeat == 1 && _candidate.Count < RunsToTest
+        && _candidate.TrueForAll(run => run.LastingDoubt is null);
 
     private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
@@ -153,14 +160,16 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _ when _candidate.Exists(run => run.Verdict == Verdict.Invalid && run.Symptoms.All(one => one.IsAccepted)) =>
             (Verdict.Invalid, "a run is invalid without a cause that could be compared"),
         _ when Interruption is not null && (Open.Any() || LacksRepeats) => (Verdict.Unknown, Interruption),
+        _ when Open.Any(MayComeFromSharedProgram) => (Verdict.Unknown,
+            $"both builds were tested with the same {SharedProgram}, so the change may have caused what both show"),
         _ when Open.FirstOrDefault(IsOutOfReach) is { } open =>
             (Verdict.Unknown, $"the base does not reach {open.Cause.FindMissing(_base[^1]).First()}"),
         _ when Open.Any() && Open.All(question => CountRecurrences(question) == 0) =>
             (Verdict.Unknown, "the candidate showed a violation once, and neither build has shown it since"),
         { Verdict: Verdict.Unknown } =>
             (Verdict.Unknown, $"{_base.Count + _candidate.Count} runs are too few to decide"),
-        _ when _candidate.Exists(run => run.HasHung) =>
-            (Verdict.Unknown, "a node of the candidate hung when it was started"),
+        _ when _candidate.Find(run => run.LastingDoubt is not null) is { } run =>
+            (Verdict.Unknown, $"a run of the candidate is unknown: {run.LastingDoubt}"),
         null => (Verdict.Valid, "no violation was found, and no fix is proven"),
         { Status: CauseStatus.Fixed } when !IsTested =>
             (Verdict.Valid, "fixed, but every run left a check unknown, so CI will exit with 2"),
@@ -175,6 +184,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         var answer = Compare(group.Significance);
         if (answer.Verdict == Verdict.Invalid)
             answer = Compare(group.Significance / CountTests());
+        if (answer.Verdict != Verdict.Invalid && MayComeFromSharedProgram(question))
+            return answer with { Status = CauseStatus.Undecided };
         if (answer.Status != CauseStatus.Undecided)
             return answer;
         var isFading = IsLate(question) && !KeepsShowing(question);
@@ -221,6 +232,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
         : question.Seen.IsAccepted;
 
+    private bool MayComeFromSharedProgram(Question question) =>
+        SharedProgram is not null && !question.Seen.IsAccepted && _base.Exists(question.Cause.IsShownBy);
+
     private bool IsShownElsewhere(Question question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
 
     /// <summary>Whether it is a known issue, with not far more findings than the base has shown of it.</summary>
@@ -247,7 +261,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
 
     /// <summary>Whether it gets no more runs. It stays undecided, unless the base shows it under another plan.</summary>
-    private bool IsGivenUp(Question question) => IsOutOfReach(question)
+    private bool IsGivenUp(Question question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
         || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
 
     private bool IsRare(Question question) => DecisionRule.IsRare(

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
@@ -29,24 +28,16 @@ internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
 
     public async Task<RunSample> RunAsync(RolloutRequest request, CancellationToken end)
     {
-        end.ThrowIfCancellationRequested();
-        var folder = new RunStore(request.Store).Create(name, DateTimeOffset.UtcNow);
-        var isKept = false;
-        try
+        var launcher = new RunLauncher(faults);
+        var judged = await launcher.RunAsync(request with { Name = name }, RunPurpose.Trial, end);
+        var sample = RunSample.Of(judged, Policy ?? request.KnownIssues.Policy);
+        if (sample.Verdict == Verdict.Valid || !_kept.Add(sample.ToString()))
         {
-            var quiet = request with { Folder = folder, Archive = new NoArchive(), Compacts = false };
-            var judged = await RolloutRun.RunQuietlyAsync(quiet, faults, end);
-            var sample = RunSample.Of(judged, Policy ?? request.KnownIssues.Policy);
-            isKept = sample.Verdict != Verdict.Valid && _kept.Add(sample.ToString());
-            if (isKept && request.Compacts)
-                await new RunEnding(folder, faults, request.KnownIssues, TextWriter.Null)
-                    .CompactAsync(hasPassed: false, end);
-            return isKept ? sample : sample with { Folder = null };
+            RunStore.Discard(judged.Folder);
+            return sample with { Folder = null };
         }
-        finally
-        {
-            if (!isKept && Directory.Exists(folder.Root))
-                RunStore.Discard(folder);
-        }
+
+        await launcher.KeepAsync(request, judged, end);
+        return sample;
     }
 }

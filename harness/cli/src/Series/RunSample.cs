@@ -19,8 +19,8 @@ internal sealed record RunSample(
     /// <summary>Null if the run was not kept.</summary>
     public string? Folder { get; init; }
 
-    /// <summary>Whether a node hung when it was started.</summary>
-    public bool HasHung { get; init; }
+    /// <summary>The message of its <see cref="RunOutcome.LastingDoubt"/>.</summary>
+    public string? LastingDoubt { get; init; }
 
     /// <summary>Whether it is from the stored results of a base.</summary>
     internal bool IsStored { get; init; }
@@ -45,7 +45,7 @@ internal sealed record RunSample(
             [.. causes.SelectMany(Describe), .. verdict.Counts.Select(Measure)],
             milestones.Reached)
         {
-            HasHung = ifShared.Reason == OutcomeReason.HungStart,
+            LastingDoubt = ifShared.LastingDoubt?.Message,
         };
 
         Symptom Measure(FindingCount count)

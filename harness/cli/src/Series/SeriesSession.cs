@@ -124,7 +124,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
     }
 
     private Task<JudgedRun> LaunchAsync(RolloutRequest request) =>
-        RolloutRun.RunAsync(request, faults, _output, signals);
+        new RunLauncher(faults).ShowAsync(request, _output, signals);
 
     private async Task PrintAsync(IEnumerable<string> lines)
     {

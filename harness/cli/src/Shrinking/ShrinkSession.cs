@@ -2,8 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Archives;
-using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Series;
@@ -38,7 +36,7 @@ internal static class ShrinkSession
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
         Tries.RemoveOf(order.Journal, store);
         var sought = Identify(order);
-        var launcher = new CampaignLauncher(store, new NoArchive(), faults);
+        var launcher = new RunLauncher(faults);
         var progress =
             new ShrinkProgress(order.Smallest, output) { IsConfirmed = journal.Entries.Any(run => run.IsShown) };
         var shrinker = new Shrinker(TryAsync, journal, progress, TimeProvider.System)
@@ -69,7 +67,8 @@ internal static class ShrinkSession
 
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {
-            var judged = await launcher.RunAsync(order.Subject, plan, Tries.Name, end, run => Tries.Mark(run, order.Journal));
+            var request = order.Subject.CreateRequest(plan, Tries.Name, store);
+            var judged = await launcher.RunAsync(request, RunPurpose.Trial, end, run => Tries.Mark(run, order.Journal));
             var cause = judged.Verdict.Verdict == Verdict.Invalid
                 ? judged.Verdict.Causes.FirstOrDefault(found => sought.IsReproducedBy(CauseIdentity.Of(found)))
                 : null;

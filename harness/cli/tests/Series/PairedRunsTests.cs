@@ -116,7 +116,9 @@ internal sealed class PairedRunsTests
 
     [Test]
     public void A_later_run_does_not_erase_a_hung_start() => Assert.That(
-        Compare(run => Showing(Crash) with { HasHung = run == 1, IsConclusive = run > 1 }, _ => Showing(Crash)).Verdict,
+        Compare(
+            run => Showing(Crash) with { LastingDoubt = run == 1 ? "n1 hung" : null, IsConclusive = run > 1 },
+            _ => Showing(Crash)).Verdict,
         Is.EqualTo(Verdict.Unknown));
 
     [Test]
@@ -222,6 +224,28 @@ internal sealed class PairedRunsTests
     [Test]
     public void Repeats_find_a_fix_that_was_not_named() => Assert.That(
         Compare(_ => Clean, _ => Showing(Stale), repeat: 4).Causes.Single().Status, Is.EqualTo(CauseStatus.Fixed));
+
+    [TestCase(true, ExpectedResult = Verdict.Unknown)]
+    [TestCase(false, ExpectedResult = Verdict.Invalid)]
+    public Verdict A_base_that_runs_the_same_program_excuses_no_new_cause(bool showsOnBase)
+    {
+        var group = new ComparisonGroup(shares: 1);
+        var runs = group.Begin(Showing(Stale));
+        runs.SharedProgram = "backup.sh";
+        while (group.Next() is { } turn)
+            runs.Add(turn.IsBase && !showsOnBase ? Clean : Showing(Stale), turn.IsBase);
+        return runs.Conclude().Verdict;
+    }
+
+    [Test]
+    public void A_new_cause_is_repeated_before_an_accepted_one()
+    {
+        var group = new ComparisonGroup(shares: 2);
+        group.Begin(Showing(Stale with { IsAccepted = true }), seconds: 10);
+        var withNewCause = group.Begin(Showing(Crash), seconds: 90);
+
+        Assert.That(group.Next()?.Runs, Is.SameAs(withNewCause));
+    }
 
     private static (Verdict, CauseStatus) Prove(int repeat, RunSample candidate, RunSample other)
     {

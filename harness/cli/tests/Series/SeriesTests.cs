@@ -26,12 +26,9 @@ internal sealed class SeriesTests : IDisposable
 
     private readonly TestFolder _folder = new();
 
-    private RolloutRequest Request => new CampaignLauncher(_folder.Path, archive: null, []).Request(
-        new CampaignSubject(
-            new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node")),
-        NodeSupport.EmptyPlan(ScenarioOptions.Usual),
-        "test",
-        folder: null);
+    private RolloutRequest Request => new CampaignSubject(
+            new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node"))
+        .CreateRequest(NodeSupport.EmptyPlan(ScenarioOptions.Usual), "test", _folder.Path);
 
     public void Dispose() => _folder.Dispose();
 
