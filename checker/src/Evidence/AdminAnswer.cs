@@ -2,15 +2,18 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>How a forbidden admin call was answered: what the details of <see cref="RunEventKind.ForbiddenCall"/> events begin with.</summary>
+/// <summary>
+/// The prefixes of <see cref="RunEventKind.ForbiddenCall"/> event details, which record a node's response to a
+/// forbidden admin call.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AdminAnswer
 {
     public const string Accepted = "accepted";
 
-    /// <summary>With the status and message of the refusal behind it.</summary>
+    /// <summary>The prefix for a rejected call, followed by the status and message.</summary>
     public const string Refused = "refused: ";
 
-    /// <summary>Nobody answered in time, which says nothing.</summary>
+    /// <summary>The prefix for a call that timed out, which is inconclusive.</summary>
     public const string Silent = "silent: ";
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Evidence;
 /// <param name="Acked">Whether the write was acknowledged.</param>
 public sealed record Canary(string Phase, string Key, ReadOnlyMemory<byte> Value, bool Acked)
 {
-    /// <summary>What the value is part of in the store; see <see cref="CanaryType"/>.</summary>
+    /// <summary>The kind of data structure that holds the value; see <see cref="CanaryType"/>.</summary>
     public string Type { get; init; } = CanaryType.Text;
 
     /// <summary>Index in the history of the invocation that wrote it, where that is known.</summary>

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Reads <c>canaries.jsonl</c>. A last line that a crash tore is left out.</summary>
+/// <summary>Reads <c>canaries.jsonl</c>, skipping a last line truncated by a crash.</summary>
 public static class CanaryReader
 {
     /// <exception cref="MalformedInputException">A line is not a canary, or the file cannot be read.</exception>

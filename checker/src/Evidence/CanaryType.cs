@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>What a value is part of in the store, as <c>canaries.jsonl</c> spells it. Only a string is the whole value of its key, which the next write replaces.</summary>
+/// <summary>
+/// The <c>type</c> values in <c>canaries.jsonl</c>, which name the data structure that holds a canary. Only a string is
+/// a key's whole value and is replaced by the next write.
+/// </summary>
 public static class CanaryType
 {
     /// <summary>A Redis string.</summary>
     public const string Text = "string";
 
-    /// <summary>An item of a list.</summary>
     public const string ListItem = "list";
 
     /// <summary>The value of a field of a hash; the key is <c>KEY.FIELD</c>.</summary>
@@ -27,7 +29,9 @@ public static class CanaryType
     /// </summary>
     public const string Conditional = "conditional";
 
-    /// <summary>Whether the value is only a part of what its key holds. Types that are not known here are kinds of strings.</summary>
+    /// <summary>
+    /// Checks whether a canary of this type is only part of its key's value. Unknown types count as strings.
+    /// </summary>
     public static bool IsPart(string type) =>
         type is ListItem or HashField or StreamEntry or ObjectPart or Message or Conditional;
 }

@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Writes <c>canaries.jsonl</c>: one value a line, handed to the operating system before the call returns. May be used from many threads.</summary>
+/// <summary>
+/// Writes <c>canaries.jsonl</c> with one canary per line, flushed to the operating system before each call returns.
+/// Thread-safe.
+/// </summary>
 public sealed class CanaryWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<Canary> _lines = new(stream, CanaryJson.Write);

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
-/// What an image may lack for the moment at which it was captured. Only the last images of all nodes are of one cluster at rest. An earlier one is of a node that was stopped, or of
-/// one that went on: it may be behind the others, with a sidecar that knows less than its log, torn ends, temporary files, and a sidecar that was tampered with on purpose.
+/// Classifies disk images by when they were captured. Only the last capture shows a cluster at rest; earlier images may
+/// lag, or have torn writes, temporary files, or a stale or deliberately altered sidecar.
 /// </summary>
 internal sealed class CaptureMoments
 {
@@ -18,12 +18,12 @@ internal sealed class CaptureMoments
         _duringTheRun = [.. run.Timeline.Where(happened => happened.Kind == RunEventKind.Capture && happened.Time < healed).Select(happened => happened.Name)];
     }
 
-    /// <summary>Whether an image is one of the last capture.</summary>
+    /// <summary>Checks whether an image belongs to the run's last capture.</summary>
     public bool IsLast(DiskImage image) => IsLast(image.Label);
 
     /// <summary>Whether a label is that of the last capture.</summary>
     public bool IsLast(string label) => string.Equals(label, _last, StringComparison.Ordinal);
 
-    /// <summary>Whether the timeline shows that an image was captured while things went wrong.</summary>
+    /// <summary>Checks whether an image was captured before the faults were healed.</summary>
     public bool IsDuringTheRun(DiskImage image) => _duringTheRun.Contains(image.Label);
 }

@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>What an error of a correct node can mean. Each meaning is lawful only in some situations.</summary>
+/// <summary>
+/// The categories of error that a correct node can return. Each is legitimate only in certain situations.
+/// </summary>
 internal enum ErrorMeaning
 {
     /// <summary>An answer that says nothing about the cluster's health, such as an unsupported command.</summary>
     Answer,
 
-    /// <summary>The request lost against another write, or met its lock.</summary>
+    /// <summary>The request conflicted with another write or its lock.</summary>
     Conflict,
 
     /// <summary>The node sheds load.</summary>
@@ -22,7 +24,9 @@ internal enum ErrorMeaning
     /// <summary>Writes are held back for a cutover, a writer's registration or a lease.</summary>
     NotReady,
 
-    /// <summary>The protocol hides which of the three meanings above it is, or whether it is a timeout.</summary>
+    /// <summary>
+    /// A generic error that may mean no leader, a lost connection, a node that is not ready, or a timeout.
+    /// </summary>
     Unavailable,
 
     /// <summary>The request needs every member, not only a majority.</summary>

@@ -1,14 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Why a node ended that the suite did not end: the names of <see cref="RunEventKind.NodeExit"/> events.</summary>
+/// <summary>
+/// The names of <see cref="RunEventKind.NodeExit"/> events, which give the reason for an exit that the suite did not
+/// request.
+/// </summary>
 public static class ExitReason
 {
-    /// <summary>By itself, as far as anybody saw.</summary>
+    /// <summary>The node exited on its own, with no known external cause.</summary>
     public const string Itself = "unrequested";
 
-    /// <summary>The machine that it ran on went down.</summary>
+    /// <summary>The node's host went down.</summary>
     public const string Host = "host-down";
 
-    /// <summary>By itself, while something was wrong with its disk that no node can get along with.</summary>
+    /// <summary>The node exited as expected, during a disk fault that no node can survive.</summary>
     public const string Excused = "excused";
 }

@@ -2,13 +2,18 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Steps that end a key (spec §9): every node's sidecar loses it, and its writer registry all rows under it.</summary>
+/// <summary>
+/// Detects rollout steps that retire a data key (spec §9), which removes it from every sidecar and from the writer
+/// registry.
+/// </summary>
 public static class KeyRetirement
 {
-    /// <summary>What the names of such steps begin with.</summary>
+    /// <summary>The name prefix of key retirement steps.</summary>
     public const string Step = "retire-";
 
-    /// <summary>Whether a run tried to end a key of nodes that can do so, and one may be gone.</summary>
+    /// <summary>
+    /// Checks whether the run attempted a key retirement that the nodes support, so that a key may be gone.
+    /// </summary>
     public static bool IsIn(IReadOnlyCollection<RunEvent> timeline) => timeline
         .Any(begun => begun.Kind == RunEventKind.RolloutBegin && begun.Name.StartsWith(Step, StringComparison.Ordinal) && !timeline.Any(end => IsUnavailable(end, begun.Name)));
 

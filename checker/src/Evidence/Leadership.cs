@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Who led the Raft groups when, as far as the suite's polling saw it.</summary>
+/// <summary>The leader of each Raft group over time, as observed by the suite's polling.</summary>
 internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
 {
     /// <summary>How long a change of leader may go unnoticed, in nanoseconds.</summary>
@@ -22,18 +22,24 @@ internal sealed class Leadership(ImmutableArray<RunEvent> timeline)
     public static string? LeaderAfter(RunEvent change) =>
         change.Data is RaftObserved { Change: RaftChange.LeaderLost } ? null : change.Nodes.FirstOrDefault();
 
-    /// <summary>The leaders of one group. The only group of a cluster may have no id.</summary>
+    /// <summary>Restricts the leader history to one Raft group. A null id means group 1.</summary>
     public Leadership InGroup(ulong? id) =>
         new([.. _groups.Find(group => (ulong)GroupOf(group[0]) == (id ?? 1)) ?? []]);
 
-    /// <summary>False only if other nodes are known to have led every group.</summary>
+    /// <summary>
+    /// Checks whether a node may have led some group at a time. False only if every group had another known leader.
+    /// </summary>
     public bool MayLead(string? node, long time) =>
         !IsKnown || _groups.Exists(group => FindLeader(group, time) is not { } leader || leader == node);
 
-    /// <summary>As <see cref="MayLead"/>, but allows for a change of leader that polling had not seen yet.</summary>
+    /// <summary>
+    /// Checks <see cref="MayLead"/>, also allowing for a leader change that polling had not yet seen.
+    /// </summary>
     public bool MayHaveTakenOver(string node, long time) => MayLead(node, time) || MayLead(node, time + PollingDelay);
 
-    /// <summary>False only if the node is known to have led every group.</summary>
+    /// <summary>
+    /// Checks whether a node may have been a follower in some group at a time, allowing for the polling delay.
+    /// </summary>
     public bool MayFollow(string? node, long time) =>
         !IsKnown
         || _groups.Exists(group => FindLeader(group, time) != node || FindLeader(group, time + PollingDelay) != node);

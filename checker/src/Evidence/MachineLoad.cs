@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>How busy the machine was between two moments, in nanoseconds since the start of the run.</summary>
+/// <summary>The machine's CPU and disk pressure over an interval, whose bounds are in nanoseconds of the run.</summary>
 /// <param name="Cpu">The share of that time in which some task waited for a processor.</param>
 /// <param name="Disk">The share in which some task waited for a disk.</param>
 /// <param name="Nodes">The share of all processors that the run's nodes used.</param>

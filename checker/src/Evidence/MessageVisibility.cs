@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>For how long whoever receives a message of a queue has it for himself. Then it comes again, unless it was deleted.</summary>
+/// <summary>The SQS visibility timeout, during which a received message is hidden from other consumers.</summary>
 public static class MessageVisibility
 {
-    /// <summary>What receivers ask for. Histories do not tell it.</summary>
+    /// <summary>The visibility timeout that the workloads request, which histories do not record.</summary>
     public static readonly TimeSpan Promised = TimeSpan.FromSeconds(2);
 }

@@ -5,13 +5,16 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
-/// What each node had the duty and the chance to do by the end of a run. Only a settled node owes the cluster's final
-/// state: it was seen to catch up under a leader after healing, and did not stop afterwards. Any other answers only for
-/// what it applied itself. Disks that the runner did not watch are taken as copied from a cluster at rest.
+/// Determines what each node's final disk can be required to contain. Only a settled node, which caught up under a
+/// leader after healing and stayed up, must have the cluster's final state; others are checked only for what they
+/// applied. Disks from outside a run are assumed to come from a cluster at rest.
 /// </summary>
 internal sealed class NodeDuties
 {
-    /// <summary>A node looks every second, asks its leader for up to 5 s, and waits 5 s to ask again.</summary>
+    /// <summary>
+    /// The time allowed for writer registration. A node polls every second, waits up to 5 s for its leader, and retries
+    /// after 5 s.
+    /// </summary>
     private const long RegistrationNanoseconds = 15_000_000_000;
 
     private readonly RunRecord _run;
@@ -39,29 +42,33 @@ internal sealed class NodeDuties
 
     public bool IsSettled(DiskImage image) => WhyUnsettled(image) is null;
 
-    /// <summary>Why an image need not show the cluster's final state; null if it must.</summary>
+    /// <summary>Returns the reason why an image need not hold the cluster's final state, or null if it must.</summary>
     public string? WhyUnsettled(DiskImage image) =>
         !_moments.IsLast(image) ? "it is not the last capture"
         : !IsAfterHealing(image) ? "the run ended before its faults were healed or its nodes had settled"
         : _whyUnsettled.GetValueOrDefault(image.Node);
 
-    /// <summary>Whether an image is of the last capture, after all faults, whether or not its node was well.</summary>
+    /// <summary>
+    /// Checks whether an image belongs to the last capture and was taken after all faults were healed.
+    /// </summary>
     public bool IsAfterHealing(DiskImage image) => _moments.IsLast(image) && image.Label != CaptureLabel.LeftBehind
         && (_run.Timeline.IsEmpty || (_healed is not null && !(CaptureOf(image)?.Time < _healed.Time)));
 
     /// <summary>
-    /// Whether a node answers for its last sidecar. One that healing could not start may hold a file that the suite
-    /// forged or rebuilt; its own was recorded before that.
+    /// Checks whether the node itself wrote its final sidecar. One that failed to restart may hold a file that the
+    /// suite forged or rebuilt; the original was recorded earlier.
     /// </summary>
     public bool OwnsSidecar(DiskImage image) => IsSettled(image) || (IsAfterHealing(image) && RanWhenHealed(image.Node)
         && !EventsOf(image.Node).Any(
             entry => entry.Name is RunNote.SidecarLost or RunNote.SidecarRebuilt or RunNote.SidecarPutBack));
 
-    /// <summary>Whether a majority of the nodes ran throughout a time after healing.</summary>
+    /// <summary>Checks whether a majority of nodes ran throughout an interval after healing.</summary>
     public bool HadMajority(long from, long to) =>
         _run.Nodes.IsEmpty || _run.Nodes.Count(node => RanThroughout(node, from, to)) * 2 > _run.Nodes.Length;
 
-    /// <summary>Whether a node ran long enough to register as a writer, beside a majority and its newest keys.</summary>
+    /// <summary>
+    /// Checks whether a node had enough time, with a majority running, to register as a writer under the newest keys.
+    /// </summary>
     public bool HadTimeToRegister(DiskImage image)
     {
         var begin = RegistrationBegan(image.Node);
@@ -71,7 +78,9 @@ internal sealed class NodeDuties
             && HadMajority(end.Time - RegistrationNanoseconds, end.Time));
     }
 
-    /// <summary>Whether its leader listed it as a writer under the newest keys, perhaps in an earlier epoch.</summary>
+    /// <summary>
+    /// Checks whether the leader listed the node as a writer under the newest keys, possibly with an earlier epoch.
+    /// </summary>
     public bool WasSeenRegistered(string node) =>
         EventsOf(node).Any(entry => entry.Name == RunNote.WritersRegistered && entry.Time >= RegistrationBegan(node));
 
@@ -90,7 +99,7 @@ internal sealed class NodeDuties
         return seen is null && _isWatched ? "the node was not seen to catch up under a leader" : null;
     }
 
-    /// <summary>When a node was seen to have caught up; null for never.</summary>
+    /// <summary>Returns the time at which a node was observed to have caught up, or null.</summary>
     private long? FindCatchUp(string node)
     {
         if (_run.Timeline.Any(entry => entry.Data is NodeProfiled or ReplicaObserved))
@@ -102,7 +111,7 @@ internal sealed class NodeDuties
                     : null;
         }
 
-        // Early releases recorded only the nodes that stayed behind, so the last answer to a client must do.
+        // Early releases recorded only lagging nodes, so use the node's last successful reply.
         return _run.History
             .LastOrDefault(done => done.Type == OperationType.Ok && done.Node == node && done.Time >= _healed?.Time)
             ?.Time;

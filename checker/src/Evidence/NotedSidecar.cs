@@ -6,21 +6,22 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Evidence;
 
 /// <summary>
-/// What the timeline keeps of a sidecar that no capture shows: one that the suite took from a node (<see cref="RunNote.SidecarLost"/>), and the one that the node made anew
-/// (<see cref="RunNote.SidecarRebuilt"/>). A replica seals what it applies before its registration has come through the log (spec §5.6); once its sidecar is gone, nothing else tells that the
-/// epoch was its own.
+/// A sidecar's epochs as recorded on the timeline, when the suite removed it (<see cref="RunNote.SidecarLost"/>) or the
+/// node rebuilt it (<see cref="RunNote.SidecarRebuilt"/>). A replica encrypts before its registration commits (spec
+/// §5.6), so this may be the only evidence that it owned an epoch.
 /// </summary>
-/// <param name="Happened">The note.</param>
-/// <param name="RaftId">Who the node is to its group.</param>
+/// <param name="Happened">The timeline event.</param>
 /// <param name="Epochs">Each key with the node's epoch under it.</param>
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in runs that were stored before it was noted.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NotedSidecar(RunEvent Happened, string RaftId, ImmutableSortedDictionary<uint, ushort> Epochs, ulong? Applied)
 {
-    /// <summary>The detail of the note: <c>n1: 1=3, 2=0; applied 365</c>, each key with its epoch.</summary>
+    /// <summary>
+    /// Formats a sidecar's key ids, epochs and applied index, such as <c>n1: 1=3, 2=0; applied 365</c>.
+    /// </summary>
     public static string Describe(string raftId, Sidecar sidecar) => SidecarObserved.Of(raftId, sidecar).Describe();
 
-    /// <summary>Those that notes of a name tell of, in their order.</summary>
+    /// <summary>Returns the sidecars recorded by timeline notes with the given name, in order.</summary>
     public static IEnumerable<NotedSidecar> In(IEnumerable<RunEvent> timeline, string note) => timeline
         .Where(happened => happened.Kind == RunEventKind.Note && happened.Name == note)
         .Select(Read)

@@ -13,13 +13,17 @@ public static class Phase
     public const string Phase2 = "phase2";
     public const string RotatedRaft = "rotated-raft";
 
-    /// <summary>Every value of an earlier phase was rewritten, and what held it in the clear was compacted away.</summary>
+    /// <summary>
+    /// The phase in which all older values have been re-encrypted and their cleartext copies compacted away.
+    /// </summary>
     public const string Rewritten = "rewritten";
 
-    /// <summary>All of them.</summary>
     public static ImmutableArray<string> All { get; } = [Phase0, Bootstrapped, Phase1, RotatedStorage, Phase2, RotatedRaft, Rewritten];
 
-    /// <summary>The phases on a timeline. Released versions took any retired raft key as proof of a rewrite.</summary>
+    /// <summary>
+    /// Returns the phases that a timeline reached. It drops an unproven <c>rewritten</c> phase, which earlier releases
+    /// recorded after any raft key retirement.
+    /// </summary>
     internal static ImmutableArray<string> ListReached(ImmutableArray<RunEvent> timeline) =>
     [
         .. from entry in timeline

@@ -2,13 +2,15 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>How a step of the rollout went: what the details of <see cref="RunEventKind.RolloutEnd"/> events begin with.</summary>
+/// <summary>
+/// The prefixes of <see cref="RunEventKind.RolloutEnd"/> event details, which give a rollout step's outcome.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RolloutOutcome
 {
     public const string Done = "done";
     public const string NotDone = "not done";
 
-    /// <summary>The node does not know the call, which is one of those that it need not have.</summary>
+    /// <summary>The prefix for a step whose optional admin call the node does not implement.</summary>
     public const string Unavailable = "unavailable";
 }

@@ -3,11 +3,10 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Something that happened in a run besides client operations.</summary>
+/// <summary>A timeline event other than a client operation, such as a fault, rollout step or node exit.</summary>
 /// <param name="Time">Nanoseconds since the start of the run, on the same clock as the history.</param>
 /// <param name="Kind">One of <see cref="RunEventKind"/>.</param>
 /// <param name="Name">What it is about: a fault, a rollout step, a phase, a node.</param>
-/// <param name="Nodes">The nodes concerned.</param>
 /// <param name="Detail">The event in words, for people only. Code reads <see cref="Data"/>.</param>
 public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArray<string> Nodes, string? Detail)
 {
@@ -23,7 +22,7 @@ public sealed record RunEvent(long Time, string Kind, string Name, ImmutableArra
     public static RunEvent Of(long time, string kind, string name, ImmutableArray<string> nodes, EventData data) =>
         new(time, kind, name, nodes, data.Describe()) { Data = data };
 
-    /// <summary>An event equals its upgraded form.</summary>
+    /// <summary>Compares events by value, so that a version 1 event equals its upgraded form.</summary>
     public bool Equals(RunEvent? other) =>
         other is not null
         && (Time, Kind, Name, Nodes, Detail, Data) == (other.Time, other.Kind, other.Name, other.Nodes, other.Detail, other.Data);

@@ -16,13 +16,15 @@ public static class RunEventKind
     public const string NodeStart = "node-start";
     public const string NodeExit = "node-exit";
 
-    /// <summary>The sidecar of a stopped node was changed so that its next start must be refused; the name is that of the start.</summary>
+    /// <summary>
+    /// A stopped node's sidecar was altered so that it must refuse to start. The event's name is the start reason.
+    /// </summary>
     public const string Tampered = "tampered";
 
     /// <summary>An admin call that had to be refused; the name says why, and the detail begins with <see cref="AdminAnswer.Refused"/> or <see cref="AdminAnswer.Accepted"/>.</summary>
     public const string ForbiddenCall = "forbidden-call";
 
-    /// <summary>All faults are over and every node was told to run: from here on the cluster owes service.</summary>
+    /// <summary>All faults have been healed and all nodes started, so the cluster must serve requests again.</summary>
     public const string Healed = "healed";
 
     /// <summary>The final reads begin: every key from every node's address.</summary>
@@ -31,7 +33,9 @@ public static class RunEventKind
     /// <summary>The disk of a node was captured; the name is the label of the image.</summary>
     public const string Capture = "capture";
 
-    /// <summary>Something of a node's disk could not be captured at the end of the run; the detail says what and why.</summary>
+    /// <summary>
+    /// Part of a node's disk could not be captured at the end of the run. The detail gives the path and reason.
+    /// </summary>
     public const string Unseen = "unseen";
     public const string Note = "note";
 }

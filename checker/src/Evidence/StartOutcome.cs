@@ -2,13 +2,15 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>How a start went: the details of <see cref="RunEventKind.NodeStart"/> events.</summary>
+/// <summary>The details of <see cref="RunEventKind.NodeStart"/> events, which give the outcome of a start.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class StartOutcome
 {
     public const string Ready = "ready";
 
-    /// <summary>What the detail begins with if the node exited instead; its exit code and last log line follow.</summary>
+    /// <summary>
+    /// The prefix for a node that exited during startup, followed by its exit code and last log line.
+    /// </summary>
     public const string Refused = "refused: ";
 
     /// <summary>The node neither answered nor exited in time.</summary>

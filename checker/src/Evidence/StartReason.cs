@@ -5,36 +5,38 @@ public static class StartReason
 {
     public const string First = "first";
 
-    /// <summary>After a stop, with nothing changed.</summary>
+    /// <summary>A normal restart with unchanged files and flags.</summary>
     public const string Restart = "restart";
 
-    /// <summary>With its sidecar removed: it must refuse.</summary>
+    /// <summary>A start with the sidecar deleted, which the node must refuse.</summary>
     public const string WipedSidecar = "wiped-sidecar";
 
-    /// <summary>With an earlier sidecar of its own: it must refuse.</summary>
+    /// <summary>A start with a rolled-back sidecar, which the node must refuse.</summary>
     public const string OlderSidecar = "older-sidecar";
 
-    /// <summary>With a sidecar that somebody changed: it must refuse.</summary>
+    /// <summary>A start with a tampered sidecar, which the node must refuse.</summary>
     public const string ForgedSidecar = "forged-sidecar";
 
-    /// <summary>With another key-encryption key, or one that is not kept as it must be: it must refuse.</summary>
+    /// <summary>A start with a wrong or improperly stored key-encryption key, which the node must refuse.</summary>
     public const string WrongKek = "wrong-kek";
 
-    /// <summary>Without flags that say that it is encrypted: it must refuse.</summary>
+    /// <summary>A start without the encryption flags, which the node must refuse.</summary>
     public const string DroppedFlags = "dropped-flags";
 
-    /// <summary>While its key service is down or denies access: it must refuse.</summary>
+    /// <summary>A start while the key service is down or denies access, which the node must refuse.</summary>
     public const string NoKeyService = "no-key-service";
 
-    /// <summary>With files that are not as it left them: it may refuse.</summary>
+    /// <summary>A start with corrupted or altered files, which the node may refuse.</summary>
     public const string SpoiltDisk = "spoilt-disk";
 
-    /// <summary>To end itself between two steps that last: it may do so before it serves.</summary>
+    /// <summary>
+    /// A start with a crash point armed between two durable steps. The node may exit before it serves.
+    /// </summary>
     public const string KillSwitch = "kill-switch";
 
-    /// <summary>With an empty disk, to be added to the group anew.</summary>
+    /// <summary>A start with an empty disk, to join the Raft group as a new member.</summary>
     public const string Newcomer = "newcomer";
 
-    /// <summary>After its sidecar was rebuilt or put back.</summary>
+    /// <summary>A start after the sidecar was rebuilt or restored.</summary>
     public const string RebuiltSidecar = "rebuilt-sidecar";
 }

@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Writes <c>timeline.jsonl</c>: one event a line, handed to the operating system before the call returns. May be used from many threads.</summary>
+/// <summary>
+/// Writes <c>timeline.jsonl</c> with one event per line, flushed to the operating system before each call returns.
+/// Thread-safe.
+/// </summary>
 public sealed class TimelineWriter(Stream stream) : IDisposable
 {
     private readonly JsonLinesWriter<RunEvent> _lines = new(stream, RunEventJson.Write);

@@ -1,17 +1,23 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Until when the clocks of nodes can be trusted: from the first fault of a clock on, or somebody setting that of the machine, nothing that hangs on them is judged.</summary>
+/// <summary>
+/// Determines how long node clocks are reliable. Time-dependent checks stop at the first clock fault or change of the
+/// host's clock.
+/// </summary>
 public static class TouchedClocks
 {
     private const string ClockFaults = "clock-";
 
-    /// <summary>How far the clocks of two nodes may be apart where nobody has touched them; nanoseconds.</summary>
+    /// <summary>The clock skew allowed between nodes without clock faults, in nanoseconds.</summary>
     public const long Tolerance = 500_000_000;
 
-    /// <summary>So much earlier at most than it is noticed the clock of the machine was set; nanoseconds.</summary>
+    /// <summary>The longest delay before a change of the host's clock is detected, in nanoseconds.</summary>
     private const long Notice = 1_000_000_000;
 
-    /// <summary>When the first fault of a clock began, or that of the machine was set, in nanoseconds of the run; <see cref="long.MaxValue"/> for never.</summary>
+    /// <summary>
+    /// Returns the time of the first clock fault or host clock change, in nanoseconds of the run, or
+    /// <see cref="long.MaxValue"/>.
+    /// </summary>
     public static long Since(IEnumerable<RunEvent> timeline) => timeline.Select(TouchedAt).OfType<long>().DefaultIfEmpty(long.MaxValue).Min();
 
     private static long? TouchedAt(RunEvent happened) => happened.Kind switch

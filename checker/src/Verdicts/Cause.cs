@@ -2,63 +2,74 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What stands behind findings: one fault of the database can be found a hundred times.</summary>
-/// <param name="Mechanism">Stable short name of what went wrong: <c>write-twice</c>, <c>node-halted</c>, …; where none is known, the kind of the findings.</param>
-/// <param name="What">The same as part of a sentence.</param>
-/// <param name="First">The finding that shows it first.</param>
+/// <summary>A root cause that groups findings, since one bug can produce hundreds of them.</summary>
+/// <param name="Mechanism">
+/// The failure mode's stable name, such as <c>write-twice</c> or <c>node-halted</c>, or else the finding kind.
+/// </param>
+/// <param name="What">The failure mode as a clause.</param>
+/// <param name="First">The first finding.</param>
 /// <param name="Findings">How many findings it explains, with their consequences.</param>
 public sealed record Cause(string Mechanism, string What, Finding First, int Findings)
 {
-    /// <summary>The mechanism of a node that lives on and does nothing; only its log says so.</summary>
+    /// <summary>
+    /// The failure mode of a node whose process stays alive but stops working, which only its log reveals.
+    /// </summary>
     public const string NodeHalted = "node-halted";
 
-    /// <summary>What signatures and consequences call a node that exits, halts or refuses to start: one bug can do all three.</summary>
+    /// <summary>
+    /// The common name in signatures for a node that exits, halts or refuses to start, since one bug can cause all
+    /// three.
+    /// </summary>
     public const string NodeDown = "node-down";
 
     /// <summary>Identifies the bug: equal across runs, seeds, nodes, paths and line numbers. Null in old verdicts.</summary>
     public string? Signature { get; init; }
 
-    /// <summary>Its first finding as a sentence with nodes and times; null if the finding's message must do.</summary>
+    /// <summary>A description of the first finding with nodes and times; null to use the finding's message.</summary>
     public string? Proof { get; init; }
 
-    /// <summary>How many proven violations it has, listed or not.</summary>
+    /// <summary>The number of proven violations with this cause, including unlisted ones.</summary>
     public int Violations => Explained is null && !Parts.IsEmpty
         ? Math.Max(1, Parts.Where(part => part.Checker.Length > 0).Sum(part => part.Violations ?? part.Findings))
         : First.IsDoubt ? 0 : Findings;
 
-    /// <summary>What a sound database does instead, as a clause.</summary>
+    /// <summary>The behaviour of a correct database, as a clause.</summary>
     public string? Expected { get; init; }
 
-    /// <summary>Nanoseconds since the start of the run until its first evidence, where that is known.</summary>
+    /// <summary>The time of the first evidence in nanoseconds of the run, if known.</summary>
     public long? Time { get; init; }
 
-    /// <summary>What was done to the cluster at that moment, or last before it: faults and steps of the rollout.</summary>
+    /// <summary>The faults and rollout steps that were active at, or last preceded, the first evidence.</summary>
     public string? After { get; init; }
 
-    /// <summary>The names of the points at which an instrumented node was killed or slept last before it.</summary>
+    /// <summary>The instrumented points at which a node was last killed or delayed before the first evidence.</summary>
     internal ImmutableArray<string> Points { get; init; } = [];
 
-    /// <summary>The known issue that it is, as id and link; null if nobody knows it.</summary>
+    /// <summary>The id and link of the matching known issue; null if there is none.</summary>
     public string? Known { get; init; }
 
-    /// <summary>The bugs that explain it but do not excuse it, because they should have been fixed.</summary>
+    /// <summary>
+    /// The known bugs that match this cause but are not accepted, because they should already be fixed.
+    /// </summary>
     internal ImmutableArray<UnfixedBug> Unfixed { get; init; } = [];
 
-    /// <summary>What the known issue's explanation excused. Null if the issue matches by its symptom alone.</summary>
+    /// <summary>
+    /// A description of the evidence that the known issue accounts for; null if it matches only by symptom.
+    /// </summary>
     public string? Explained { get; init; }
 
-    /// <summary>Its violations, by their own signatures and checkers. Empty in old verdicts.</summary>
+    /// <summary>The violations grouped by signature and checker. Empty in old verdicts.</summary>
     public ImmutableArray<CausePart> Parts { get; init; } = [];
 
-    /// <summary>The nodes that show it, in the order of their ids.</summary>
+    /// <summary>The affected nodes, sorted by id.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>The keys that show it.</summary>
+    /// <summary>The affected keys.</summary>
     public ImmutableArray<string> Keys { get; init; } = [];
 
     /// <summary>
-    /// The mechanisms of the violations of other kinds that are listed under this cause. Every way in which a node
-    /// stops is <see cref="NodeDown"/>.
+    /// The failure modes of the secondary violations grouped under this cause. All node stops appear as
+    /// <see cref="NodeDown"/>.
     /// </summary>
     public ImmutableArray<string> Consequences { get; init; } = [];
 

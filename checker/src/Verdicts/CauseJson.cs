@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A cause as it stands in <c>verdict.json</c>.</summary>
+/// <summary>Reads and writes a <see cref="Cause"/> in <c>verdict.json</c>.</summary>
 internal static class CauseJson
 {
     public static void Write(Utf8JsonWriter json, Cause cause)

@@ -9,26 +9,28 @@ namespace Elastickv.Jepsen.Checker.Verdicts;
 /// <param name="Findings">How many are listed.</param>
 public sealed record CausePart([property: JsonPropertyName("shows")] string Signature, string Checker, int Findings)
 {
-    /// <summary>How many there are, listed or not. Null in old verdicts.</summary>
+    /// <summary>The number of violations, including unlisted ones. Null in old verdicts.</summary>
     public int? Violations { get; init; }
 
-    /// <summary>Their nodes; empty if one of them has none.</summary>
+    /// <summary>The nodes of the violations; empty if any violation has no node.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>The time of the first, in nanoseconds since the start of the run. Null for findings on disks.</summary>
+    /// <summary>The time of the first violation, in nanoseconds of the run. Null for findings on disks.</summary>
     public long? From { get; init; }
 
-    /// <summary>The time of the last.</summary>
+    /// <summary>The time of the last violation, in nanoseconds of the run.</summary>
     public long? Until { get; init; }
 
-    /// <summary>Their messages, which are not stored.</summary>
+    /// <summary>The violations' messages, which are not serialized.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Messages { get; init; } = [];
 
     /// <summary>Whether the checker found more than it can list.</summary>
     public bool Truncated { get; init; }
 
-    /// <summary>The names of their wrong steps, if each has one.</summary>
+    /// <summary>
+    /// The names of the incorrect state transitions that the violations report; null unless each has one.
+    /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImmutableArray<string>? Steps { get; init; }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Findings that a run did not do what a check needs.</summary>
+/// <summary>The finding kinds for runs that did not exercise what a check requires.</summary>
 internal static class CoverageKinds
 {
     public static readonly FindingKind NotRestored = new("not-restored", RankedMechanisms.NotServing)

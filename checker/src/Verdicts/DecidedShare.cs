@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What became of the reads or the writes of one workload.</summary>
+/// <summary>
+/// Counts a workload's reads or writes by whether they were checked, failed, covered by a known issue or skipped.
+/// </summary>
 /// <param name="Access"><c>reads</c> or <c>writes</c>.</param>
 /// <param name="Decided">Answered and checked.</param>
 /// <param name="Failed">Refused or not answered.</param>
@@ -11,7 +13,9 @@ internal sealed record DecidedShare(string Workload, string Access, long Decided
     /// <summary>The name under which a checker counts the reads that it skipped.</summary>
     public const string SkippedReads = "skipped-reads";
 
-    /// <summary>Those of the decided that only had to show some mix of stored and sent values.</summary>
+    /// <summary>
+    /// The number of checked requests that were only required to return some mix of stored and sent values.
+    /// </summary>
     public long Loose { get; init; }
 
     internal long Sent => Decided + Failed + Excused + Skipped;

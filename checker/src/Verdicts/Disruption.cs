@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>How much service a bug takes away, from least to most.</summary>
+/// <summary>A bug's impact on availability, from least to most severe.</summary>
 internal enum Disruption
 {
     /// <summary>The cluster keeps serving.</summary>
@@ -12,6 +12,6 @@ internal enum Disruption
     /// <summary>A node stops serving or following its cluster.</summary>
     Outage,
 
-    /// <summary>An outage with a certain beginning: the process exits.</summary>
+    /// <summary>An outage with a known start time, because the process exited.</summary>
     Stop,
 }

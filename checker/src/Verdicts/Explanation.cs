@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Why a history is wrong, for a person who has not seen it.</summary>
-/// <param name="Text">Some lines that name the guilty operations and say what each proves; ends with a line end.</param>
-/// <param name="Svg">The same as a picture, if there is one: a whole SVG document.</param>
+/// <summary>A human-readable explanation of why a history is invalid.</summary>
+/// <param name="Text">Newline-terminated text that lists the operations involved and what each proves.</param>
+/// <param name="Svg">An optional diagram, as a complete SVG document.</param>
 public sealed record Explanation(string Text, string? Svg = null);

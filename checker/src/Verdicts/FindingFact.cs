@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What a checker knows about a finding beyond its signature. Known issues can require it.</summary>
+/// <summary>Structured properties of a finding, beyond its signature, that known issues can match.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<FindingFact>))]
 public enum FindingFact
 {

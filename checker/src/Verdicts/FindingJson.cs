@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A finding as it stands in <c>verdict.json</c>.</summary>
+/// <summary>Reads and writes a <see cref="Finding"/> in <c>verdict.json</c>.</summary>
 internal static class FindingJson
 {
     public static void Write(Utf8JsonWriter json, Finding finding)
@@ -64,7 +64,9 @@ internal static class FindingJson
         Operations = finding.TryGetProperty("operations"u8, out var indices) ? [.. indices.EnumerateArray().Select(index => index.GetInt64())] : [],
     };
 
-    /// <summary>Older verdicts name the node of an unproven stop only in the subject.</summary>
+    /// <summary>
+    /// Extracts the node from an older verdict's subject of the form "the stop of n1", or returns null.
+    /// </summary>
     private static string? ReadOldStop(JsonElement finding) =>
         JsonFields.OptionalText(finding, "subject")?.Split(' ') is ["the", "stop", "of", var node] ? node : null;
 }

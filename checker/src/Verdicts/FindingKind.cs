@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Everything that follows from <see cref="Finding.Kind"/>. It converts to its name.</summary>
-/// <param name="name">As verdicts store it.</param>
-/// <param name="mechanism">What it proves or is a symptom of; null if it only says why a check is inconclusive.</param>
+/// <summary>
+/// The metadata of one <see cref="Finding.Kind"/>, such as its failure mode and advice. It converts implicitly to its
+/// name.
+/// </summary>
+/// <param name="name">The name stored in verdicts.</param>
+/// <param name="mechanism">The failure mode that it indicates; null for an inconclusive kind.</param>
 internal sealed class FindingKind(string name, Mechanism? mechanism = null)
 {
-    /// <summary>Declares a violation that is a mechanism of its own.</summary>
-    /// <param name="name">As verdicts store it.</param>
+    /// <summary>Declares a violation kind with its own failure mode of the same name.</summary>
     /// <param name="what">What went wrong, as a clause.</param>
     /// <param name="expected">What a correct node does instead, as a clause.</param>
     public FindingKind(string name, string what, string expected)
@@ -18,29 +20,29 @@ internal sealed class FindingKind(string name, Mechanism? mechanism = null)
 
     public Mechanism? Mechanism => mechanism;
 
-    /// <summary>For an audit: what is at stake, in one sentence.</summary>
+    /// <summary>One sentence on the finding's impact, for audit reports.</summary>
     public string? Meaning { get; init; }
 
-    /// <summary>What the user can do if it is inconclusive.</summary>
+    /// <summary>The remedy suggested to the user for an inconclusive finding of this kind.</summary>
     public string? Advice { get; init; }
 
     public Lack Lack { get; init; }
 
-    /// <summary>Set where the mechanism does not already say so.</summary>
+    /// <summary>The impact on availability, if the failure mode does not already specify it.</summary>
     public Disruption Disruption { get; init; }
 
-    /// <summary>Whether it ended the run early, so that other inconclusive findings follow from it.</summary>
+    /// <summary>Whether this kind means that the run ended early, which explains other inconclusive findings.</summary>
     public bool AffectsEveryCheck { get; init; }
 
-    /// <summary>Whether it leaves only its <see cref="Finding.Subject"/> undecided, not its whole checker.</summary>
+    /// <summary>Whether only the <see cref="Finding.Subject"/> is inconclusive, rather than the whole check.</summary>
     public bool IsAboutSubject { get; init; }
 
-    /// <summary>Whether it says that a sidecar lacks a change of keys.</summary>
+    /// <summary>Whether this kind means that a sidecar is missing a key change.</summary>
     public bool IsSidecarLag { get; init; }
 
     /// <summary>
-    /// Only consistency and availability can be, so that cleartext, nonces, keys, stops and any future kind still
-    /// decide, whichever checker reports them.
+    /// Whether a known issue may quarantine findings of this kind. Only consistency and availability kinds qualify, so
+    /// that cleartext, nonce, key, crash and new kinds always affect the verdict.
     /// </summary>
     public bool CanBeQuarantined
     {

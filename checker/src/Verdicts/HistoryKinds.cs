@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Findings of the models that check what clients saw.</summary>
+/// <summary>The finding kinds that checks of the client history report.</summary>
 internal static class HistoryKinds
 {
     public static readonly FindingKind Duplicated = new("duplicated", RankedMechanisms.WriteTwice);

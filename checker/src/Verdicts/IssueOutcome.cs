@@ -3,29 +3,30 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What a known issue with an explanation did in one run.</summary>
-/// <param name="Id">The id of the issue.</param>
+/// <summary>The effect that a known issue's explanation rule had on one run.</summary>
 public sealed record IssueOutcome(string Id)
 {
-    /// <summary>How often its trigger was witnessed.</summary>
+    /// <summary>The number of times that the issue's trigger was observed.</summary>
     public int Triggers { get; init; }
 
-    /// <summary>Whether it explained a violation.</summary>
+    /// <summary>Whether the issue explained a violation.</summary>
     public bool Showed { get; init; }
 
-    /// <summary>Whether the run has any sign of it, such as one matching error, even without a violation.</summary>
+    /// <summary>
+    /// Whether the run shows any symptom of the issue, such as a matching error, even without a violation.
+    /// </summary>
     [JsonPropertyName("has-signs")]
     public bool HasSigns { get => field || Showed || Sign is not null; init; }
 
-    /// <summary>Such a sign, as a clause. It is not stored.</summary>
+    /// <summary>A clause that describes an observed symptom of the issue. It is not serialized.</summary>
     internal string? Sign { get; init; }
 
-    /// <summary>The evidence that it weakened or corrected.</summary>
+    /// <summary>The evidence that was discounted or corrected because of the issue.</summary>
     public ImmutableArray<ExcusedEvidence> Excused { get; init; } = [];
 
-    /// <summary>The checkers whose violations its quarantine took. They count as not tested.</summary>
+    /// <summary>The checkers whose violations were set aside because of the issue. They count as not tested.</summary>
     public ImmutableArray<string> Quarantined { get; init; } = [];
 
-    /// <summary>Why it did not explain something that resembles it.</summary>
+    /// <summary>The reasons why the issue was not applied to similar-looking findings.</summary>
     public ImmutableArray<string> Declined { get; init; } = [];
 }

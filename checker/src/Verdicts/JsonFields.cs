@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Text in objects of <c>verdict.json</c>.</summary>
+/// <summary>Helpers for reading and writing strings and lists in <c>verdict.json</c>.</summary>
 internal static class JsonFields
 {
     /// <exception cref="FormatException">It is null.</exception>

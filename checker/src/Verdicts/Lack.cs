@@ -1,9 +1,11 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What an inconclusive check lacked. It decides which accepted bugs can have prevented the check.</summary>
+/// <summary>
+/// The reason category of an inconclusive check, which determines the known bugs that can account for it.
+/// </summary>
 internal enum Lack
 {
-    /// <summary>Nothing that a bug of the node explains: unreadable evidence, a limit, a failure of the suite.</summary>
+    /// <summary>A reason unrelated to node bugs, such as unreadable evidence, a limit or a suite failure.</summary>
     Other,
 
     /// <summary>Clients were not served. Any disruption explains that.</summary>

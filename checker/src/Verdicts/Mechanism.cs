@@ -1,10 +1,9 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A way in which a database goes wrong.</summary>
-/// <param name="Name">As <c>verdict.json</c> spells it.</param>
-/// <param name="What">As part of a sentence.</param>
-/// <param name="Expected">What a sound database does instead, as a clause; null where the findings say it themselves.</param>
-/// <param name="Scope">What else it explains.</param>
+/// <summary>A failure mode of the database, under which findings are grouped.</summary>
+/// <param name="Name">The name stored in <c>verdict.json</c>.</param>
+/// <param name="What">The failure as a clause.</param>
+/// <param name="Expected">The correct behaviour as a clause; null if the findings state it.</param>
 internal sealed record Mechanism(
     string Name, string What, string? Expected, MechanismScope Scope = MechanismScope.Itself)
 {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Every mechanism; of those that explain a key the strongest first.</summary>
+/// <summary>Looks up failure modes and their precedence as root causes.</summary>
 internal static class MechanismCatalogue
 {
     public const string StaleRead = "stale-read";
@@ -26,32 +26,38 @@ internal static class MechanismCatalogue
 
     public const string NodeRefused = "node-refused";
 
-    /// <summary>What a stale read is where one node alone served older values; no finding says it by itself.</summary>
+    /// <summary>
+    /// The failure mode assigned to stale reads that all came from one node. No single finding has it.
+    /// </summary>
     public static Mechanism NodeBehind { get; } = new("node-behind", "one node served older values than the others", "a lagging node forwards the read to the leader or returns an error", MechanismScope.Key);
 
     public static ImmutableArray<Mechanism> All { get; } = [.. KindCatalogue.Read<Mechanism>(typeof(RankedMechanisms))];
 
-    /// <summary>The name of every mechanism that a violation can have.</summary>
+    /// <summary>The names of all failure modes that a violation can have.</summary>
     public static ImmutableSortedSet<string> Names { get; } =
         ImmutableSortedSet.CreateRange(
             StringComparer.Ordinal,
             KindCatalogue.All.Select(kind => kind.Mechanism?.Name).OfType<string>().Append(NodeBehind.Name));
 
-    /// <summary>The mechanism that a kind of finding proves; one of its own where the catalogue has none.</summary>
+    /// <summary>Returns a finding kind's failure mode, creating one named after the kind if none is declared.</summary>
     public static Mechanism Of(string kind) =>
         KindCatalogue.Of(kind).Mechanism ?? new Mechanism(kind, kind.Replace('-', ' '), Expected: null);
 
-    /// <summary>Whether a finding says that a sidecar lacks a change of keys.</summary>
+    /// <summary>Checks whether a finding reports a sidecar that is missing a key change.</summary>
     public static bool IsSidecarLag(Finding finding) => KindCatalogue.Of(finding.Kind).IsSidecarLag;
 
-    /// <summary>Looks up the name of a mechanism or of a kind of finding: stored causes list both.</summary>
+    /// <summary>
+    /// Returns the availability impact of a failure mode or finding kind, since stored causes list both.
+    /// </summary>
     public static Disruption DisruptionOf(string name) => name == Cause.NodeDown
         ? Disruption.Stop
         : All.FirstOrDefault(mechanism => mechanism.Name == name)?.Disruption ?? KindCatalogue.Of(name).Disruption;
 
-    /// <summary>The mechanism in a signature, whose format is <c>mechanism</c> or <c>mechanism: variant</c>.</summary>
+    /// <summary>
+    /// Extracts the failure mode from a signature of the form <c>mechanism</c> or <c>mechanism: variant</c>.
+    /// </summary>
     public static string NameIn(string signature) => signature.Split(':')[0];
 
-    /// <summary>Where a mechanism stands among those that explain each other; less is stronger.</summary>
+    /// <summary>Returns a failure mode's precedence as a root cause. Lower ranks explain higher ones.</summary>
     public static int Rank(Mechanism mechanism) => All.IndexOf(mechanism) is >= 0 and var rank ? rank : All.Length;
 }

@@ -1,20 +1,24 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What a mechanism explains besides the findings that prove it.</summary>
+/// <summary>The other findings that a failure mode can explain as its consequences.</summary>
 internal enum MechanismScope
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Explains no other findings.</summary>
     Itself,
 
-    /// <summary>Everything that a weaker mechanism of this scope shows of the same key: a value that was written twice is also read stale, and hides newer ones.</summary>
+    /// <summary>
+    /// Explains lower-precedence anomalies on the same key; a duplicated write, for example, also causes stale reads.
+    /// </summary>
     Key,
 
-    /// <summary>What clients saw of any key: it depends on the node that answered them.</summary>
+    /// <summary>
+    /// Explains client-visible anomalies on any key, since results depend on which replica responded.
+    /// </summary>
     Replicas,
 
-    /// <summary>That the node, and without a quorum the cluster, does not serve.</summary>
+    /// <summary>Explains the unavailability of the node, and of the cluster if quorum is lost.</summary>
     Node,
 
-    /// <summary>Nothing, and it is explained by any node that is gone.</summary>
+    /// <summary>Explains no other findings, and is itself explained by any node being down.</summary>
     Service,
 }

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The mechanisms that can explain other findings or lead a cause, the strongest first.</summary>
+/// <summary>The failure modes that can be the root cause of other findings, in order of precedence.</summary>
 internal static class RankedMechanisms
 {
     public static readonly Mechanism WriteTwice = new(

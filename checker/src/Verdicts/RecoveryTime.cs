@@ -3,7 +3,6 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>How long the cluster took to acknowledge a write after a fault was healed.</summary>
-/// <param name="Fault">The name of the fault.</param>
 /// <param name="Begin">When it was injected, in nanoseconds since the start of the run.</param>
 /// <param name="Seconds">
 /// The time from its healing to the reply to the first later write that succeeded, if one did.

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>What a user can do about inconclusive findings.</summary>
+/// <summary>The advice texts shown for inconclusive findings.</summary>
 internal static class Remedies
 {
     public const string FreeSpace = "Free some disk space, for example with the prune command, and replay the run.";

@@ -4,7 +4,6 @@ using System.Text;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A scenario's admin call or program began. The event's name is the id of its step.</summary>
-/// <param name="Title">What it is, for people.</param>
 /// <param name="Phase">The last phase that was confirmed.</param>
 /// <param name="Values">The fresh values that a program was given to write.</param>
 [EventType("action-began")]

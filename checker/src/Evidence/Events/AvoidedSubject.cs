@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>Something that a plan leaves out because of a known issue; see <see cref="PlanBegan"/>.</summary>
-/// <param name="Name">The fault, command or setting.</param>
 /// <param name="Reason">When and for which issue, for a person.</param>
 public sealed record AvoidedSubject(string Name, string Reason);

@@ -4,8 +4,6 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// A capture during a fault was not made, or not whole (<see cref="RunNote.CaptureSkipped"/>,
 /// <see cref="RunNote.CaptureGivenUp"/>, <see cref="RunNote.CaptureIncomplete"/>).
 /// </summary>
-/// <param name="Label">The label of the capture.</param>
-/// <param name="Reason">Why, for a person.</param>
 [EventType("capture-missed")]
 public sealed record CaptureMissed(string Label, string Reason) : EventData
 {

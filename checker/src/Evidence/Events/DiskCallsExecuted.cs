@@ -10,7 +10,7 @@ internal sealed record DiskCallsExecuted(string During, ImmutableArray<string> P
 
     public const string FirstStart = "first-start";
 
-    /// <summary>The start after a kill at a point.</summary>
+    /// <summary>The run stage in which a node restarts after being killed at an instrumented crash point.</summary>
     public const string Recovery = "recovery";
 
     public override string Describe() => $"{Points.Length} different disk calls during {During}";

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What a fault measured while it worked; see <see cref="EffectObserved"/>.</summary>
+/// <summary>The observable effects that show that a fault worked; see <see cref="EffectObserved"/>.</summary>
 public enum Effect
 {
     /// <summary>An admin call got a reply.</summary>
@@ -12,19 +12,19 @@ public enum Effect
     /// <summary>The leader acknowledged a request to transfer its leadership.</summary>
     TransferAcknowledged,
 
-    /// <summary>The node took malformed or unfinished requests.</summary>
+    /// <summary>The node accepted malformed or incomplete requests.</summary>
     RequestsTaken,
 
-    /// <summary>Clients had to wait.</summary>
+    /// <summary>Client requests were stalled.</summary>
     ClientsHeld,
 
-    /// <summary>The node's disk was frozen for as long as was asked.</summary>
+    /// <summary>The node's disk was frozen for the requested duration.</summary>
     DiskStalled,
 
     /// <summary>Files of a stopped node were replaced by changed ones.</summary>
     FilesChanged,
 
-    /// <summary>A newcomer was killed after it had reported its first snapshot.</summary>
+    /// <summary>A new member was killed after it reported its first snapshot.</summary>
     KilledAfterSnapshot,
 
     /// <summary>A write to a part of the node's disk was refused.</summary>
@@ -36,19 +36,19 @@ public enum Effect
     /// <summary>A range of keys was split.</summary>
     RangeSplit,
 
-    /// <summary>A node was started on the other build.</summary>
+    /// <summary>A node was restarted on a different build, as an upgrade or rollback.</summary>
     BuildChanged,
 
     /// <summary>A node's files were removed and put back from a copy.</summary>
     Restored,
 
-    /// <summary>A node gave the cluster new data keys by itself.</summary>
+    /// <summary>A node rotated the cluster's data keys on its own.</summary>
     KeysRotated,
 
-    /// <summary>A node's request to its key service met the fault.</summary>
+    /// <summary>The fault affected a node's request to its key service.</summary>
     KeyServiceCalled,
 
-    /// <summary>A follower was killed on being seen to apply a backlog of so many entries.</summary>
+    /// <summary>A follower was killed while applying a backlog. The count is the backlog's size in entries.</summary>
     KilledInBacklog,
 
     /// <summary>The key service denied a node's request, or stayed down for longer than a client retries.</summary>
@@ -60,30 +60,38 @@ public enum Effect
     /// <summary>A leadership transfer failed, or left two nodes that claimed to lead.</summary>
     TransferInterrupted,
 
-    /// <summary>A learner had so many entries that no majority of the voters had.</summary>
+    /// <summary>A learner held entries that no majority of voters had. The count is their number.</summary>
     LearnerAhead,
 
-    /// <summary>A node was killed while its stores held so many locks of prepared transactions.</summary>
+    /// <summary>
+    /// A node was killed while holding locks of prepared transactions. The count is the number of locks.
+    /// </summary>
     KilledInCommit,
 
-    /// <summary>A node had rewritten so many values, and had not finished.</summary>
+    /// <summary>A node was partway through re-encrypting its values. The count is the number done.</summary>
     RewriteUnderWay,
 
-    /// <summary>The connections of a follower were reset after so many bytes of its snapshot.</summary>
+    /// <summary>
+    /// A follower's connections were reset during a snapshot transfer. The count is the bytes transferred.
+    /// </summary>
     SnapshotBroken,
 
-    /// <summary>A leader that was cut off had so many uncommitted entries.</summary>
+    /// <summary>An isolated leader had uncommitted entries. The count is their number.</summary>
     UncommittedTail,
 
     /// <summary>A follower installed a snapshot that covered a membership change which it had missed.</summary>
     MembershipMissed,
 
-    /// <summary>A node was paused while its stores held so many locks of prepared transactions.</summary>
+    /// <summary>
+    /// A node was paused while holding locks of prepared transactions. The count is the number of locks.
+    /// </summary>
     PausedInCommit,
 
-    /// <summary>So many bytes for a node's default group were delayed.</summary>
+    /// <summary>Traffic for a node's default Raft group was delayed. The count is in bytes.</summary>
     GroupDelayed,
 
-    /// <summary>One Raft group committed nothing while the others committed so many entries.</summary>
+    /// <summary>
+    /// One Raft group committed nothing while others progressed. The count is the entries that they committed.
+    /// </summary>
     GroupStalled,
 }

@@ -1,8 +1,7 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A measurement that a fault's witness needs. The event's name is the name of the fault.</summary>
-/// <param name="Effect">What was measured.</param>
-/// <param name="Count">How many times.</param>
+/// <summary>A measurement that shows that a fault took effect. The event's name is the fault's name.</summary>
+/// <param name="Count">The amount, in a unit that depends on the effect.</param>
 [EventType("effect-observed")]
 public sealed record EffectObserved(Effect Effect, long Count) : EventData
 {

@@ -7,23 +7,25 @@ public enum FaultActions
     None = 0,
     Pauses = 1 << 0,
 
-    /// <summary>It cuts links, which may depose a leader.</summary>
+    /// <summary>The fault cuts network links, which may depose a leader.</summary>
     Partitions = 1 << 1,
 
     TransfersLeadership = 1 << 2,
 
-    /// <summary>It makes admin calls of its own.</summary>
+    /// <summary>The fault makes its own admin calls.</summary>
     CallsAdmin = 1 << 3,
 
-    /// <summary>Writes to their disks fail.</summary>
+    /// <summary>The fault makes disk writes fail on its target nodes.</summary>
     FailsWrites = 1 << 4,
 
-    /// <summary>Their peers cannot reach them, and must connect again afterwards.</summary>
+    /// <summary>The fault makes its target nodes unreachable, so that peers must reconnect afterwards.</summary>
     Disconnects = 1 << 5,
 
-    /// <summary>It leaves the other nodes and the links between them alone, so a majority of them can serve.</summary>
+    /// <summary>
+    /// The fault leaves the other nodes and their links intact, so they can serve if they form a majority.
+    /// </summary>
     SparesOthers = 1 << 6,
 
-    /// <summary>Writes to their disks wait, and so does their Raft loop.</summary>
+    /// <summary>The fault blocks disk writes on its target nodes, which stalls their Raft loops.</summary>
     StallsDisks = 1 << 7,
 }

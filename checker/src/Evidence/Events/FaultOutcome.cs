@@ -3,18 +3,18 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>Whether a planned fault counts as tested.</summary>
 public enum FaultOutcome
 {
-    /// <summary>It was not injected, or what must be observed was not observed.</summary>
+    /// <summary>The fault was not injected, or its required effects were not observed.</summary>
     NotReached,
 
-    /// <summary>Everything that must be observed was observed.</summary>
+    /// <summary>All required effects of the fault were observed.</summary>
     Witnessed,
 
     /// <summary>The node gave positive evidence that it lacks what the fault needs.</summary>
     Unsupported,
 
-    /// <summary>This machine, user or driver cannot inject it.</summary>
+    /// <summary>This machine, user or driver cannot inject the fault.</summary>
     Unavailable,
 
-    /// <summary>It was left out because of a known issue.</summary>
+    /// <summary>The fault was left out because of a known issue.</summary>
     Avoided,
 }

@@ -5,8 +5,6 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <see cref="RunNote.FaultWithoutEffect"/> or <see cref="RunNote.FaultDropped"/>.
 /// </summary>
 /// <param name="Origin">The id of the plan's step, or of the node where the step is not known.</param>
-/// <param name="Fault">The name of the fault.</param>
-/// <param name="Reason">Why, for a person.</param>
 [EventType("fault-skipped")]
 public sealed record FaultSkipped(string Origin, string Fault, string Reason) : EventData
 {

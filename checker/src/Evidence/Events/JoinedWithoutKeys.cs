@@ -1,7 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A learner has caught up with an encrypted cluster and still lacks its keys.</summary>
-/// <param name="RaftId">Its id in the Raft group.</param>
 /// <param name="Applied">The last entry that it has applied.</param>
 [EventType("joined-without-keys")]
 public sealed record JoinedWithoutKeys(string RaftId, ulong Applied) : EventData

@@ -2,9 +2,8 @@ using Elastickv.Jepsen.Checker.Formats.Entries;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A leader said at which index of its log an admin call took effect.</summary>
+/// <summary>A leader acknowledged a key-management call with the log index at which it took effect.</summary>
 /// <param name="Probe">The name of the probe that made the call.</param>
-/// <param name="Change">What was asked for.</param>
 /// <param name="Key">The key that it is about; for a bootstrap, the storage key.</param>
 /// <param name="Index">The index in the reply.</param>
 [EventType("key-change-acknowledged")]

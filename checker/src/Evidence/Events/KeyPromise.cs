@@ -1,12 +1,12 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What holds on every node once a key operation reports that it is done.</summary>
+/// <summary>The postconditions that every node must satisfy after a key operation reports completion.</summary>
 public enum KeyPromise
 {
     /// <summary>Every version in every store is encrypted under the active key.</summary>
     Rewritten,
 
-    /// <summary>The next KEK alone opens every data key.</summary>
+    /// <summary>Every data key can be unwrapped with the new KEK alone.</summary>
     Rewrapped,
 
     /// <summary>The key is gone from the sidecar, and nothing that a start needs is encrypted under it.</summary>

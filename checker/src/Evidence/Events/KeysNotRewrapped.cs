@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A node's sidecar still had data keys that the old KEK opens when that KEK was to be taken away.</summary>
+/// <summary>
+/// A node's sidecar still had data keys wrapped under the old KEK when that KEK was due to be removed.
+/// </summary>
 /// <param name="UnderOldKek">The ids of the keys that the old KEK opens.</param>
 /// <param name="UnderNextKek">The ids of the keys that the next KEK opens.</param>
 /// <param name="HadCaughtUp">Whether the node had applied everything that was committed before it was looked at.</param>

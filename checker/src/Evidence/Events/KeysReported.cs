@@ -2,10 +2,8 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What a node said about the cluster's keys. Fields that its reply does not have are null.</summary>
+/// <summary>A node's report of the cluster's key state. Fields missing from its reply are null.</summary>
 /// <param name="Probe">The name of the probe that asked.</param>
-/// <param name="ActiveStorage">The id of the active storage key.</param>
-/// <param name="ActiveRaft">The id of the active raft key.</param>
 /// <param name="Keys">The ids of all keys.</param>
 [EventType("keys-reported")]
 public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveRaft, ImmutableArray<uint> Keys)
@@ -14,7 +12,7 @@ public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveR
     /// <summary>The node's applied index before the request.</summary>
     public ulong From { get; init; }
 
-    /// <summary>The end of its log after the reply, or any later index.</summary>
+    /// <summary>The node's last log index after the reply, or any later index.</summary>
     public ulong Until { get; init; }
 
     public bool? StorageEnvelope { get; init; }
@@ -24,7 +22,7 @@ public sealed record KeysReported(string Probe, uint ActiveStorage, uint ActiveR
     /// <summary>The full node id that <see cref="Epochs"/> is about.</summary>
     public ulong? Writer { get; init; }
 
-    /// <summary>That node's registered epoch under each key.</summary>
+    /// <summary>The writer's registered epoch under each key.</summary>
     public ImmutableSortedDictionary<uint, uint>? Epochs { get; init; }
 
     public override string Describe() =>

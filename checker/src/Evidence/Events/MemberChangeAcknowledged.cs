@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A leader said at which index of its log it added a learner, or removed a member.</summary>
+/// <summary>A leader acknowledged adding a learner or removing a member, with the log index of the change.</summary>
 [EventType("member-change-acknowledged")]
 internal sealed record MemberChangeAcknowledged(string Member, bool IsRemoval, ulong Index) : EventData
 {

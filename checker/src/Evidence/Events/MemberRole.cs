@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What a node is to its Raft group.</summary>
+/// <summary>A node's membership state in its Raft group.</summary>
 public enum MemberRole
 {
     Removed,

@@ -1,9 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The suite changed a node's membership of the Raft group, or failed to.</summary>
-/// <param name="RaftId">The node's id in the group.</param>
-/// <param name="Role">What it was to become.</param>
-/// <param name="Failure">Why it did not, for a person; null if it did.</param>
+/// <param name="Role">The requested role.</param>
+/// <param name="Failure">The reason for a failure; null on success.</param>
 [EventType("membership-changed")]
 public sealed record MembershipChanged(string RaftId, MemberRole Role, string? Failure) : EventData
 {

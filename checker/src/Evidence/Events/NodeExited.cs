@@ -10,13 +10,13 @@ public sealed record NodeExited(int? ExitCode, string? Message) : EventData
 {
     public const int SigKill = 9;
 
-    /// <summary>A process that a signal ends is reported with this code plus the number of the signal.</summary>
+    /// <summary>The offset added to a signal's number in the exit code of a process that it killed.</summary>
     private const int SignalBase = 128;
 
     /// <summary>The number of the signal that ended the process, if one did.</summary>
     public int? Signal => ExitCode > SignalBase ? ExitCode - SignalBase : null;
 
-    /// <summary>The last lines that it printed, such as a panic with its stack. Empty in version 1 timelines.</summary>
+    /// <summary>The node's last output lines, such as a panic and its stack. Empty in version 1 timelines.</summary>
     public ImmutableArray<string> Output { get; init; } = [];
 
     public override string Describe() =>

@@ -14,7 +14,7 @@ public sealed record NodeProfiled(double ElectionMilliseconds, double WriteMilli
     /// <summary>The admin calls that the node answered with gRPC Unimplemented.</summary>
     public ImmutableArray<string> UnimplementedCalls { get; init; } = [];
 
-    /// <summary>The flags that its <c>--help</c> lists, without dashes.</summary>
+    /// <summary>The flags that the node's <c>--help</c> lists, without dashes.</summary>
     public ImmutableArray<string> Flags { get; init; } = [];
 
     public override string Describe() =>

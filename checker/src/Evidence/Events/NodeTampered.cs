@@ -5,7 +5,10 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 [EventType("node-tampered")]
 public sealed record NodeTampered(string? Variant) : EventData
 {
-    /// <summary>The one variant that a node may accept: only the KEK file must be refused for its mode.</summary>
+    /// <summary>
+    /// The tampering variant that makes the sidecar world-readable. A node may accept it, since only the KEK file's
+    /// mode must be enforced.
+    /// </summary>
     public const string ReadableSidecar = "with mode 0644";
 
     public override string? Describe() => Variant;

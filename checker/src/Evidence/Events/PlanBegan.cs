@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>
-/// What a run set out to test, recorded before its first step. Runs of released versions lack this event and have no
-/// witnesses, so no witness is demanded of them.
+/// The faults that a run plans to test, recorded before its first step. Older runs lack this event, so no evidence of
+/// fault effects is required of them.
 /// </summary>
 /// <param name="IsScenario">Whether the plan is a scenario and not a random plan.</param>
 /// <param name="Faults">The faults of the plan, in order.</param>
@@ -16,7 +16,7 @@ public sealed record PlanBegan(
     /// <summary>The kind of the events that concern the plan as a whole.</summary>
     public const string Kind = "plan";
 
-    /// <summary>The event of a run; null for a run of a version that recorded none.</summary>
+    /// <summary>Returns a run's plan event, or null if its version recorded none.</summary>
     public static PlanBegan? Find(RunRecord run) =>
         run.Timeline.Where(happened => happened.Kind == Kind).Select(happened => happened.Data).OfType<PlanBegan>()
             .FirstOrDefault();

@@ -3,7 +3,9 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The rest of the plan was given up because the log stood still (<see cref="PlanBegan.Kind"/>).</summary>
+/// <summary>
+/// The rest of the plan was abandoned because the Raft log stopped advancing (<see cref="PlanBegan.Kind"/>).
+/// </summary>
 /// <param name="Seconds">For how long the cluster made no progress.</param>
 /// <param name="Awaited">What the plan was waiting for, for a person.</param>
 [EventType("plan-stuck")]

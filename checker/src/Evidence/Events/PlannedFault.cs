@@ -2,12 +2,13 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>One fault of a plan; see <see cref="PlanBegan"/>.</summary>
 /// <param name="Step">The id of the step that injects it.</param>
-/// <param name="Fault">The name of the fault.</param>
 public sealed record PlannedFault(string Step, string Fault)
 {
     /// <summary>Whether the user asked for this fault by its name.</summary>
     public bool IsNamed { get; init; }
 
-    /// <summary>Whether its effect depends on timing, so that one witnessed injection stands for all.</summary>
+    /// <summary>
+    /// Whether the fault's effect depends on timing, so that observing it once suffices for all injections.
+    /// </summary>
     public bool IsSporadic { get; init; }
 }

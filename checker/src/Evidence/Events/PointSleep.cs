@@ -1,5 +1,5 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>One sleep before a statement.</summary>
+/// <summary>A delay injected before a statement of an instrumented node.</summary>
 /// <param name="MillisecondsAgo">How long before its event the suite noticed it.</param>
 internal sealed record PointSleep(PointSite Point, int MillisecondsAgo);

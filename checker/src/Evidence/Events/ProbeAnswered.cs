@@ -1,12 +1,10 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A node's reaction to a situation that the suite provoked in order to test one promise.</summary>
-/// <param name="Result">What the node did.</param>
+/// <summary>A node's response to a probe, which provokes a situation to test one design guarantee.</summary>
 /// <param name="Answer">Its error or reply, or why there is none.</param>
 [EventType("probe-answered")]
 public sealed record ProbeAnswered(ProbeResult Result, string Answer) : EventData
 {
-    /// <summary>The name of the probe.</summary>
     public string Probe { get; init; } = "";
 
     /// <summary>The right answer, if the probe must succeed with a particular one.</summary>

@@ -3,10 +3,10 @@ namespace Elastickv.Jepsen.Checker.Evidence.Events;
 /// <summary>How a node reacted to a probe.</summary>
 public enum ProbeResult
 {
-    /// <summary>The situation did not arise, or no answer to the point came.</summary>
+    /// <summary>The probed situation did not arise, or no relevant response came.</summary>
     Inconclusive,
 
-    /// <summary>It started, carried out the call, or returned a value.</summary>
+    /// <summary>The node started, carried out the call, or returned a value.</summary>
     Accepted,
 
     Refused,

@@ -1,8 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A quiet period did not take place, so the cluster's recovery was not checked at that point.</summary>
-/// <param name="Step">The id of the step.</param>
-/// <param name="Reason">Why, for a person.</param>
 [EventType("quiet-period-skipped")]
 public sealed record QuietPeriodSkipped(string Step, string Reason) : EventData
 {

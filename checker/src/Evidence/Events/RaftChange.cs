@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What the status of the nodes showed; see <see cref="RaftObserved"/>.</summary>
+/// <summary>The Raft state changes that status polling detects; see <see cref="RaftObserved"/>.</summary>
 public enum RaftChange
 {
     /// <summary>The node led when the plan began.</summary>

@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What faults did in the timelines that recorded only their names. A new fault needs no line here.</summary>
+/// <summary>
+/// Supplies fault properties for old timelines that recorded only fault names. New faults need no entry.
+/// </summary>
 internal static class ReleasedFaults
 {
     private const FaultActions Removes = FaultActions.Disconnects | FaultActions.SparesOthers;
@@ -29,11 +31,17 @@ internal static class ReleasedFaults
         _ => FaultActions.None,
     };
 
-    /// <summary>Later timelines record what a fault does, but not all of them say that it stalls a disk.</summary>
+    /// <summary>
+    /// Returns a fault's recorded actions, or infers them from its name, and adds the disk stall flag that some
+    /// timelines omit.
+    /// </summary>
     public static FaultActions Complete(string name, FaultActions? recorded) => (recorded ?? ActionsOf(name))
         | (name is "stall-disk" or "slow-disk" ? FaultActions.StallsDisks : FaultActions.None);
 
-    /// <summary>Those timelines name the failing part of a disk only in the note that follows the injection.</summary>
+    /// <summary>
+    /// Returns the part of the disk that a <c>write-error</c> fault hit in an old timeline, from the note after it, or
+    /// null.
+    /// </summary>
     public static Place? FindFailingPlace(IEnumerable<RunEvent> timeline, RunEvent begin) => begin.Name != "write-error"
         ? null
         : timeline.FirstOrDefault(note => note.Kind == RunEventKind.Note && note.Name == begin.Name

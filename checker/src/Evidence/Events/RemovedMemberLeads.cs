@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>A node still led so many seconds after its removal, although its own list of members lacked it.</summary>
+/// <summary>A node was still leader the given number of seconds after applying its own removal.</summary>
 [EventType("removed-member-leads")]
 public sealed record RemovedMemberLeads(double Seconds) : EventData
 {

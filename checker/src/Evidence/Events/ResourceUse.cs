@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What a node uses at one moment. What could not be read is null.</summary>
+/// <summary>A sample of a node's resource usage. Unavailable measurements are null.</summary>
 public sealed record ResourceUse
 {
     /// <summary>The CPU time since the process started.</summary>

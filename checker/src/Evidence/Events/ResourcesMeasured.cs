@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>What an idle node held at a checkpoint. The checkpoints of a run are comparable with each other.</summary>
+/// <summary>An idle node's resource usage at a checkpoint, comparable across the checkpoints of a run.</summary>
 [EventType("resources-measured")]
 public sealed record ResourcesMeasured(ResourceUse Use) : EventData
 {

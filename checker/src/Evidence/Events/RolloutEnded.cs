@@ -12,7 +12,7 @@ public sealed record RolloutEnded(RolloutResult Result) : EventData
     /// <summary>The Raft key that the step made active, if it made one.</summary>
     public uint? RaftKey { get; init; }
 
-    /// <summary>What a completed step did, for a person.</summary>
+    /// <summary>A description of the completed step's effect.</summary>
     public string? Note { get; init; }
 
     /// <summary>The node's reason, if it kept refusing a legal step while the cluster was healthy.</summary>

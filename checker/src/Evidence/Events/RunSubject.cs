@@ -30,7 +30,7 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>The variables added to every node's environment, each as <c>NAME=VALUE</c>.</summary>
     public ImmutableArray<string> Variables { get; init; } = [];
 
-    /// <summary>The planted defects, if any.</summary>
+    /// <summary>The bugs deliberately enabled in the node under test, if any.</summary>
     public string? Defect { get; init; }
 
     /// <summary>The value of <c>--client</c>, if it is not the default.</summary>
@@ -61,7 +61,9 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal RunSubject? RecordedOn { get; init; }
 
-    /// <summary>Whether the run's folder has its lists, so that a command on it need not name them.</summary>
+    /// <summary>
+    /// Whether the run's folder holds copies of its known-issue lists, so that later commands need not specify them.
+    /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool CarriesLists { get; init; }
@@ -72,7 +74,7 @@ public sealed record RunSubject(string Driver, string Node) : EventData
     /// <summary>All values of <c>--known-issues</c>.</summary>
     internal ImmutableArray<string> Lists => KnownIssues is null ? [] : [KnownIssues, .. MoreKnownIssues];
 
-    /// <summary>The subject of a run of any version; null if the run did not record one.</summary>
+    /// <summary>Returns the tested build recorded in a timeline of any version, or null.</summary>
     public static RunSubject? In(IReadOnlyCollection<RunEvent> timeline) =>
         timeline.Select(happened => happened.Data).OfType<RunSubject>().FirstOrDefault()
         ?? TimelineUpgrade.ParseSubject(timeline);

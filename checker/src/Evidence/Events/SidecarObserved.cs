@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>
-/// A sidecar that no capture shows (<see cref="RunNote.SidecarLost"/>, <see cref="RunNote.SidecarRebuilt"/>).
+/// The state of a sidecar that was removed or rebuilt, and so appears in no disk capture
+/// (<see cref="RunNote.SidecarLost"/>, <see cref="RunNote.SidecarRebuilt"/>).
 /// </summary>
-/// <param name="RaftId">The node's id in its Raft group.</param>
 /// <param name="Epochs">The node's epoch under each key.</param>
 /// <param name="Applied">The sidecar's <c>raft_applied_index</c>; null in early runs, which did not record it.</param>
 [EventType("sidecar-observed")]

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The sleeps of a node since its last such event.</summary>
+/// <summary>The delays injected at a node's instrumented statements since the previous event of this type.</summary>
 [EventType("slept-at-points")]
 internal sealed record SleptAtPoints(ImmutableArray<PointSleep> Sleeps) : EventData
 {

@@ -1,8 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A swarm plan left out one of the key operations that it adds after the rollout.</summary>
-/// <param name="Action">The operation.</param>
-/// <param name="Reason">Why, for a person.</param>
 [EventType("step-dropped")]
 public sealed record StepDropped(string Action, string Reason) : EventData
 {

@@ -1,7 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The file system that holds the run ran out of space, so later failures are not the node's fault.</summary>
-/// <param name="FreeBytes">The space that was left.</param>
 [EventType("store-full")]
 public sealed record StoreFull(long FreeBytes) : EventData
 {

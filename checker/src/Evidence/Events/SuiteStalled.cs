@@ -3,7 +3,6 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>The suite itself could not run until this event, so its clients and proxies stood still.</summary>
-/// <param name="Seconds">How long the stall lasted.</param>
 [EventType(Note)]
 public sealed record SuiteStalled(double Seconds) : EventData
 {

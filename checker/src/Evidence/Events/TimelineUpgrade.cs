@@ -34,7 +34,10 @@ internal static partial class TimelineUpgrade
         _ => null,
     };
 
-    /// <summary>Version 1 spread the subject over the notes <c>driver</c>, <c>node</c> and <c>commit</c>.</summary>
+    /// <summary>
+    /// Reconstructs the tested build from version 1's <c>driver</c>, <c>node</c> and <c>commit</c> notes, or returns
+    /// null.
+    /// </summary>
     public static RunSubject? ParseSubject(IReadOnlyCollection<RunEvent> timeline)
     {
         if (Note(RunNote.Node) is not { } node)

@@ -1,7 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>A step went ahead although what it waited for did not happen (<see cref="PlanBegan.Kind"/>).</summary>
-/// <param name="Step">The id of the step.</param>
 /// <param name="Awaited">What it waited for, for a person.</param>
 [EventType("wait-expired")]
 public sealed record WaitExpired(string Step, string Awaited) : EventData

@@ -4,10 +4,8 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
 /// <summary>
-/// The suite worked around a known issue. The event's nodes are those that it was done for, or left undone for. No
-/// nodes means all of them.
+/// The suite applied or attempted a workaround for a known issue, on the event's nodes or, if it lists none, on all.
 /// </summary>
-/// <param name="Workaround">The name of the workaround.</param>
 /// <param name="Issue">The id of the issue that asks for it.</param>
 [EventType("workaround-used")]
 public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
@@ -23,20 +21,20 @@ public sealed record WorkaroundUsed(string Workaround, string Issue) : EventData
     /// <summary>How many forwarded writes were acknowledged.</summary>
     public int? Writes { get; init; }
 
-    /// <summary>Why it could not be completed, for a person; null if it was.</summary>
+    /// <summary>The reason why the workaround could not be completed; null on success.</summary>
     public string? Failure { get; init; }
 
-    /// <summary>The error of a build that does not allow it, as one without the bug may not; otherwise null.</summary>
+    /// <summary>The error with which the build rejected the workaround, as a fixed build may; otherwise null.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>The id of the fault, or the rollout step, that waited for it.</summary>
+    /// <summary>The id of the fault or rollout step that waited for the workaround.</summary>
     public string? Step { get; init; }
 
-    /// <summary>What the run avoids because of the refusal, for a person.</summary>
+    /// <summary>A description of what the run avoids instead, because the build rejected the workaround.</summary>
     [JsonInclude]
     internal string? Fallback { get; init; }
 
-    /// <summary>Whether the bug can show after all.</summary>
+    /// <summary>Whether the workaround failed or was rejected, so that the bug can still occur.</summary>
     internal bool IsUndone => Failure is not null || Refusal is not null;
 
     public static IEnumerable<WorkaroundUsed> In(IEnumerable<RunEvent> timeline) =>

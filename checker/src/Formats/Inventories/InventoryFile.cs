@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>A project's file of additions to the shipped inventory.</summary>
+/// <summary>Reads and extends a project's file of additions to the built-in format inventory.</summary>
 internal static class InventoryFile
 {
     private const int MostCharacters = 1 << 20;
@@ -40,7 +40,7 @@ internal static class InventoryFile
         return new Inventory([.. Inventory.Shipped.Lines, .. lines], text);
     }
 
-    /// <summary>Adds lines at the end of a valid file. Its comments and layout stay.</summary>
+    /// <summary>Appends entries to a valid inventory file's text, preserving its comments and layout.</summary>
     public static string Append(string text, IEnumerable<InventoryLine> lines)
     {
         var json = Encoding.UTF8.GetBytes(text);
@@ -56,7 +56,7 @@ internal static class InventoryFile
             + string.Concat(lines.Select(line => $"  {line},{newline}")) + Encoding.UTF8.GetString(json.AsSpan(end));
     }
 
-    /// <summary>Whether white space and comments have a comma between them.</summary>
+    /// <summary>Checks whether the text after the last entry has a trailing comma outside comments.</summary>
     private static bool HasComma(ReadOnlySpan<char> text)
     {
         while ((text = text.TrimStart()) is ['/', var second, .. var comment])

@@ -5,19 +5,22 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>A claim about some things that a build writes or offers.</summary>
+/// <summary>
+/// One entry of the format inventory, which declares row prefixes, log entry tags, versions, files or other features of
+/// a build.
+/// </summary>
 internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
 {
-    /// <summary>What a project may say that a row is.</summary>
+    /// <summary>The values that a project may give a row entry's <c>is</c> field.</summary>
     public const string Metadata = "metadata", Local = "local", Replicated = "replicated";
 
-    /// <summary>Anything larger is data, and no line can call it metadata.</summary>
+    /// <summary>The largest size in bytes that an inventory entry may declare as metadata.</summary>
     public const int MostMetadataBytes = 1 << 16;
 
-    /// <summary>The file and the number of a project's line; null for a shipped or suggested one.</summary>
+    /// <summary>The file and line number of a project's entry; null for a built-in or suggested one.</summary>
     public (string File, int Number)? Place { get; init; }
 
-    /// <summary>The shipped name whose checks apply.</summary>
+    /// <summary>The name of the built-in entry whose checks also apply to this one.</summary>
     public string? Like { get; init; }
 
     public string? Is { get; init; }
@@ -37,10 +40,10 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
     /// <summary>The lengths that a row's value can have; empty for any.</summary>
     public ImmutableArray<int> ValueBytes { get; init; } = [];
 
-    /// <summary>The line with its place, for a finding that contradicts it.</summary>
+    /// <summary>The entry's text with its file and line number, for quoting in findings.</summary>
     public string Citation => Place is var (file, number) ? $"{Path.GetFileName(file)}:{number} {this}" : $"{this}";
 
-    /// <summary>The fields that a project may write, as JSON, with the names first.</summary>
+    /// <summary>The entry's project-settable fields with their JSON values, topic first.</summary>
     public IEnumerable<(string Name, string? Json)> Fields => new (string Name, string? Json)[]
     {
         (FieldOf(Topic), Names is [var only] ? Quote(only) : List(Names)),
@@ -53,13 +56,15 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
 
     public static string FieldOf(Topic topic) => JsonNamingPolicy.KebabCaseLower.ConvertName(topic.ToString());
 
-    /// <summary>The line with a limit that lets metadata of some size grow; null if that is too large.</summary>
+    /// <summary>
+    /// Returns a copy whose size limit covers <c>bytes</c> with headroom, or null if that is too large for metadata.
+    /// </summary>
     public InventoryLine? WithRoomFor(long bytes) => bytes > MostMetadataBytes ? null : this with
     {
         MaxBytes = Math.Clamp(2 * (int)BitOperations.RoundUpToPowerOf2((uint)bytes), 16, MostMetadataBytes),
     };
 
-    /// <summary>The line as a project writes it.</summary>
+    /// <summary>Formats the entry as the JSON object used in a project's inventory file.</summary>
     public override string ToString() =>
         $"{{ {string.Join(", ", Fields.Select(one => $"\"{one.Name}\": {one.Json}"))} }}";
 

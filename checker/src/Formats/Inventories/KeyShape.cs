@@ -1,26 +1,29 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>Where a row's key has the client's key, after the prefix.</summary>
+/// <summary>The encoding of the client's key within a row key, after the prefix.</summary>
 internal enum KeyShape
 {
-    /// <summary>Not stated. It is taken to follow the second bar, with or without a length.</summary>
+    /// <summary>
+    /// The encoding is undeclared. The client's key is assumed to follow the second <c>|</c>, optionally
+    /// length-prefixed.
+    /// </summary>
     Unstated,
 
-    /// <summary>All the rest.</summary>
+    /// <summary>Everything after the prefix is the client's key.</summary>
     Whole,
 
-    /// <summary>BE4 length ‖ key ‖ part.</summary>
+    /// <summary>A length-prefixed key: BE4 length ‖ key ‖ member or field.</summary>
     Sized,
 
-    /// <summary>Key ‖ BE8 position.</summary>
+    /// <summary>The key followed by a BE8 position.</summary>
     Numbered,
 
-    /// <summary>Table | generation | key ‖ 00.</summary>
+    /// <summary>A DynamoDB item key: table | generation | key ‖ 00.</summary>
     Item,
 
-    /// <summary>Bucket ‖ 00 01 ‖ BE8 generation ‖ key ‖ 00.</summary>
+    /// <summary>An S3 object key: bucket ‖ 00 01 ‖ BE8 generation ‖ key ‖ 00.</summary>
     Object,
 
-    /// <summary>Queue ‖ BE8 generation ‖ id, with both names in base64url.</summary>
+    /// <summary>An SQS key: queue ‖ BE8 generation ‖ id, with queue and id in base64url.</summary>
     Queued,
 }

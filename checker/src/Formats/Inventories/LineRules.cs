@@ -4,10 +4,10 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>What a project's line may say. None can take a check away from something that the suite knows.</summary>
+/// <summary>Validates a project's inventory entries, which may never disable a check on a built-in format.</summary>
 internal static partial class LineRules
 {
-    /// <summary>The fields that go together, in the order in which a line prints them.</summary>
+    /// <summary>The allowed combinations of topic, <c>is</c> value and additional field.</summary>
     public static IReadOnlyList<(Topic Topic, string? Is, string? Field)> Forms { get; } =
     [
         (Topic.Row, null, "like"),
@@ -24,7 +24,9 @@ internal static partial class LineRules
         (Topic.Refusal, null, "like"),
     ];
 
-    /// <summary>What is wrong with one name of a line, with the remedy; null if nothing is.</summary>
+    /// <summary>
+    /// Validates one name of an inventory entry. Returns an error message with a remedy, or null if it is valid.
+    /// </summary>
     public static string? FindMistake(InventoryLine line, string name)
     {
         var topic = InventoryLine.FieldOf(line.Topic);

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>What a row of elastickv holds. Clients' data comes last, from <see cref="RedisString"/> on.</summary>
+/// <summary>The kinds of row in elastickv's store. Client data comes last, from <see cref="RedisString"/> on.</summary>
 internal enum RowFamily
 {
     /// <summary>Replicated bookkeeping that no check decodes.</summary>
@@ -12,19 +12,19 @@ internal enum RowFamily
     Registry,
     RewriteCursor,
 
-    /// <summary>Written outside the log, as an S3 chunk that a peer pushed.</summary>
+    /// <summary>A row written outside the Raft log, such as an S3 chunk pushed by a peer.</summary>
     Local,
     Routes,
     Lock,
     Intent,
 
-    /// <summary>How a two-phase transaction ended.</summary>
+    /// <summary>The commit or rollback record of a two-phase transaction.</summary>
     Outcome,
 
     /// <summary>The reference node's single row of all locks.</summary>
     LockList,
 
-    /// <summary>It only exists so that the writers of a Redis key conflict.</summary>
+    /// <summary>A row that exists only to make concurrent writers of a Redis key conflict.</summary>
     Fence,
     Deadline,
     Header,
@@ -37,10 +37,10 @@ internal enum RowFamily
     Queue,
     QueueGeneration,
 
-    /// <summary>A change of the size of a collection.</summary>
+    /// <summary>A delta to a collection's size.</summary>
     Size,
 
-    /// <summary>The mark that a position of a list was popped.</summary>
+    /// <summary>A marker that a list position has been popped.</summary>
     Claim,
 
     /// <summary>When an SQS message becomes visible. Each receive or deletion removes the current one.</summary>

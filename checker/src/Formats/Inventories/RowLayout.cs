@@ -2,12 +2,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>One row of the table of layouts.</summary>
-/// <param name="Prefix">What the keys begin with.</param>
-/// <param name="Family">What the rows hold.</param>
-/// <param name="Shape">Where their keys have the client's key.</param>
-/// <param name="Line">The line that lists it.</param>
-/// <param name="Model">The line that describes it: its own, or the one that it is read like.</param>
+/// <summary>Describes the rows that share one key prefix: their contents and key encoding.</summary>
+/// <param name="Line">The inventory entry that declares the prefix.</param>
+/// <param name="Model">The entry that defines the format: the same one, or its <c>like</c> target.</param>
 internal sealed record RowLayout(
     string Prefix, RowFamily Family, KeyShape Shape, InventoryLine Line, InventoryLine Model)
 {
@@ -23,14 +20,17 @@ internal sealed record RowLayout(
     /// <summary>The type of Redis collection, or the service; otherwise empty.</summary>
     public string Type => Model.Type;
 
-    /// <summary>The prefix that it is read like, or its own.</summary>
+    /// <summary>The built-in prefix that this layout is an alias of, or else its own prefix.</summary>
     public string ReadAs => Line.Like ?? Prefix;
 
     public bool HasVersions => Family is not (RowFamily.Metadata or RowFamily.Registry or RowFamily.RewriteCursor);
 
     public static bool IsInWord(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 
-    /// <summary>A prefix ends at the end of a word, and that of a header does not cover longer prefixes.</summary>
+    /// <summary>
+    /// Checks whether a key belongs to this layout. The prefix must end at a word boundary, and a header's prefix does
+    /// not match longer nested prefixes.
+    /// </summary>
     public bool Covers(ReadOnlySpan<byte> key)
     {
         if (!key.StartsWith(Bytes))

@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>What a line of an inventory is about. In lower case, it is the field that holds the line's names.</summary>
+/// <summary>
+/// The subject of an inventory entry. Its lower-case name is the JSON field that lists the entry's names.
+/// </summary>
 internal enum Topic
 {
     Row,

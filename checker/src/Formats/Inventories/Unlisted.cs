@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>Something that a build wrote and the inventory lacks.</summary>
-/// <param name="What">For people, such as <c>the opcode 0e</c>.</param>
-/// <param name="Line">The line that would list it; null if it needs new checks.</param>
+/// <summary>A format element found on disk that the format inventory does not list.</summary>
+/// <param name="What">A description, such as <c>the opcode 0e</c>.</param>
+/// <param name="Line">A suggested inventory entry; null if the element needs new checks.</param>
 internal sealed record Unlisted(string What, InventoryLine? Line = null);

@@ -13,7 +13,10 @@ internal static class Versions
     public static int FindNewest(string format) =>
         Enumerable.Range(0, 256).Last(version => Inventory.Shipped.FindVersion(format, version) is not null);
 
-    /// <summary>The line that reads a later version like the newest; null for any other number.</summary>
+    /// <summary>
+    /// Suggests an inventory entry that treats a newer version like the latest known one. Returns null for other
+    /// versions.
+    /// </summary>
     public static InventoryLine? Suggest(string format, int version) =>
         version > FindNewest(format) && version <= byte.MaxValue
             ? new(Topic.Version, [$"{format} {version}"]) { Like = $"{format} {FindNewest(format)}" }

@@ -1,10 +1,10 @@
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>Turns lines into records. Each thread that reads has its own.</summary>
+/// <summary>Parses lines into records. Each reader thread has its own instance.</summary>
 internal interface ILineParser<out T>
     where T : class
 {
-    /// <summary>The record of one line, or null when the line is none of ours.</summary>
-    /// <exception cref="FormatException">What is wrong with it.</exception>
+    /// <summary>Parses one line. Returns null if it yields no record.</summary>
+    /// <exception cref="FormatException">The line is malformed.</exception>
     T? Parse(ReadOnlySpan<byte> line);
 }

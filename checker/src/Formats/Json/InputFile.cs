@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>Opens a recorded file for reading from its beginning; a gzip file is unpacked on the way, whatever its name.</summary>
+/// <summary>Opens a recorded file for reading, decompressing gzip content regardless of the file name.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class InputFile
 {

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
 /// <summary>
-/// Reads one record a line, in order, on as many threads as there are processors. A last line that breaks off in the middle, as a crash
-/// leaves it, is not a record and is reported.
+/// Parses one record per line in parallel, and returns the records in order. A last line truncated by a crash is
+/// skipped and flagged.
 /// </summary>
 internal sealed class JsonLinesReader<T>(Stream stream, string source, Func<ILineParser<T>> createParser)
     where T : class

@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
 /// <summary>
-/// Writes one record a line. Each call reaches the operating system in one write before it returns, so that a crash of the suite
-/// loses at most the line being written. May be used from many threads.
+/// Writes one JSON record per line. Each call is flushed to the operating system in a single write, so a crash of the
+/// suite loses at most that call. Thread-safe.
 /// </summary>
 internal sealed class JsonLinesWriter<T> : IDisposable
 {

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>What every JSON file of a run has in common.</summary>
+/// <summary>Shared options and helpers for reading and writing a run's JSON files.</summary>
 internal static class JsonText
 {
     /// <summary>How deep values may be nested; also the default limit of the platform's reader.</summary>
@@ -11,15 +11,15 @@ internal static class JsonText
 
     public static readonly string TooDeep = $"values are nested more than {MaxDepth} deep";
 
-    /// <summary>For a reader that skips, or limits the depth itself.</summary>
+    /// <summary>Reader options without a depth limit, for callers that skip values or enforce their own.</summary>
     public static readonly JsonReaderOptions AnyDepth = new() { MaxDepth = int.MaxValue };
 
-    /// <summary>Readable for people: text is only escaped where JSON demands it.</summary>
+    /// <summary>Unindented writer options with minimal escaping, for readability.</summary>
     public static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static readonly JsonWriterOptions Indented = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, Indented = true };
 
-    /// <summary>Whether a text is a JSON object that ends too early, but is right as far as it goes.</summary>
+    /// <summary>Checks whether the text is a valid but truncated JSON object.</summary>
     public static bool BreaksOff(ReadOnlySpan<byte> text)
     {
         if (!text.StartsWith("{"u8))
@@ -63,7 +63,7 @@ internal static class JsonText
 
     public static bool IsWhiteSpaceOrEmpty(this ReadOnlySpan<byte> text) => text.IndexOfAnyExcept(" \t\r"u8) < 0;
 
-    /// <summary>Moves to the next property of the object that <paramref name="reader"/> stands in, and onto its value.</summary>
+    /// <summary>Advances to the next property name of a top-level object. Returns false at its end.</summary>
     public static bool NextProperty(ref Utf8JsonReader reader)
     {
         if (reader.TokenType == JsonTokenType.None)

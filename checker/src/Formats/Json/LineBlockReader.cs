@@ -7,13 +7,13 @@ internal sealed class LineBlockReader(Stream stream, string source)
 {
     public const int BlockBytes = 1 << 18;
 
-    /// <summary>A line longer than this is not a record of ours.</summary>
+    /// <summary>The longest accepted line, in bytes.</summary>
     public const int MaxLineBytes = 1 << 28;
 
     private byte[] _rest = [];
 
-    /// <summary>Reads the next block. After one that is the last there is none.</summary>
-    /// <exception cref="MalformedInputException">The file cannot be unpacked, or it has a line of absurd length.</exception>
+    /// <summary>Reads the next block. Do not call it again after the last block.</summary>
+    /// <exception cref="MalformedInputException">The file cannot be read, or a line is too long.</exception>
     public LineBlock Read()
     {
         var block = ArrayPool<byte>.Shared.Rent(Math.Max(BlockBytes, _rest.Length + (BlockBytes / 2)));
@@ -24,7 +24,7 @@ internal sealed class LineBlockReader(Stream stream, string source)
         return block.AsSpan().Contains((byte)'\n') ? Cut(block, length) : ReadLongLine(block);
     }
 
-    /// <summary>Keeps what follows the last line feed for the next block.</summary>
+    /// <summary>Ends the block at its last line feed, saving the remainder for the next block.</summary>
     private LineBlock Cut(byte[] block, int length)
     {
         var end = block.AsSpan(0, length).LastIndexOf((byte)'\n') + 1;
@@ -32,7 +32,10 @@ internal sealed class LineBlockReader(Stream stream, string source)
         return new LineBlock(block, end, IsLast: false);
     }
 
-    /// <summary>Joins the pieces only once the line has ended, so that one without end takes no more than the limit.</summary>
+    /// <summary>
+    /// Reads a line longer than one block. The pieces are joined only at its end, so an endless line uses no more than
+    /// the limit.
+    /// </summary>
     private LineBlock ReadLongLine(byte[] first)
     {
         List<byte[]> pieces = [first];

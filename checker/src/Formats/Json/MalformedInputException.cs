@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>A recorded file that cannot be understood. Its message is one line that names the file, the line and the reason.</summary>
+/// <summary>Thrown when an input file cannot be parsed. Its one-line message gives the file, line and reason.</summary>
 public sealed class MalformedInputException : FormatException
 {
     public MalformedInputException(string source, long line, string reason, Exception? inner = null)
@@ -11,13 +11,13 @@ public sealed class MalformedInputException : FormatException
         Reason = reason;
     }
 
-    /// <summary>The same on one line, whatever names and values the file has.</summary>
+    /// <summary>Replaces control characters with spaces, so that a message stays on one line.</summary>
     internal static string OneLine(string text) => text.AsSpan().IndexOfAnyInRange('\0', '\u001f') < 0 ? text : string.Concat(text.Select(letter => letter < ' ' ? ' ' : letter));
 
     /// <summary>The file, as the caller named it.</summary>
     public string Input { get; }
 
-    /// <summary>The line from 1; 0 when the whole file is meant.</summary>
+    /// <summary>The 1-based line number; 0 if the error concerns the whole file.</summary>
     public long Line { get; }
 
     public string Reason { get; }

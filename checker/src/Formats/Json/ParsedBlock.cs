@@ -2,16 +2,16 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>The records of a block, up to the first line that is wrong.</summary>
+/// <summary>The records parsed from a block of lines, up to the first malformed line.</summary>
 internal sealed class ParsedBlock<T>
     where T : class
 {
     public List<T> Records { get; } = [];
 
-    /// <summary>How many lines were read, with the one that is wrong.</summary>
+    /// <summary>The number of lines read, including a malformed one.</summary>
     public int Lines { get; private set; }
 
-    /// <summary>What is wrong with the last line read.</summary>
+    /// <summary>The parse error of the last line read, or null.</summary>
     public string? Error { get; private set; }
 
     public Exception? Cause { get; private set; }

@@ -2,13 +2,13 @@ using System.Buffers;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>The tokens of compact JSON. None takes anything if it fails.</summary>
+/// <summary>Scans the tokens of compact JSON. A failed scan does not advance the position.</summary>
 internal static class Token
 {
-    /// <summary>As many digits as surely fit into the 62 bits of a code.</summary>
+    /// <summary>The most decimal digits that always fit in 62 bits.</summary>
     private const int MaxDigits = 18;
 
-    /// <summary>What ends a plain text, or makes it none.</summary>
+    /// <summary>The bytes that stop a fast string scan: quote, backslash and anything but printable ASCII.</summary>
     private static readonly SearchValues<byte> NotPlain = SearchValues.Create([.. Enumerable.Range(0, 256).Where(one => one is < 0x20 or >= 0x7f or '"' or '\\').Select(one => (byte)one)]);
 
     public static bool Take(ReadOnlySpan<byte> text, ref int at, byte expected)
@@ -27,7 +27,7 @@ internal static class Token
         return true;
     }
 
-    /// <summary>A text of printable ASCII without escapes.</summary>
+    /// <summary>Scans a quoted string of printable ASCII without escapes.</summary>
     public static bool TryText(ReadOnlySpan<byte> text, ref int at, out ReadOnlySpan<byte> found)
     {
         found = default;
@@ -42,7 +42,7 @@ internal static class Token
         return true;
     }
 
-    /// <summary>A whole number without sign, fraction or exponent.</summary>
+    /// <summary>Scans an unsigned integer without a fraction or exponent.</summary>
     public static bool TryNumber(ReadOnlySpan<byte> text, ref int at, out long number)
     {
         number = 0;

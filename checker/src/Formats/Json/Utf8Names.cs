@@ -2,10 +2,12 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Json;
 
-/// <summary>One copy of each of the few names that a file repeats, looked up by their UTF-8 bytes without allocating.</summary>
+/// <summary>Interns the strings that a file repeats, looking them up by UTF-8 bytes without allocating.</summary>
 internal sealed class Utf8Names
 {
-    /// <summary>More different names than this are handed out without being kept, so that a strange file cannot fill memory.</summary>
+    /// <summary>
+    /// The maximum number of interned strings, which bounds memory. Further ones are returned uncached.
+    /// </summary>
     private const int MaxNames = 1 << 20;
 
     private const int MaxCharacters = 256;
@@ -28,7 +30,7 @@ internal sealed class Utf8Names
         return recent.Name;
     }
 
-    /// <summary>Up to seven bytes and their number as one number.</summary>
+    /// <summary>Packs up to seven bytes and their count into one integer.</summary>
     private static ulong Pack(ReadOnlySpan<byte> utf8)
     {
         var bytes = (ulong)utf8.Length;

@@ -3,12 +3,17 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>A batch of operations: LE8 sequence number of the first ‖ LE4 count ‖ operations of kind, key and, for most, value.</summary>
+/// <summary>
+/// Parses a Pebble write batch: LE8 first sequence number ‖ LE4 count ‖ operations, each with a kind, a key and usually
+/// a value.
+/// </summary>
 internal static class Batch
 {
     private const int HeaderSize = 12;
 
-    /// <summary>Reads all operations, or as many as are legal; false when the batch is not.</summary>
+    /// <summary>
+    /// Parses a batch's operations. Returns false at the first malformed one, keeping those before it.
+    /// </summary>
     public static bool TryRead(ReadOnlyMemory<byte> batch, long offset, List<PebbleOperation> operations)
     {
         if (batch.Length < HeaderSize)

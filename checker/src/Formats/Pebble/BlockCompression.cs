@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 /// <summary>Decompresses the blocks of a table by the type byte that follows each.</summary>
 internal static class BlockCompression
 {
-    /// <summary>Pebble's blocks are some 32 KiB; a single large row makes a larger one.</summary>
+    /// <summary>
+    /// The largest accepted block, in bytes. Blocks are normally about 32 KiB, but a large row makes a larger one.
+    /// </summary>
     public const int MaximumBlock = 32 << 20;
 
     public const byte None = 0;
@@ -15,7 +17,7 @@ internal static class BlockCompression
     private const byte Zstd = 7;
     private const byte MinLz = 8;
 
-    /// <summary>The plain bytes of a compressed block; null if they cannot be had.</summary>
+    /// <summary>Decompresses a Snappy or zstd block. Returns null if it is corrupt or uses another codec.</summary>
     public static byte[]? Decompress(byte type, ReadOnlySpan<byte> block) => type switch
     {
         Snappy => FromSnappy(block),
@@ -35,7 +37,7 @@ internal static class BlockCompression
 
     private static byte[]? FromSnappy(ReadOnlySpan<byte> block)
     {
-        // A copy of three bytes stands for 64 at most, so a short block cannot claim a long text.
+        // A three-byte copy yields at most 64 bytes, which bounds the plausible length.
         var length = SnappyBlock.PlainLength(block);
         if (length is < 0 or > MaximumBlock || length > (block.Length * 22L) + 64)
             return null;
@@ -43,7 +45,7 @@ internal static class BlockCompression
         return SnappyBlock.TryDecode(block, plain, out _, out _) ? plain : null;
     }
 
-    /// <summary>The plain length as a varint, then a zstd frame.</summary>
+    /// <summary>Decompresses a varint length followed by a zstd frame. Returns null if it is corrupt.</summary>
     private static byte[]? FromZstd(ReadOnlySpan<byte> block)
     {
         var cursor = new ByteCursor(block);

@@ -3,12 +3,15 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>The entries of a block: shared length, unshared length, value length, key rest, value; then restart points and their number.</summary>
+/// <summary>
+/// Parses a row-oriented SSTable block: prefix-compressed entries (shared length, unshared length, value length, key
+/// suffix, value), then restart points and their count.
+/// </summary>
 internal static class BlockEntries
 {
     private const int RestartSize = sizeof(uint);
 
-    /// <summary>All entries, or as many as are legal; false when the block is not.</summary>
+    /// <summary>Parses a block's entries. Returns false at the first malformed one, keeping those before it.</summary>
     public static bool TryRead(ReadOnlyMemory<byte> block, List<(byte[] Key, ReadOnlyMemory<byte> Value)> entries)
     {
         if (block.Length < RestartSize)

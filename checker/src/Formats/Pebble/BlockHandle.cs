@@ -2,15 +2,15 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>Where a block of a table stands: its offset and its length without the five bytes behind it.</summary>
+/// <summary>The offset and length of an SSTable block, excluding its five-byte trailer.</summary>
 internal readonly record struct BlockHandle(long Offset, long Length)
 {
-    /// <summary>Compression type and checksum follow each block.</summary>
+    /// <summary>The size of the compression type and checksum that follow each block.</summary>
     public const int TrailerSize = 5;
 
     public long End => Offset + Length + TrailerSize;
 
-    /// <summary>Two varints.</summary>
+    /// <summary>Parses a handle encoded as two varints.</summary>
     public static bool TryParse(ref ByteCursor cursor, out BlockHandle handle)
     {
         handle = default;

@@ -5,24 +5,24 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// Finds compressed blocks in a part of a table that no index names: a table that was never finished, or one whose index is damaged.
-/// A Snappy block says itself where it ends, and a type byte and checksum follow it, so a find is certain.
+/// Scans unindexed parts of an unfinished or damaged SSTable for Snappy blocks. Each candidate is confirmed by its type
+/// byte and checksum.
 /// </summary>
 internal sealed class BlockWalk(RandomAccessFile file)
 {
     private const int Window = 4 << 20;
     private const int MaximumBlock = 1 << 20;
 
-    /// <summary>No block of this plain length takes more than this, trailer included.</summary>
+    /// <summary>The worst-case stored size of the largest block searched for, including its trailer.</summary>
     private const int MaximumStored = MaximumBlock + (MaximumBlock / 6) + 64;
 
-    /// <summary>How often a byte is looked at on average before the walk gives up: hostile bytes must not cost hours.</summary>
+    /// <summary>The average work allowed per input byte, so that pathological data cannot take hours.</summary>
     private const long EffortPerByte = 64;
 
     private byte[] _plain = [];
     private long _effort;
 
-    /// <summary>The blocks in [start, end).</summary>
+    /// <summary>Returns the Snappy blocks found in [start, end), decompressed.</summary>
     public IEnumerable<TableBlock> Read(long start, long end, List<(long Offset, string Reason)> damage)
     {
         _effort = (end - start) * EffortPerByte;

@@ -15,7 +15,7 @@ internal sealed class ColumnBlock
     private const byte HasBase = 0x80;
     private const byte NoBitSet = 1;
 
-    /// <summary>Shared prefixes let a short block stand for many long keys; more than this is refused.</summary>
+    /// <summary>The limit on a block's total decoded key bytes, since prefix compression can expand greatly.</summary>
     private const long MaximumKeyBytes = 256 << 20;
 
     private readonly ReadOnlyMemory<byte> _block;
@@ -63,8 +63,8 @@ internal sealed class ColumnBlock
     public ReadOnlyMemory<byte>[] Bytes(int column) => Rows == 0 ? [] : ReadPieces(Start(column, ColumnType.Bytes), Rows)[1..];
 
     /// <summary>
-    /// Sorted keys in bundles of a power of two. The pieces are the prefix of all keys, and then for each bundle its own
-    /// prefix and the rest of each key. An empty rest repeats the one before it in the bundle.
+    /// Decodes a column of prefix-compressed keys: one global prefix, then per power-of-two bundle a prefix and each
+    /// key's suffix. An empty suffix repeats the previous key.
     /// </summary>
     public byte[][] PrefixedBytes(int column)
     {
@@ -95,7 +95,9 @@ internal sealed class ColumnBlock
 
     private static long Align(long offset, int width) => (offset + width - 1) / width * width;
 
-    /// <summary>Offsets, then the bytes that they divide. The first piece is what stands before the first offset.</summary>
+    /// <summary>
+    /// Reads an offset array and slices the bytes that follow it. The first slice is the data before the first offset.
+    /// </summary>
     private ReadOnlyMemory<byte>[] ReadPieces(long start, int count)
     {
         var offsets = ReadNumbers(start, count + 1, out var data);
@@ -111,7 +113,9 @@ internal sealed class ColumnBlock
         return pieces;
     }
 
-    /// <summary>A byte with the width, an LE8 base if its top bit is set, and each number less the base.</summary>
+    /// <summary>
+    /// Decodes an integer column: a width byte, an LE8 base if its top bit is set, and a delta per value.
+    /// </summary>
     private ulong[] ReadNumbers(long at, int count, out long end)
     {
         end = at;

@@ -1,16 +1,21 @@
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>What the columns of each kind of block mean.</summary>
+/// <summary>Decodes Pebble's columnar data, index and metadata blocks.</summary>
 /// <remarks>Every member throws <see cref="InvalidDataException"/> if the block is malformed.</remarks>
 internal static class ColumnEntries
 {
-    /// <summary>A data block begins with the length of its longest key.</summary>
+    /// <summary>The size of the maximum-key-length field that starts a data block.</summary>
     private const int DataHeader = sizeof(uint);
 
-    /// <summary>Prefix and suffix of the key, trailer, "prefix changed", value, "value is elsewhere", "obsolete".</summary>
+    /// <summary>
+    /// The number of data block columns: key prefix, key suffix, trailer, prefix-changed, value, is-external and
+    /// is-obsolete.
+    /// </summary>
     private const int DataColumns = 7;
 
-    /// <summary>The operations of a data block with Pebble's default key schema. A value that stands elsewhere is its handle.</summary>
+    /// <summary>
+    /// Decodes a data block with Pebble's default key schema. Externally stored values are returned as handles.
+    /// </summary>
     public static List<(byte[] Key, ulong Trailer, ReadOnlyMemory<byte> Value, bool IsHandle)> OfData(ReadOnlyMemory<byte> content)
     {
         var block = new ColumnBlock(content, DataHeader);
@@ -25,7 +30,9 @@ internal static class ColumnEntries
         ];
     }
 
-    /// <summary>The blocks that an index names. Its columns are separator, offset, length and properties.</summary>
+    /// <summary>
+    /// Returns the block locations in an index block, whose columns are separator, offset, length and properties.
+    /// </summary>
     public static List<(ulong Offset, ulong Length)> OfIndex(ReadOnlyMemory<byte> content)
     {
         var block = new ColumnBlock(content, 0);

@@ -7,9 +7,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 /// One chunk of a log: masked CRC-32C ‖ LE2 length ‖ type [‖ LE4 log number [‖ LE8 synced offset]] ‖ content. Types 5 to 8 carry the number of
 /// their log, types 9 to 12 also how far the log was synced before.
 /// </summary>
-/// <param name="Part">Which part of a record it is.</param>
 /// <param name="LogNumber">The number of the log it was written for, null in the old form.</param>
-/// <param name="HeaderSize">Length of the header.</param>
 /// <param name="Size">Length of header and content.</param>
 internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int HeaderSize, int Size)
 {
@@ -29,7 +27,9 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
     /// <summary>Whether a record ends here.</summary>
     public bool Ends => Part is LogChunkPart.Full or LogChunkPart.Last;
 
-    /// <summary>The chunk at the beginning of a span, if its checksum proves that there is one.</summary>
+    /// <summary>
+    /// Parses the chunk at the start of a span. Returns false unless it is complete and its checksum matches.
+    /// </summary>
     public static bool TryParse(ReadOnlySpan<byte> bytes, out LogChunk chunk)
     {
         chunk = default;
@@ -42,15 +42,15 @@ internal readonly record struct LogChunk(LogChunkPart Part, uint? LogNumber, int
     }
 
     /// <summary>
-    /// The number of the log that an end mark at the beginning of a span closes; null if there is none. The mark is an
-    /// empty chunk without a checksum that carries the next number.
+    /// Returns the number of the log that an EOF trailer at the start of the span closes, or null. The trailer is an
+    /// empty chunk with no checksum and the next log number.
     /// </summary>
     public static uint? ClosedLog(ReadOnlySpan<byte> bytes) =>
         bytes is [0, 0, 0, 0, 0, 0, FirstRecyclable, ..] && TryParseHeader(bytes, out var mark) && mark.LogNumber > 0
             ? mark.LogNumber - 1
             : null;
 
-    /// <summary>What a header says, whether there is a whole chunk behind it or not.</summary>
+    /// <summary>Parses a chunk header without verifying the payload or checksum.</summary>
     public static bool TryParseHeader(ReadOnlySpan<byte> bytes, out LogChunk chunk)
     {
         chunk = default;

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>Which part of a record a chunk of a log is.</summary>
+/// <summary>The position of a Pebble WAL chunk within its record.</summary>
 internal enum LogChunkPart
 {
     Full = 1,

@@ -5,18 +5,18 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// Reads a Pebble write-ahead log (<c>fsm.db/NNNNNN.log</c>): blocks of 32 KiB, in them chunks, a record being one chunk or a first,
-/// middles and a last one. Each record is a batch of operations. Where no chunk stands, the log ends, unless more of the same log
-/// follows: then what lies between is damage. What a recycled file holds behind its log belongs to an older one.
+/// Reads a Pebble WAL (<c>fsm.db/NNNNNN.log</c>), in which each batch is a record split into chunks across 32 KiB
+/// blocks. An invalid chunk ends the log, or counts as damage if the same log resumes later. In a recycled file, the
+/// remainder belongs to an older log.
 /// </summary>
 internal sealed class LogFile(DiskFile file)
 {
-    /// <summary>More than this in one record is refused.</summary>
+    /// <summary>The largest accepted record, in bytes.</summary>
     public const int MaximumRecord = 64 << 20;
 
     private const int BlockSize = 32 << 10;
 
-    /// <summary>A log with more gaps than this is not read further: looking for its next chunk is slow.</summary>
+    /// <summary>The number of damaged places after which reading stops, because resynchronizing is slow.</summary>
     private const int MaximumGaps = 64;
 
     private byte[] _block = [];
@@ -25,19 +25,19 @@ internal sealed class LogFile(DiskFile file)
     private uint? _logNumber;
     private bool _begun;
 
-    /// <summary>What could not be read, and where.</summary>
+    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
-    /// <summary>Where chunks of the log stand, as far as it was read.</summary>
+    /// <summary>The byte ranges of the valid chunks read so far.</summary>
     public ByteRanges Chunks { get; } = new();
 
-    /// <summary>Told where each chunk begins and ends as it is read.</summary>
+    /// <summary>A callback that receives each chunk's start and end offsets.</summary>
     public Action<long, long>? OnChunk { get; init; }
 
-    /// <summary>Where the last of them ends.</summary>
+    /// <summary>The end offset of the last chunk read.</summary>
     public long End { get; private set; }
 
-    /// <summary>The number of the log that a file holds: by its first chunk, else by its name.</summary>
+    /// <summary>Returns a file's log number from its first chunk, or else from its name.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static ulong? NumberOf(DiskFile file)
     {
@@ -89,7 +89,7 @@ internal sealed class LogFile(DiskFile file)
     /// <summary>The operations of all batches.</summary>
     public IEnumerable<PebbleOperation> Operations() => Batches().SelectMany(batch => batch);
 
-    /// <summary>The operations of each batch: they were written together. A list is valid until the next one.</summary>
+    /// <summary>Enumerates the atomic write batches. The returned list is reused for each batch.</summary>
     public IEnumerable<IReadOnlyList<PebbleOperation>> Batches()
     {
         var operations = new List<PebbleOperation>();
@@ -102,7 +102,9 @@ internal sealed class LogFile(DiskFile file)
         }
     }
 
-    /// <summary>The chunk at <c>_at</c>, after moving on to where the next one stands; null at the end of the log.</summary>
+    /// <summary>
+    /// Advances to this log's next valid chunk, recording any gap as damage. Returns null at the end.
+    /// </summary>
     private LogChunk? NextChunk(FileCursor cursor)
     {
         if (IsPadding(_block.AsSpan(_at)) && !NextBlock(cursor))
@@ -127,7 +129,7 @@ internal sealed class LogFile(DiskFile file)
         return chunk;
     }
 
-    /// <summary>Where no header fits behind a chunk, zeros fill the block.</summary>
+    /// <summary>Checks whether the rest of a block is padding too short for a chunk header.</summary>
     private static bool IsPadding(ReadOnlySpan<byte> rest) =>
         rest.Length < LogChunk.SmallestHeader || (rest.Length < LogChunk.LargestHeader && !rest.ContainsAnyExcept((byte)0));
 
@@ -139,7 +141,9 @@ internal sealed class LogFile(DiskFile file)
         return true;
     }
 
-    /// <summary>Looks at every place of this block, then at the beginning of each later one.</summary>
+    /// <summary>
+    /// Resynchronizes after a gap, trying every offset of this block and then the start of each later block.
+    /// </summary>
     private bool FindAgain(FileCursor cursor, LogRest rest, out LogChunk chunk)
     {
         for (; _block.Length - _at >= LogChunk.SmallestHeader; _at++)

@@ -1,9 +1,8 @@
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// What stands where a log has no further chunk. Its end is lawful where the file ends, where zeros were preallocated, at the empty header that a
-/// closed log ends with, where a crash left the last chunk unfinished, and where a file that is used again still holds an older log. Anything
-/// else is damage: it may have been a part of this log.
+/// Classifies the bytes after a Pebble WAL's last valid chunk. End of file, preallocated zeros, an EOF trailer, a torn
+/// last chunk and a recycled file's older log are legitimate; anything else is damage.
 /// </summary>
 internal sealed class LogRest
 {
@@ -18,11 +17,11 @@ internal sealed class LogRest
     private LogRest(bool isOwnChunk, bool isEnd, bool anything, uint? logNumber) =>
         (_isOwnChunk, _isEnd, _anything, _logNumber) = (isOwnChunk, isEnd, anything, logNumber);
 
-    /// <summary>Whether something of the log is lost here.</summary>
+    /// <summary>Whether the trailing bytes indicate that part of this log was lost.</summary>
     public bool IsDamage => !_isEnd && _anything && (_isOwnChunk || !_olderLog);
 
     /// <param name="block">The block in which the log ends.</param>
-    /// <param name="at">Where in it.</param>
+    /// <param name="at">The offset in that block.</param>
     /// <param name="logNumber">The number of the log, null if it has none or is not known.</param>
     /// <param name="isLast">Whether the file ends with the block.</param>
     public static LogRest Of(ReadOnlySpan<byte> block, int at, uint? logNumber, bool isLast)
@@ -36,14 +35,14 @@ internal sealed class LogRest
         return new LogRest(isOwn, isCutOff || isTorn || isTrailer, rest.ContainsAnyExcept((byte)0), logNumber);
     }
 
-    /// <summary>Takes note of a later block.</summary>
+    /// <summary>Records whether a later block contains non-zero bytes.</summary>
     public void SeeMore(ReadOnlySpan<byte> block) => _anything |= block.ContainsAnyExcept((byte)0);
 
-    /// <summary>Takes note of a chunk that is not this log's, or of the end mark of an older log, if one stands here.</summary>
+    /// <summary>Records whether the bytes start with another log's chunk or an older log's EOF trailer.</summary>
     public void SeeOther(ReadOnlySpan<byte> bytes) =>
         _olderLog = _olderLog || (bytes[6] != 0 && (LogChunk.TryParse(bytes, out _) || LogChunk.ClosedLog(bytes) < _logNumber));
 
-    /// <summary>A disk writes whole sectors: what was cut off by a crash ends in one that was never written.</summary>
+    /// <summary>Checks whether a chunk ends in an all-zero sector, which indicates a write torn by a crash.</summary>
     private static bool EndsInEmptySector(ReadOnlySpan<byte> blockToEnd, int at)
     {
         var sector = (blockToEnd.Length - 1) / Sector * Sector;

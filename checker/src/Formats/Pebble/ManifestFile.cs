@@ -11,7 +11,7 @@ internal sealed class ManifestFile
 {
     private const ulong EndOfTable = 1;
 
-    /// <summary>Fields of a table whose tag has this bit may change what the others mean.</summary>
+    /// <summary>The tag bit of custom table fields that a reader must not ignore.</summary>
     private const ulong MustBeKnown = 1 << 6;
 
     private enum Tag : ulong
@@ -30,13 +30,13 @@ internal sealed class ManifestFile
     {
     }
 
-    /// <summary>The numbers of the tables that the store consists of.</summary>
+    /// <summary>The file numbers of the store's live SSTables.</summary>
     public SortedSet<ulong> Tables { get; } = [];
 
-    /// <summary>Logs before this one are in the tables; a store always writes to one from here on.</summary>
+    /// <summary>The lowest unflushed WAL number. The store always has a WAL with this number or higher.</summary>
     public ulong FirstLog { get; private set; }
 
-    /// <summary>Reads a manifest; null if it is damaged or holds what is not known here.</summary>
+    /// <summary>Parses a manifest. Returns null if it is damaged or has unsupported fields.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static ManifestFile? Read(DiskFile file)
     {
@@ -55,7 +55,9 @@ internal sealed class ManifestFile
         return log.Damage.Count == 0 ? manifest : null;
     }
 
-    /// <summary>The <see cref="FirstLog"/> of any manifest: an edit names it before any field that may be unknown here.</summary>
+    /// <summary>
+    /// Reads <see cref="FirstLog"/> even from a manifest with unsupported fields, since it precedes them in each edit.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static ulong FirstLogOf(DiskFile file)
     {
@@ -70,7 +72,7 @@ internal sealed class ManifestFile
         return manifest.FirstLog;
     }
 
-    /// <summary>Whether a manifest does not read as a log of edits, whatever they say: even that of a new store has one.</summary>
+    /// <summary>Checks whether a manifest has damaged records or none. Even a new store's manifest has one.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsDamaged(DiskFile file)
     {
@@ -108,7 +110,10 @@ internal sealed class ManifestFile
         }
     }
 
-    /// <summary>Level, number, size, smallest and largest key, the same of the sequence numbers, and more fields up to one that ends them.</summary>
+    /// <summary>
+    /// Parses a new-table edit: level, number, size, key bounds, sequence bounds and a terminated list of custom
+    /// fields.
+    /// </summary>
     private bool TryTable(ref ByteCursor cursor)
     {
         if (!cursor.TryVarint(out _) || !cursor.TryVarint(out var number) || !cursor.TryVarint(out _) || !cursor.TryPrefixed(out _) || !cursor.TryPrefixed(out _)

@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// What a file that is used again still holds of an older log behind its own: whole chunks and its end mark, and before
-/// the first of them the rest of the one that was cut.
+/// Finds the remains of an older log in a recycled Pebble WAL file: a partly overwritten chunk, whole chunks and the
+/// EOF trailer.
 /// </summary>
 internal static class OlderLog
 {
     private const int BlockSize = 32 << 10;
 
-    /// <summary>Its ranges; none where nothing behind the log is a chunk.</summary>
+    /// <summary>Returns the byte ranges of an older log after offset <c>end</c>, if any.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static IEnumerable<(long Start, long End)> Behind(DiskFile file, long end)
     {
@@ -31,7 +31,7 @@ internal static class OlderLog
                     continue;
                 }
 
-                // A chunk never goes on in another block, but the one that was cut may fill the rest of the block before.
+                // Chunks never span blocks, but the partly overwritten one may fill the previous block's end.
                 yield return (rest >= block - BlockSize && at == 0 ? rest : Math.Max(rest, block), start + at + size);
                 at += size;
                 rest = start + at;

@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>What an internal key does. Only those that matter for rows are named.</summary>
+/// <summary>Pebble's internal key kinds, limited to those relevant to rows.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum PebbleOperationKind
 {

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// Reads a Pebble table (<c>.sst</c>, of rows or columns, up to table format 7) from itself alone, without a manifest: footer, metaindex,
-/// index of one or two levels, data blocks. A table without a usable footer still yields its compressed blocks, see <see cref="BlockWalk"/>.
+/// Reads a row-oriented or columnar Pebble SSTable, up to table format 7, without a manifest. If the footer is
+/// unusable, <see cref="BlockWalk"/> still recovers its compressed blocks.
 /// </summary>
 internal sealed class TableFile : IDisposable
 {
@@ -44,13 +44,13 @@ internal sealed class TableFile : IDisposable
                 $"it has checksum type {_footer.ChecksumType}, which is not verified"));
     }
 
-    /// <summary>What could not be read, and where.</summary>
+    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
-    /// <summary>Where the blocks stand that its indexes name.</summary>
+    /// <summary>The locations of all blocks that the footer and indexes reference.</summary>
     public IEnumerable<BlockHandle> BlockHandles => _known.Select(block => block.Handle);
 
-    /// <summary>Where blocks stand that an index names and whose checksum is right, and the footer.</summary>
+    /// <summary>Returns the byte ranges of the footer and of the referenced blocks with valid checksums.</summary>
     public ByteRanges Known()
     {
         var known = new ByteRanges();
@@ -70,7 +70,7 @@ internal sealed class TableFile : IDisposable
         return TableFooter.IsTable(opened);
     }
 
-    /// <summary>Every block of the file, decompressed, whether an index knows it or not.</summary>
+    /// <summary>Enumerates the decompressed blocks, including compressed ones that no index references.</summary>
     public IEnumerable<TableBlock> Blocks()
     {
         var position = 0L;
@@ -148,7 +148,7 @@ internal sealed class TableFile : IDisposable
             _known.AddRange(_values.Handles.Select(handle => (handle, "value block")));
     }
 
-    /// <summary>Blocks stand one behind the other: where none is named between two, the index is not the right one or a part of it is missing.</summary>
+    /// <summary>Reports damage unless the referenced blocks cover the file without gaps or overlaps.</summary>
     private void CheckCover()
     {
         var position = 0L;
@@ -262,7 +262,7 @@ internal sealed class TableFile : IDisposable
         var trailer = BinaryPrimitives.ReadUInt64LittleEndian(key.AsSpan(key.Length - sizeof(ulong)));
         var kind = (PebbleOperationKind)(trailer & 0xFF);
 
-        // From table format 4 on a bit says that a newer operation on the same key hides this one; its row stands on the disk all the same.
+        // From table format 4, a bit marks obsolete keys. Their rows are still on disk, so keep them.
         if (_footer!.Version >= ObsoleteBitFormat)
             kind = (PebbleOperationKind)((byte)kind & ~ObsoleteBit);
         if (_footer.Version >= ValuePrefixFormat && kind == PebbleOperationKind.Set)
@@ -275,7 +275,10 @@ internal sealed class TableFile : IDisposable
         return new PebbleOperation(kind, key.AsMemory(0, key.Length - sizeof(ulong)), value, trailer >> 8, offset);
     }
 
-    /// <summary>From table format 3 on a byte before the value says whether it stands here or in a value block.</summary>
+    /// <summary>
+    /// Resolves a value by its prefix byte (table format 3 and later): inline or in a value block. Returns null if it
+    /// is unreadable.
+    /// </summary>
     private ReadOnlyMemory<byte>? ValueOf(ReadOnlyMemory<byte> prefixed, long offset)
     {
         var kind = prefixed.IsEmpty ? ValueKind : prefixed.Span[0] & ValueKind;

@@ -4,8 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
-/// <summary>The last bytes of a table: checksum type, handles of the metaindex and the index, from table format 7 on
-/// attributes, from 6 on a checksum of the footer, then format version and magic.</summary>
+/// <summary>
+/// An SSTable footer: checksum type, metaindex and index handles, attributes (format 7), footer checksum (from format
+/// 6), version and magic.
+/// </summary>
 internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, BlockHandle Index, uint Version)
 {
     /// <summary>Checksum type of a masked CRC-32C over block and compression type.</summary>
@@ -21,13 +23,12 @@ internal sealed record TableFooter(byte ChecksumType, BlockHandle MetaIndex, Blo
 
     private static ReadOnlySpan<byte> RocksMagic => [0xF7, 0xCF, 0xF4, 0x85, 0xB7, 0x41, 0xE2, 0x88];
 
-    /// <summary>Length in bytes.</summary>
     public int Size => SizeOf(Version);
 
-    /// <summary>Whether its table format is read here. If not, nothing but <see cref="Version"/> is known.</summary>
+    /// <summary>Whether the table format is supported. If not, only <see cref="Version"/> is valid.</summary>
     public bool IsKnown => Version <= NewestFormat;
 
-    /// <summary>Whether a file ends as a table does.</summary>
+    /// <summary>Checks whether a file ends with the Pebble or RocksDB magic number.</summary>
     public static bool IsTable(RandomAccessFile file) =>
         file.TryRead(file.Length - MagicSize, MagicSize, out var magic) && IsMagic(magic);
 

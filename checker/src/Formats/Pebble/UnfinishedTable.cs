@@ -17,7 +17,7 @@ internal static class UnfinishedTable
     }
 
     /// <summary>The complete blocks, decompressed.</summary>
-    /// <exception cref="InvalidDataException">A block cannot be decompressed, or has no end in reach.</exception>
+    /// <exception cref="InvalidDataException">A block cannot be decompressed, or its end cannot be found.</exception>
     public static IEnumerable<TableBlock> Blocks(DiskFile file)
     {
         using var opened = new RandomAccessFile(file);
@@ -33,8 +33,8 @@ internal static class UnfinishedTable
     }
 
     /// <summary>
-    /// The entries of row blocks. Only the footer says whether values have a prefix byte, so each comes in both
-    /// readings: the caller must authenticate them.
+    /// Returns each entry of the row blocks both with and without a value prefix byte, since only the missing footer
+    /// could decide that. The caller must authenticate them.
     /// </summary>
     public static IEnumerable<StoredRow> CandidateRows(DiskFile file, long start)
     {

@@ -3,15 +3,18 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 namespace Elastickv.Jepsen.Checker.Formats.Pebble;
 
 /// <summary>
-/// Values that a table keeps apart from their keys (table formats 3 and 4): a key's value is then a handle of length, block number and offset,
-/// all varints, and an index of fixed-width numbers says where each block stands.
+/// Reads the values that an SSTable stores apart from their keys (from table format 3). A key holds a varint handle of
+/// length, block number and offset, and a fixed-width index locates the blocks.
 /// </summary>
 internal sealed class ValueBlocks
 {
     private const int Widths = 3;
     private const int MaximumWidth = sizeof(ulong);
 
-    /// <summary>A table whose handles jump from block to block is not worth more than this: each jump decompresses a block.</summary>
+    /// <summary>
+    /// The average number of times that each value block may be decompressed, which bounds the cost of scattered
+    /// handles.
+    /// </summary>
     private const int MaximumJumpsPerBlock = 64;
 
     private readonly Func<BlockHandle, string, TableBlock?> _read;
@@ -21,15 +24,14 @@ internal sealed class ValueBlocks
 
     private ValueBlocks(BlockHandle index, BlockHandle[] handles, Func<BlockHandle, string, TableBlock?> read) => (Index, _handles, _read) = (index, handles, read);
 
-    /// <summary>Where the index of the blocks stands.</summary>
+    /// <summary>The location of the value block index.</summary>
     public BlockHandle Index { get; }
 
-    /// <summary>Where the blocks stand.</summary>
+    /// <summary>The locations of the value blocks, by block number.</summary>
     public IReadOnlyList<BlockHandle> Handles => _handles;
 
     /// <summary>Reads the index; null when it is malformed.</summary>
-    /// <param name="entry">What the metaindex says of it: its handle, and the widths of number, offset and length.</param>
-    /// <param name="fileLength">Length of the table.</param>
+    /// <param name="entry">The metaindex entry: the index's handle and the widths of its three columns.</param>
     /// <param name="read">Reads a block, or notes why it cannot.</param>
     public static ValueBlocks? Read(ReadOnlySpan<byte> entry, long fileLength, Func<BlockHandle, string, TableBlock?> read)
     {
@@ -59,7 +61,7 @@ internal sealed class ValueBlocks
         return new ValueBlocks(index, handles, read);
     }
 
-    /// <summary>The value that a handle names; null when there is none.</summary>
+    /// <summary>Resolves a value handle. Returns null if it is invalid or the block is unreadable.</summary>
     public ReadOnlyMemory<byte>? Find(ReadOnlySpan<byte> handle)
     {
         var cursor = new ByteCursor(handle);

@@ -2,12 +2,12 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>Keys of rows as a report shows them.</summary>
+/// <summary>Formats binary row keys for reports.</summary>
 internal static class PrintableKey
 {
     private const int MaximumLength = 200;
 
-    /// <summary>ASCII stands for itself, anything else as <c>\x1f</c>; what is longer than 200 bytes is cut.</summary>
+    /// <summary>Formats up to 200 bytes of a key, escaping non-printable ones as <c>\x1f</c>.</summary>
     public static string Of(ReadOnlySpan<byte> key)
     {
         var text = new StringBuilder(key.Length);

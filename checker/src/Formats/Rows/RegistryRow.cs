@@ -8,14 +8,14 @@ namespace Elastickv.Jepsen.Checker.Formats.Rows;
 /// <param name="Node">The 16-bit node id in its key.</param>
 /// <param name="FullNode">The 64-bit node id in its value.</param>
 /// <param name="FirstSeen">The first epoch that was registered.</param>
-/// <param name="LastSeen">The last one.</param>
+/// <param name="LastSeen">The last epoch that was registered.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RegistryRow(uint KeyId, ushort Node, ulong FullNode, ushort FirstSeen, ushort LastSeen)
 {
-    /// <summary>Where it stands in its file.</summary>
+    /// <summary>The row's byte offset in its file.</summary>
     public long Offset { get; init; }
 
-    /// <summary>Its key, as a report shows it.</summary>
+    /// <summary>The row key in printable form.</summary>
     public string Key { get; init; } = "";
 
     /// <summary>Parses a raw row of kind <see cref="RowKind.Registry"/>; null when it is malformed.</summary>

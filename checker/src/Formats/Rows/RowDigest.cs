@@ -2,7 +2,7 @@ using System.IO.Hashing;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>Short stand-ins for long bytes, for sets and comparisons. They do not hide a secret.</summary>
+/// <summary>Computes non-cryptographic 128-bit hashes of keys and values, for sets and comparisons.</summary>
 internal static class RowDigest
 {
     public static UInt128 OfKey(StoredRow row) => Of(row.Key.Span);

@@ -20,7 +20,7 @@ public readonly record struct RowHeader(byte Flags, ulong ExpireAt)
     /// <summary>Whether the flags are one of the three legal values.</summary>
     public bool IsLegal => Flags is ClearLive or Tombstone or SealedLive;
 
-    /// <summary>Whether it has a bit beyond those of the tombstone and the encryption state.</summary>
+    /// <summary>Whether any flag bit is set other than the tombstone and encryption state bits.</summary>
     internal bool HasNewFlags => Flags > KnownBits;
 
     public static RowHeader Parse(ReadOnlySpan<byte> value) => new(value[0], BinaryPrimitives.ReadUInt64LittleEndian(value[1..]));

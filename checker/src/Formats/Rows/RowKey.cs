@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>What the key of a row says, by the table of layouts.</summary>
+/// <summary>A row key, parsed according to the layout of its prefix.</summary>
 /// <param name="Text">The key without its version, with one character for each byte.</param>
 /// <param name="Layout">Null for a client's raw key, and for a prefix that is not listed.</param>
 internal readonly record struct RowKey(string Text, RowLayout? Layout)
@@ -13,10 +13,10 @@ internal readonly record struct RowKey(string Text, RowLayout? Layout)
 
     public RowFamily Family => Layout?.Family ?? (IsInternal(Text) ? RowFamily.Unlisted : RowFamily.RawValue);
 
-    /// <summary>What follows the prefix.</summary>
+    /// <summary>The part of the key after the layout's prefix.</summary>
     public string Rest => Text[(Layout?.Prefix.Length ?? 0)..];
 
-    /// <summary>The client's key, item, object or queue.</summary>
+    /// <summary>The name of the client's key, item, object or queue to which the row belongs.</summary>
     public string Owner => Split().Owner;
 
     /// <summary>The DynamoDB table of an item, an index entry or a definition; null for any other row.</summary>
@@ -33,13 +33,15 @@ internal readonly record struct RowKey(string Text, RowLayout? Layout)
 
     public static RowKey Parse(ReadOnlySpan<byte> key) => Parse(Encoding.Latin1.GetString(key));
 
-    /// <summary>Whether the node keeps a name for transactions, and refuses a client's write of it.</summary>
+    /// <summary>Checks whether a key has the <c>!txn|</c> prefix, which clients may not write.</summary>
     public static bool IsReserved(ReadOnlySpan<byte> key) => key.StartsWith("!txn|"u8);
 
     /// <inheritdoc cref="IsReserved(ReadOnlySpan{byte})"/>
     public static bool IsReserved(string key) => key.StartsWith("!txn|", StringComparison.Ordinal);
 
-    /// <summary>The owner, and the member, field or position within it; both empty in a malformed key.</summary>
+    /// <summary>
+    /// Splits the row key into the client's key and the member, field or position. Both are empty if it is malformed.
+    /// </summary>
     public (string Owner, string Part) Split() => Layout?.Shape switch
     {
         KeyShape.Whole => (Rest, ""),

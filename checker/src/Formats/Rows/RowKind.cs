@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>What a raw row of the store is.</summary>
+/// <summary>The categories of raw row in the store.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum RowKind
 {
@@ -15,6 +15,6 @@ public enum RowKind
     /// <summary>The store's own bookkeeping (spec §2.8).</summary>
     Meta,
 
-    /// <summary>None of these.</summary>
+    /// <summary>A row that matches no known format.</summary>
     Unknown,
 }

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>What the store notes about itself in rows of LE8 (spec §2.8).</summary>
+/// <summary>The store's metadata, decoded from its LE8 metadata rows (spec §2.8).</summary>
 internal sealed class StoreMeta
 {
     private ulong _pendingMark;
@@ -12,25 +12,32 @@ internal sealed class StoreMeta
 
     public ulong? LastCommitTimestamp { get; private set; }
 
-    /// <summary>Versions older than this may have been compacted away, on each node by itself.</summary>
+    /// <summary>The timestamp below which this node may have compacted versions away.</summary>
     public ulong? MinimumRetainedTimestamp { get; private set; }
 
-    /// <summary>Versions above this are all still there. A compaction that has begun and not ended counts, too.</summary>
+    /// <summary>The timestamp above which all versions are retained, allowing for a compaction in progress.</summary>
     public ulong RetentionMark => Math.Max(MinimumRetainedTimestamp ?? 0, _pendingMark);
 
-    /// <summary>Whether every version that was ever written must still be there. A store that never dropped any may note the number 1.</summary>
+    /// <summary>
+    /// Whether no version can have been compacted away. A store that never compacted may record a watermark of 1.
+    /// </summary>
     public bool RetainsAll => RetentionMark <= 1;
 
-    /// <summary>Whether a row of kind <see cref="RowKind.Meta"/> is one that stores keep about themselves: a number, or how far a rewrite of old values has come, which is a byte of 0 or 1 and a row's key.</summary>
+    /// <summary>
+    /// Checks whether a <see cref="RowKind.Meta"/> row is well formed: known metadata of an allowed size, or a rewrite
+    /// cursor (a 0 or 1 byte and a row key).
+    /// </summary>
     public static bool IsLegal(StoredRow row) => row.IsRewriteCursor
         ? row.Value.Length > 0 && row.Value.Span[0] <= 1
         : row.Layout is { Family: RowFamily.Metadata, Model: var line } layout && (row.Value.Length <= line.MaxBytes
             || (line.ValueBytes.Contains(row.Value.Length) && row.Key.Length == layout.Prefix.Length));
 
-    /// <summary>Whether a version must still be there.</summary>
+    /// <summary>Checks whether a version is too new to have been compacted away.</summary>
     public bool Retains(ulong commitTimestamp) => RetainsAll || commitTimestamp > RetentionMark;
 
-    /// <summary>Takes a row of kind <see cref="RowKind.Meta"/>; false when it has not the form of one.</summary>
+    /// <summary>
+    /// Records the value of a <see cref="RowKind.Meta"/> row. Returns false if it is not eight bytes long.
+    /// </summary>
     public bool Take(StoredRow row)
     {
         if (row.Value.Length != sizeof(ulong))

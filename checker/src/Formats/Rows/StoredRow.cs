@@ -5,18 +5,18 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
 /// <summary>A raw row of the store, as a snapshot, a table, a log or the reference node's database holds it (spec §2.2).</summary>
-/// <param name="Key">The raw key.</param>
-/// <param name="Value">The raw value.</param>
 /// <param name="Offset">Where in its file it was read; for compressed tables where its block stands.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value, long Offset)
 {
     private const int TimestampSize = 8;
 
-    /// <summary>The least first byte of an inverted timestamp. The node's own names have none so high.</summary>
+    /// <summary>
+    /// The lowest first byte of an inverted timestamp. Unversioned internal keys have no such byte there.
+    /// </summary>
     private const byte FirstOfTimestamp = 0xF0;
 
-    /// <summary>When it was written in comparison to others of its store, where the file tells; 0 where it does not.</summary>
+    /// <summary>The row's write sequence number in its store, or 0 if the file has none.</summary>
     public ulong Sequence { get; init; }
 
     public RowKind Kind
@@ -32,29 +32,29 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
         }
     }
 
-    /// <summary>Whether it says how far a node's own rewrite of old values has come.</summary>
+    /// <summary>Whether this row records the progress of the node's rewrite of old values.</summary>
     public bool IsRewriteCursor => !HasTimestamp && Layout?.Family == RowFamily.RewriteCursor;
 
-    /// <summary>Null for a client's raw key, and for a prefix that is not listed.</summary>
+    /// <summary>The layout of the key's prefix; null for a client's raw key or an unknown prefix.</summary>
     internal RowLayout? Layout => Inventory.Current.FindLayout(Key.Span);
 
     /// <summary>Whether it is a version of an internal row whose prefix the inventory lacks.</summary>
     internal bool IsUnlisted => Key.Span is [(byte)'!' or (byte)'_', ..] && HasTimestamp && Layout is null
         && RowKey.Parse(UserKey.Span).Family == RowFamily.Unlisted;
 
-    /// <summary>Whether its key looks like a name that a store gives to a row of its own.</summary>
+    /// <summary>Whether the key looks like the name of an internal metadata row.</summary>
     private bool IsName => Key.Span is [(byte)'!' or (byte)'_', _, _, ..]
         || (Key.Span is [>= (byte)'A', _, _, ..] && !Key.Span.ContainsAnyExceptInRange((byte)' ', (byte)'~'));
 
     internal bool HasTimestamp => Key.Length >= TimestampSize && Key.Span[^TimestampSize] >= FirstOfTimestamp;
 
     /// <summary>
-    /// Whether it belongs to the catalog of routes. A node that finds none at its start writes one by itself, outside
-    /// the log, at the version after the last of its own store.
+    /// Whether the row belongs to the route catalog. A node that starts without one writes it locally, outside the Raft
+    /// log, at its store's next version.
     /// </summary>
     internal bool IsRouteCatalog => Layout?.Family == RowFamily.Routes;
 
-    /// <summary>Whether a node writes it outside the log: its routes, or an S3 chunk that a peer pushed.</summary>
+    /// <summary>Whether the row is written outside the Raft log, as routes and peer-pushed S3 chunks are.</summary>
     internal bool IsLocal => Layout?.Family is RowFamily.Routes or RowFamily.Local;
 
     /// <summary>
@@ -73,6 +73,6 @@ public sealed record StoredRow(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Va
     /// <summary>The header; for <see cref="RowKind.Version"/> rows.</summary>
     public RowHeader Header => RowHeader.Parse(Value.Span);
 
-    /// <summary>What stands behind the header: the value, or its envelope.</summary>
+    /// <summary>The bytes after the header: the cleartext value or its envelope.</summary>
     public ReadOnlyMemory<byte> Body => Value[RowHeader.Size..];
 }

@@ -13,10 +13,10 @@ internal static class StringValue
 
     public static byte[] EncodeKey(ReadOnlySpan<byte> key) => [.. KeyPrefix, .. key];
 
-    /// <summary>The body of a string that does not expire.</summary>
+    /// <summary>Encodes a value as the row body of a string without expiry.</summary>
     public static byte[] Encode(ReadOnlySpan<byte> value) => [0xFF, 1, 0, .. value];
 
-    /// <summary>The user's key, when a row holds a Redis string.</summary>
+    /// <summary>Extracts the client's key from a row key. Returns false if the row is not a Redis string.</summary>
     public static bool TryKey(ReadOnlySpan<byte> rowUserKey, out ReadOnlySpan<byte> key)
     {
         key = default;
@@ -26,13 +26,17 @@ internal static class StringValue
         return true;
     }
 
-    /// <summary>The version in a body's header, if the inventory lacks it.</summary>
+    /// <summary>
+    /// Describes the body's header version if it is not in the format inventory; otherwise returns null.
+    /// </summary>
     public static Unlisted? FindUnlisted(ReadOnlySpan<byte> body) =>
         body is [0xFF, > 0 and var version, _, ..] && Versions.Find(Versions.RedisString, version) is null
             ? new Unlisted($"string header version {version}", Versions.Suggest(Versions.RedisString, version))
             : null;
 
-    /// <summary>The user's value, when a plain body has the right form.</summary>
+    /// <summary>
+    /// Extracts the client's value from a cleartext row body. Returns false if its header is invalid.
+    /// </summary>
     public static bool TryValue(ReadOnlySpan<byte> body, out ReadOnlySpan<byte> value)
     {
         value = default;

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 /// <summary>
-/// Tells which file of a disk is its node's sidecar: the one at the path that the node was given (spec §4.1). Copies of it elsewhere, in a backup for example, are
-/// files like any other. Where the path is not known, it is the <c>keys.json</c> in a folder <c>encryption</c>, or else any, that lies nearest to the top.
+/// Locates a node's key sidecar in a disk image by its configured path (spec §4.1), ignoring copies. Without that path,
+/// it picks the shallowest <c>keys.json</c>, preferring one in an <c>encryption</c> folder.
 /// </summary>
 public static class SidecarFile
 {

@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 
-/// <summary>Finds where in a sidecar a property stands, so that a finding can name the byte.</summary>
+/// <summary>Finds byte offsets in a sidecar's JSON, for findings.</summary>
 internal static class SidecarPlace
 {
-    /// <summary>The offset of a property's name; of the last property on the path that is there, where the path leads nowhere; 0 if none is.</summary>
+    /// <summary>Returns the offset of the deepest existing property on the path, or 0.</summary>
     public static long Of(DiskFile file, params ReadOnlySpan<string> path)
     {
         if (file.Length > SidecarReader.MaximumLength)
@@ -23,7 +23,9 @@ internal static class SidecarPlace
         }
     }
 
-    /// <summary>Where a file stops being JSON; 0 if it is JSON to its end, or cannot be read.</summary>
+    /// <summary>
+    /// Returns the offset of the first JSON syntax error, or 0 if there is none or the file is unreadable.
+    /// </summary>
     public static long OfDamage(DiskFile file)
     {
         if (file.Length > SidecarReader.MaximumLength)

@@ -10,22 +10,24 @@ namespace Elastickv.Jepsen.Checker.Formats.Sidecars;
 /// <summary>Reads and validates sidecars as spec §4.2 demands.</summary>
 public static class SidecarReader
 {
-    /// <summary>The name under which a sidecar is looked for.</summary>
     public const string FileName = "keys.json";
 
-    /// <summary>A sidecar lists a key in about 200 bytes; this leaves room for tens of thousands.</summary>
+    /// <summary>
+    /// The largest accepted sidecar in bytes, enough for tens of thousands of keys at about 200 bytes each.
+    /// </summary>
     public const long MaximumLength = 16 << 20;
 
-    /// <summary>The names of its fields. Of them <c>binding</c> is optional: what ties a wrapped key to its id and purpose.</summary>
+    /// <summary>
+    /// The sidecar's JSON field names. The optional <c>binding</c> ties a wrapped key to its id and purpose.
+    /// </summary>
     internal static IReadOnlyList<string> Words { get; } =
     [
         "version", "raft_applied_index", "storage_envelope_active", "storage_envelope_cutover_index", "raft_envelope_cutover_index", "active", "keys", "purpose", "storage",
         "raft", "wrapped", "created", "local_epoch", "binding",
     ];
 
-    /// <summary>Reads a sidecar from a disk image.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="error">Why there is none, when the answer is null.</param>
+    /// <summary>Reads and validates a sidecar. Returns null if it is unreadable or invalid.</summary>
+    /// <param name="error">The reason for a null result.</param>
     public static Sidecar? Read(DiskFile file, out string error)
     {
         if (file.Length > MaximumLength)
@@ -50,7 +52,7 @@ public static class SidecarReader
         }
     }
 
-    /// <summary>Whether a file that could not be read says that it is of a later version than the specification knows.</summary>
+    /// <summary>Checks whether a sidecar declares a version newer than any supported one.</summary>
     public static bool IsOfLaterVersion(DiskFile file) => FindLaterVersion(file) is not null;
 
     internal static int? FindLaterVersion(DiskFile file)

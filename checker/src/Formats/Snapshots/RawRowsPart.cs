@@ -2,7 +2,10 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
-/// <summary>"EKVPBBL1" (spec §11.3): LE8 last commit timestamp, then all raw rows: LE8 length ‖ key ‖ LE8 length ‖ value.</summary>
+/// <summary>
+/// Reads the "EKVPBBL1" snapshot body (spec §11.3): LE8 last commit timestamp, then rows of LE8 length ‖ key ‖ LE8
+/// length ‖ value.
+/// </summary>
 internal sealed class RawRowsPart : SnapshotPart
 {
     public override IEnumerable<StoredRow> Rows(SnapshotCursor cursor)

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
-/// <summary>Reads a snapshot piece by piece and sums up its checksum on the way; the four bytes at its end, which hold it, are not for its parts.</summary>
+/// <summary>
+/// Reads a snapshot sequentially while computing its CRC. The four-byte checksum footer is excluded from the readable
+/// content.
+/// </summary>
 internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : IDisposable
 {
     private const int FooterSize = 4;
@@ -13,13 +16,12 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
     private readonly FileCursor _file = new(file);
     private uint _crc;
 
-    /// <summary>Where the next byte stands in the file.</summary>
     public long Position => _file.Position;
 
-    /// <summary>How much is left before the checksum.</summary>
+    /// <summary>The number of unread bytes before the checksum.</summary>
     public long Left => _file.Left - (hasChecksum ? FooterSize : 0);
 
-    /// <summary>Whether something of a length that may be reaches beyond the end: the file was not written to its end.</summary>
+    /// <summary>Whether a read went past the end, which indicates a truncated file.</summary>
     public bool IsCut { get; private set; }
 
     public bool TryRead(long count, out byte[] bytes)
@@ -32,7 +34,7 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
         return true;
     }
 
-    /// <summary>A number of eight bytes, the lowest first.</summary>
+    /// <summary>Reads a little-endian 64-bit integer.</summary>
     public bool TryNumber(out ulong value)
     {
         Span<byte> word = stackalloc byte[sizeof(ulong)];
@@ -45,14 +47,14 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
         return true;
     }
 
-    /// <summary>Bytes preceded by their length as such a number.</summary>
+    /// <summary>Reads a byte string prefixed with its little-endian 64-bit length.</summary>
     public bool TryField(out byte[] field)
     {
         field = [];
         return TryNumber(out var length) && length <= FileCursor.MaximumPiece && TryRead((long)length, out field);
     }
 
-    /// <summary>Goes on, and gives what was passed over to <paramref name="visit"/>.</summary>
+    /// <summary>Consumes <c>count</c> bytes, passing them to <paramref name="visit"/> in chunks.</summary>
     public bool TrySkip(long count, Action<ReadOnlySpan<byte>> visit)
     {
         while (count > 0)
@@ -66,7 +68,7 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
         return true;
     }
 
-    /// <summary>What is wrong with the checksum, once everything before it was read; null if nothing is.</summary>
+    /// <summary>Verifies the checksum after all content has been read. Returns an error description, or null.</summary>
     public string? CheckFooter()
     {
         if (!hasChecksum)

@@ -15,16 +15,23 @@ public sealed class SnapshotFile(DiskFile file)
     private const int MinimumExtension = 16;
     private const int MaximumExtension = 1024;
 
-    /// <summary>The header, once <see cref="Rows"/> was begun.</summary>
+    /// <summary>The header, available once enumeration of <see cref="Rows"/> has started.</summary>
     public SnapshotHeader? Header { get; private set; }
 
-    /// <summary>The store's last commit timestamp, once <see cref="Rows"/> was begun.</summary>
+    /// <summary>
+    /// The store's last commit timestamp, available once enumeration of <see cref="Rows"/> has started.
+    /// </summary>
     public ulong LastCommitTimestamp { get; private set; }
 
-    /// <summary>Why the file could not be read to its end, or null; once <see cref="Rows"/> was read to its end.</summary>
+    /// <summary>
+    /// The reason why the file is damaged, or null. Valid after <see cref="Rows"/> is fully enumerated.
+    /// </summary>
     public string? Damage { get; private set; }
 
-    /// <summary>Whether it ends in the midst of what it says comes next, as one does whose writer was killed; once <see cref="Rows"/> was read to its end.</summary>
+    /// <summary>
+    /// Whether the file is truncated, as when its writer was killed. Valid after <see cref="Rows"/> is fully
+    /// enumerated.
+    /// </summary>
     public bool IsCut { get; private set; }
 
     /// <summary>Whether the file ends with a checksum. Offloaded, encoded and unfinished snapshots do not.</summary>
@@ -37,7 +44,7 @@ public sealed class SnapshotFile(DiskFile file)
             ? index
             : null;
 
-    /// <summary>Whether a file begins as a snapshot does, whatever its name.</summary>
+    /// <summary>Checks whether a file starts with a snapshot magic, regardless of its name.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     internal static bool Begins(DiskFile file)
     {
@@ -48,7 +55,9 @@ public sealed class SnapshotFile(DiskFile file)
             || head.StartsWith("EKVMVCC2"u8) || head.StartsWith("EKVSSTI1"u8);
     }
 
-    /// <summary>The version of a snapshot of raw rows, if the inventory lacks it.</summary>
+    /// <summary>
+    /// Describes a raw-row snapshot's version if it is not in the format inventory; otherwise returns null.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     internal static Unlisted? FindUnlisted(DiskFile file)
     {
@@ -59,7 +68,7 @@ public sealed class SnapshotFile(DiskFile file)
             : null;
     }
 
-    /// <summary>Whether the checksum at the end of a file is that of everything before it.</summary>
+    /// <summary>Verifies the file's trailing CRC-32C.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsIntact(DiskFile file)
     {
@@ -100,7 +109,7 @@ public sealed class SnapshotFile(DiskFile file)
         (Damage, IsCut) = (part.Damage ?? cursor.CheckFooter(), cursor.IsCut);
     }
 
-    /// <summary>Reads the header and the letters that name the format of the store part; says what is wrong with them, or null.</summary>
+    /// <summary>Reads the header and the body's format magic. Returns an error description, or null.</summary>
     internal static string? Begin(SnapshotCursor cursor, out SnapshotHeader? header, out byte[] magic)
     {
         header = null;

@@ -4,9 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
-/// <summary>What a Raft snapshot (<c>snap/TERM-INDEX.snap</c>) says about the file of the store's part (spec §11.1): "EKVT" ‖ 01 ‖ BE8 index ‖ BE4 CRC-32C of that file.</summary>
-/// <param name="Index">The Raft index.</param>
-/// <param name="Checksum">That of the file.</param>
+/// <summary>
+/// The reference from a Raft snapshot (<c>snap/TERM-INDEX.snap</c>) to its FSM snapshot file (spec §11.1): "EKVT" ‖ 01
+/// ‖ BE8 index ‖ BE4 CRC-32C of that file.
+/// </summary>
 internal sealed record SnapshotToken(ulong Index, uint Checksum)
 {
     private const int MaximumLength = 1 << 20;
@@ -30,7 +31,9 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
             : new SnapshotToken(BinaryPrimitives.ReadUInt64BigEndian(read[(at + IndexOffset)..]), BinaryPrimitives.ReadUInt32BigEndian(read[(at + IndexOffset + sizeof(ulong))..]));
     }
 
-    /// <summary>The version of the token in a Raft snapshot if it is a later one than is read here, else null.</summary>
+    /// <summary>
+    /// Returns the token version in a Raft snapshot if it is newer than the supported one; otherwise null.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static byte? LaterVersion(DiskFile file)
     {
@@ -41,7 +44,9 @@ internal sealed record SnapshotToken(ulong Index, uint Checksum)
         return at < bytes.Length && bytes[at] > Magic[^1] ? bytes[at] : null;
     }
 
-    /// <summary>Whether a file is a Raft snapshot from its first byte to its last: a protobuf message of a CRC-32C and what it is the checksum of, in which a token stands.</summary>
+    /// <summary>
+    /// Checks whether the bytes are exactly one Raft snapshot message, with a valid CRC-32C and a token.
+    /// </summary>
     public static bool IsWhole(ReadOnlySpan<byte> file)
     {
         var cursor = new ByteCursor(file);

@@ -5,17 +5,21 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
-/// <summary>What stands before the tables of a snapshot "EKVSSTI1": BE8 length ‖ SHA-256 ‖ JSON with <c>version last_commit_ts files[name size sha256]</c>.</summary>
-/// <param name="LastCommitTimestamp">The store's last commit timestamp.</param>
+/// <summary>
+/// The manifest that precedes the SSTables in an "EKVSSTI1" snapshot: BE8 length ‖ SHA-256 ‖ JSON with <c>version
+/// last_commit_ts files[name size sha256]</c>.
+/// </summary>
 /// <param name="Tables">Name, length and SHA-256 of each table, in order.</param>
 internal sealed record TableManifest(ulong LastCommitTimestamp, ImmutableArray<(string Name, long Size, byte[] Digest)> Tables)
 {
-    /// <summary>Room for the names of tens of thousands of tables.</summary>
+    /// <summary>The largest accepted manifest in bytes, enough for tens of thousands of tables.</summary>
     private const int MaximumLength = 16 << 20;
 
     private const int KnownVersion = 1;
 
-    /// <summary>Reads it; null when it is malformed.</summary>
+    /// <summary>
+    /// Parses and verifies the manifest. Returns null and an error if it is malformed or unsupported.
+    /// </summary>
     public static TableManifest? Read(SnapshotCursor cursor, out string error)
     {
         error = "the manifest of its tables is malformed";

@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
-/// <summary>"EKVSSTI1": a manifest (<see cref="TableManifest"/>) and behind it whole Pebble tables, in the order of their keys, each with a SHA-256 in the manifest.</summary>
+/// <summary>
+/// Reads the "EKVSSTI1" snapshot body: a <see cref="TableManifest"/> with SHA-256 digests, followed by whole SSTables
+/// in key order.
+/// </summary>
 internal sealed class TablesPart(DiskFile file) : SnapshotPart
 {
     public override IEnumerable<StoredRow> Rows(SnapshotCursor cursor)

@@ -4,10 +4,14 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Formats.Snapshots;
 
 /// <summary>
-/// "EKVMVCC2", what upstream's store in memory writes: LE4 format version ‖ LE4 CRC-32 of the rest ‖ LE8 last commit timestamp ‖ LE8 oldest retained
-/// timestamp, then each key (LE8 length ‖ key ‖ LE8 number of versions) with its versions (LE8 timestamp ‖ tombstone ‖ LE8 expiry ‖ LE8 length ‖ value).
-/// Its rows are given as the store would hold them after a restore: in the clear, because the format knows no encryption state (spec §2.8).
+/// Reads the "EKVMVCC2" snapshot body of upstream's in-memory store. Rows are returned as a restore would store them:
+/// in cleartext, since the format has no encryption state (spec §2.8).
 /// </summary>
+/// <remarks>
+/// The layout is LE4 version ‖ LE4 CRC-32 of the rest ‖ LE8 last commit timestamp ‖ LE8 oldest retained timestamp, then
+/// each key (LE8 length ‖ key ‖ LE8 version count) with its versions (LE8 timestamp ‖ tombstone ‖ LE8 expiry ‖ LE8
+/// length ‖ value).
+/// </remarks>
 internal sealed class VersionedValuesPart : SnapshotPart
 {
     private const uint KnownVersion = 1;
@@ -34,7 +38,7 @@ internal sealed class VersionedValuesPart : SnapshotPart
             if (count != ulong.MaxValue)
                 Damage = $"a version of the key at offset {start} is malformed or extends beyond the file";
 
-            // They stand oldest first, and the store has them newest first.
+            // The file lists versions oldest first, and the store newest first.
             for (var i = versions.Count - 1; i >= 0; i--)
                 yield return versions[i];
         }

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 
-/// <summary>The pages of a database as its last committed transaction left them: from the write-ahead log where it has a newer copy.</summary>
+/// <summary>Reads a SQLite database's pages as of its last commit, preferring newer copies in the WAL.</summary>
 internal sealed class SqlitePages : IDisposable
 {
     private const int HeaderSize = 100;
@@ -14,7 +14,7 @@ internal sealed class SqlitePages : IDisposable
     private readonly Dictionary<uint, long> _newer;
 
     /// <exception cref="IOException">A file cannot be read.</exception>
-    /// <exception cref="InvalidDataException">The file is no database.</exception>
+    /// <exception cref="InvalidDataException">The file is not a SQLite database.</exception>
     public SqlitePages(DiskFile database, DiskFile? wal)
     {
         _database = new RandomAccessFile(database);
@@ -45,17 +45,17 @@ internal sealed class SqlitePages : IDisposable
 
     private static ReadOnlySpan<byte> Magic => "SQLite format 3\0"u8;
 
-    /// <summary>Whether a file begins as a database does.</summary>
+    /// <summary>Checks whether a file starts with the SQLite magic.</summary>
     public static bool IsDatabase(DiskFile file)
     {
         using var opened = new RandomAccessFile(file);
         return opened.TryRead(0, Magic.Length, out var magic) && magic.AsSpan().SequenceEqual(Magic);
     }
 
-    /// <summary>Pages are powers of two from 512 to 65536 bytes.</summary>
+    /// <summary>Checks whether a size is a power of two from 512 to 65536.</summary>
     public static bool IsPageSize(int size) => size is >= 512 and <= 65536 && BitOperations.IsPow2(size);
 
-    /// <summary>A page by its number, from 1; null when it is not there.</summary>
+    /// <summary>Reads a page by its 1-based number. Returns null if it does not exist.</summary>
     public byte[]? Read(uint number)
     {
         if (number == 0)
@@ -65,7 +65,7 @@ internal sealed class SqlitePages : IDisposable
         return _database.TryRead(Offset(number), PageSize, out var page) ? page : null;
     }
 
-    /// <summary>Where a page stands in the database file, whether or not the log has a newer copy.</summary>
+    /// <summary>Returns a page's offset in the database file, ignoring the WAL.</summary>
     public long Offset(uint number) => (number - 1L) * PageSize;
 
     public void Dispose()

@@ -7,7 +7,9 @@ internal static class SqliteRecord
 {
     private const int MaximumColumns = 64;
 
-    /// <summary>The raw bytes of each column; null for columns of NULL. False when the record is malformed.</summary>
+    /// <summary>
+    /// Splits a record into each column's raw bytes, with null for NULL. Returns false if it is malformed.
+    /// </summary>
     public static bool TryRead(ReadOnlyMemory<byte> record, List<ReadOnlyMemory<byte>?> columns)
     {
         var rest = record.Span;
@@ -30,7 +32,7 @@ internal static class SqliteRecord
         return true;
     }
 
-    /// <summary>A column's whole number.</summary>
+    /// <summary>Decodes a column as an unsigned big-endian integer.</summary>
     public static ulong Integer(ReadOnlySpan<byte> column)
     {
         Span<byte> wide = stackalloc byte[sizeof(ulong)];

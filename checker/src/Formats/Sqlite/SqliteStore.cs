@@ -5,21 +5,21 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 
 /// <summary>
-/// Reads the reference node's store: a SQLite database with a table <c>rows(key BLOB PRIMARY KEY, value BLOB)</c> of raw rows. The file format
-/// is public and stable, and reading it here costs less trust than handing a captured disk to a library that would write to it. A database without any table is an empty store: power was
-/// lost before its first commit was flushed.
+/// Reads the reference node's SQLite store, the table <c>rows(key BLOB PRIMARY KEY, value BLOB)</c>. It parses the
+/// stable file format directly, because the SQLite library could modify a captured disk. A database without tables is
+/// an empty store that lost power before its first commit.
 /// </summary>
 internal sealed class SqliteStore(DiskFile database, DiskFile? wal)
 {
     private const string Table = "rows";
     private const uint SchemaRoot = 1;
 
-    /// <summary>What could not be read, and where.</summary>
+    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
     /// <summary>The rows in the order of their keys, each with whether it is scattered over several pages.</summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
-    /// <exception cref="InvalidDataException">The file is no database.</exception>
+    /// <exception cref="InvalidDataException">The file is not a SQLite database.</exception>
     public IEnumerable<(StoredRow Row, bool Scattered)> Rows()
     {
         using var pages = new SqlitePages(database, wal);

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 
-/// <summary>Walks a b-tree in the order of its keys: a table with row ids, or an index, which is also what a table without row ids is.</summary>
+/// <summary>
+/// Traverses a SQLite table or index b-tree in key order. WITHOUT ROWID tables are stored as indexes.
+/// </summary>
 internal sealed class SqliteTree(SqlitePages pages)
 {
     private const int MaximumDepth = 32;
@@ -16,24 +18,24 @@ internal sealed class SqliteTree(SqlitePages pages)
     private readonly HashSet<uint> _visited = [];
     private readonly HashSet<uint> _overflow = [];
 
-    /// <summary>Payloads cannot hold more than the file does; a chain of overflow pages that goes in circles could.</summary>
+    /// <summary>The payload bytes that may still be read, which guards against cyclic overflow chains.</summary>
     private long _budget = 2 * pages.Count * pages.PageSize;
 
-    /// <summary>Every page that was walked through.</summary>
+    /// <summary>The numbers of the b-tree pages traversed so far.</summary>
     public IReadOnlySet<uint> Visited => _visited;
 
-    /// <summary>Every page that holds the rest of a cell.</summary>
+    /// <summary>The numbers of the overflow pages read so far.</summary>
     public IReadOnlySet<uint> Overflow => _overflow;
 
-    /// <summary>What could not be read, and where.</summary>
+    /// <summary>The offsets and reasons of unreadable parts.</summary>
     public List<(long Offset, string Reason)> Damage { get; } = [];
 
-    /// <summary>The cells below a page.</summary>
+    /// <summary>Enumerates the records of the b-tree with the given root page, in key order.</summary>
     public IEnumerable<SqliteCell> Cells(uint root) => Walk(root, depth: 0);
 
     private IEnumerable<SqliteCell> Walk(uint number, int depth)
     {
-        // A page is visited once: damage cannot make the walk go round in circles.
+        // Visit each page once, so that damage cannot cause a cycle.
         if (depth > MaximumDepth || !_visited.Add(number) || pages.Read(number) is not { } page)
         {
             Damage.Add((pages.Offset(number), $"page {number} cannot be read or is used twice"));
@@ -76,7 +78,7 @@ internal sealed class SqliteTree(SqlitePages pages)
             yield return cell;
     }
 
-    /// <summary>Takes the child pointer and the row id away; what is left begins with the payload's length.</summary>
+    /// <summary>Splits a cell into its child pointer, on interior pages, and the remaining bytes.</summary>
     private static bool TrySplit(byte[] page, int at, byte type, out uint child, out ReadOnlyMemory<byte> payload)
     {
         child = 0;
@@ -135,7 +137,9 @@ internal sealed class SqliteTree(SqlitePages pages)
         return true;
     }
 
-    /// <summary>How much of a payload stands on the page itself (SQLite file format §1.6).</summary>
+    /// <summary>
+    /// Returns the number of payload bytes stored on the b-tree page itself (SQLite file format §1.6).
+    /// </summary>
     private int LocalSize(int length, byte type)
     {
         var usable = pages.UsableSize;

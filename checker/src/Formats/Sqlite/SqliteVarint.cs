@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 
-/// <summary>SQLite's numbers of variable length: big-endian groups of seven bits, the ninth byte whole.</summary>
+/// <summary>Decodes SQLite varints: big-endian groups of seven bits, with all eight bits of a ninth byte.</summary>
 internal static class SqliteVarint
 {
     public static bool TryRead(ref ReadOnlySpan<byte> source, out ulong value)

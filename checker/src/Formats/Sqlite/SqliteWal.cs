@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Sqlite;
 
 /// <summary>
-/// The write-ahead log beside a database (<c>…-wal</c>): a header of 32 bytes, then frames of 24 bytes and a page. A frame counts when its
-/// salts are those of the header, its checksum continues the chain, and a commit frame stands at or behind it.
+/// Reads a SQLite WAL (<c>…-wal</c>): a 32-byte header, then frames of 24 bytes plus a page. A frame is committed if
+/// its salts and chained checksum are valid and it is, or precedes, a commit frame.
 /// </summary>
 internal sealed class SqliteWal
 {
@@ -26,7 +26,7 @@ internal sealed class SqliteWal
 
     public int PageSize { get; }
 
-    /// <summary>The log in a file, or null when the file has no valid header: then it holds nothing that counts.</summary>
+    /// <summary>Opens a WAL. Returns null if its header is invalid, in which case it has no valid frames.</summary>
     public static SqliteWal? Read(RandomAccessFile file)
     {
         if (!file.TryRead(0, HeaderSize, out var header) || BinaryPrimitives.ReadUInt32BigEndian(header) is not (MagicLittle or MagicBig))
@@ -36,15 +36,18 @@ internal sealed class SqliteWal
         return sum == Stored(header.AsSpan(FrameHeaderSize)) && SqlitePages.IsPageSize(wal.PageSize) ? wal : null;
     }
 
-    /// <summary>Where the newest committed copy of each page stands in the log.</summary>
+    /// <summary>Maps each page number to the WAL offset of its latest committed copy.</summary>
     public Dictionary<uint, long> CommittedPages() => Index.Committed;
 
-    /// <summary>Where the log ends: behind the last frame that continues it.</summary>
+    /// <summary>The offset just after the last valid frame.</summary>
     public long End => Index.End;
 
     private FrameIndex Index => Derived.From(_file.File, inputs: null, ReadIndex);
 
-    /// <summary>Where the frames of earlier logs end that the file still holds behind this one. Their checksums cannot be verified, but their page numbers are small.</summary>
+    /// <summary>
+    /// Returns the end offset of stale frames from earlier uses of the file. Their checksums cannot be verified, so
+    /// they are recognized by plausible page numbers.
+    /// </summary>
     public long EndOfOlder()
     {
         const uint MostPages = 1 << 20;

@@ -1,14 +1,16 @@
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
-/// <summary>Which term stands at each index of a log while it is read: an entry replaces all that stood at its index and above.</summary>
+/// <summary>
+/// Tracks the term at each Raft log index during WAL replay. A new entry truncates the log from its index.
+/// </summary>
 internal sealed class LogTerms
 {
     private readonly List<(ulong First, ulong Last, ulong Term)> _runs = [];
 
-    /// <summary>Neighbours of the same term, in the order of their indexes.</summary>
+    /// <summary>The ranges of consecutive indexes that share a term, in order.</summary>
     public IReadOnlyList<(ulong First, ulong Last, ulong Term)> Runs => _runs;
 
-    /// <summary>The term at an index, or null if nothing is known to stand there.</summary>
+    /// <summary>Returns the term at an index, or null if no entry is known there.</summary>
     public ulong? At(ulong index)
     {
         foreach (var run in _runs)
@@ -20,7 +22,7 @@ internal sealed class LogTerms
         return null;
     }
 
-    /// <summary>An entry was written.</summary>
+    /// <summary>Records an entry, discarding all entries from its index on.</summary>
     public void Write(ulong index, ulong term)
     {
         CutAt(index);
@@ -30,7 +32,7 @@ internal sealed class LogTerms
             _runs.Add((index, index, term));
     }
 
-    /// <summary>A snapshot took the place of everything.</summary>
+    /// <summary>Replaces the whole log with a snapshot's index and term.</summary>
     public void Replace(ulong index, ulong term)
     {
         _runs.Clear();

@@ -4,17 +4,15 @@ namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
 /// <summary>A Raft entry as a write-ahead log holds it (spec §3.1, §11.3).</summary>
 /// <param name="Type">0 for a normal entry, 1 and 2 for changes of the configuration.</param>
-/// <param name="Term">The term in which it was proposed.</param>
-/// <param name="Index">Its place in the log.</param>
 /// <param name="Data">What was proposed, with its framing header.</param>
 /// <param name="File">The segment.</param>
-/// <param name="Offset">Where its record stands in the segment.</param>
+/// <param name="Offset">The record's byte offset in the segment.</param>
 public sealed record WalEntry(int Type, ulong Term, ulong Index, ReadOnlyMemory<byte> Data, string File, long Offset)
 {
-    /// <summary>The byte behind its record.</summary>
+    /// <summary>The offset just after the entry's WAL record.</summary>
     internal long End { get; init; }
 
-    /// <summary>The entry that a record holds, or null when it holds none.</summary>
+    /// <summary>Parses the Raft entry in a WAL record. Returns null if it is malformed.</summary>
     internal static WalEntry? Parse(WalRecord record, string file)
     {
         var cursor = new ByteCursor(record.Data.Span);

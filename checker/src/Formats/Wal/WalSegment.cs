@@ -6,10 +6,13 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
 /// <summary>
-/// Reads one segment of an etcd write-ahead log (spec §11.3). A record is a little-endian length word (56 bits of length; when the top
-/// bit is set, three bits of padding), a protobuf message of type, checksum and data, and zeros up to a multiple of eight.
-/// Checksums chain from record to record; a record whose own is wrong, or that is filled up with something else, is delivered as not intact and the chain goes on from what it says.
+/// Reads one etcd WAL segment (spec §11.3). A record with a bad checksum or non-zero padding is returned as not intact,
+/// and the CRC chain resumes from its stored value.
 /// </summary>
+/// <remarks>
+/// A record is a little-endian length word (56 bits of length and, if the top bit is set, three of padding), a protobuf
+/// message of type, CRC and data, and zeros up to a multiple of eight.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WalSegment(DiskFile file)
 {
@@ -49,10 +52,8 @@ public sealed class WalSegment(DiskFile file)
         }
     }
 
-    /// <param name="cursor">Reads the file.</param>
-    /// <param name="start">Where it stands.</param>
-    /// <param name="frame">The message.</param>
-    /// <param name="filling">What stands behind it, and should be zeros: no checksum covers it.</param>
+    /// <param name="start">The record's offset.</param>
+    /// <param name="filling">The padding, which should be zero and which no checksum covers.</param>
     private bool TryReadFrame(FileCursor cursor, long start, out byte[] frame, out byte[] filling)
     {
         (frame, filling) = ([], []);
@@ -94,7 +95,9 @@ public sealed class WalSegment(DiskFile file)
             ? new WalStop(start, WalStopReason.TornTail, "the last record was only partly written")
             : new WalStop(start, WalStopReason.Damaged, $"a frame of {frame.Length} bytes {what}");
 
-    /// <summary>A disk writes whole sectors: a record that was cut off by a crash has a sector's part that is all zero.</summary>
+    /// <summary>
+    /// Checks whether a record is all zero within some sector, which indicates a write torn by a crash.
+    /// </summary>
     private static bool IsTorn(ReadOnlySpan<byte> frame, long start)
     {
         for (var position = start + sizeof(ulong); frame.Length > 0;)
@@ -136,7 +139,10 @@ public sealed class WalSegment(DiskFile file)
         return cursor.IsEmpty && Enum.IsDefined(type);
     }
 
-    /// <summary>A record of type <see cref="WalRecordType.Crc"/> says where the chain stands; every other record continues it.</summary>
+    /// <summary>
+    /// Verifies a record against the CRC chain and returns the next chain value. A <see cref="WalRecordType.Crc"/>
+    /// record seeds the chain.
+    /// </summary>
     private static (bool Intact, uint Next) Verify(WalRecordType type, uint crc, ReadOnlySpan<byte> data, uint? chain)
     {
         if (type == WalRecordType.Crc)
