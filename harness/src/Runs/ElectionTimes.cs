@@ -10,13 +10,17 @@ namespace Elastickv.Jepsen.Harness.Runs;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ElectionTimes
 {
-    /// <summary>One measurement may be far off, on a busy machine or by the node's own random timeout.</summary>
+    /// <summary>
+    /// The number of measurements required, since one may be skewed by load or the randomized timeout.
+    /// </summary>
     private const int Samples = 3;
 
     private readonly Lock _lock = new();
     private readonly List<(string Settings, TimeSpan Time)> _measured = [];
 
-    /// <summary>The median for nodes that are started in this way; null while there are too few measurements.</summary>
+    /// <summary>
+    /// Returns the median election time for these settings, or null if there are too few measurements.
+    /// </summary>
     internal TimeSpan? Find(NodeTuning tuning)
     {
         var key = KeyOf(tuning);

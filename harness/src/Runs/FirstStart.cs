@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Runs.Recovery;
 
 namespace Elastickv.Jepsen.Harness.Runs;
 
-/// <summary>Starts the nodes on empty disks, and tells a wrong command line from a failure of the node.</summary>
+/// <summary>Performs the nodes' first start, distinguishing invalid command lines from node failures.</summary>
 internal static class FirstStart
 {
     private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(10);
@@ -56,7 +56,10 @@ internal static class FirstStart
         (_, var reason) => $"failed with: {reason}",
     };
 
-    /// <summary>Exit code 2 comes with the reason first and a usage text or a stack after it (spec §10.3).</summary>
+    /// <summary>
+    /// Returns the output line that explains an exit. With exit code 2, the reason precedes a usage text or stack trace
+    /// (spec §10.3).
+    /// </summary>
     private static string? ReasonOf(INode node) => node.LastExit is { ExitCode: 2, Output: [var first, ..] output }
         ? output.FirstOrDefault(line => line.StartsWith("panic: ", StringComparison.Ordinal), first)
         : node.LastExit?.LastLine;

@@ -5,15 +5,17 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 namespace Elastickv.Jepsen.Harness.Runs;
 
 /// <summary>
-/// Finds out what a build supports and how fast it is. The cluster must be started and have no keys yet. The probe
-/// changes no leader and no key; it writes one Redis key of its own and cuts off one follower for an election timeout.
+/// Probes the features and speed of a started cluster that has no encryption keys yet. Writes one Redis key and briefly
+/// isolates one follower, without changing the leader.
 /// </summary>
 public static class NodeProbe
 {
     private const int Writes = 5;
     private const int LeastToSpareOne = 3;
 
-    /// <summary>Raft draws each election timeout from [T, 2T). This turns one draw into an estimate of 2T.</summary>
+    /// <summary>
+    /// The factor that converts one observed election timeout, random in [T, 2T), into an estimate of 2T.
+    /// </summary>
     private const double LongestPerDraw = 1.5;
 
     /// <summary>The calls that a build may lack. None of them changes a cluster that has no keys.</summary>
@@ -27,7 +29,9 @@ public static class NodeProbe
     private static readonly TimeSpan ElectionLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(25);
 
-    /// <summary>Whatever cannot be measured, as without a leader, keeps its value of <see cref="NodeProfile.Assumed"/>.</summary>
+    /// <summary>
+    /// Probes the cluster. Values that cannot be measured keep the defaults of <see cref="NodeProfile.Assumed"/>.
+    /// </summary>
     public static Task<NodeProfile> ProbeAsync(
         ICluster cluster,
         IClusterControl control,
@@ -73,7 +77,10 @@ public static class NodeProbe
         return profile with { ElectionTime = election };
     }
 
-    /// <summary>A draw that fits the requested timeout shows that the build honours it, and then no estimate is needed.</summary>
+    /// <summary>
+    /// Estimates the longest election time from one observed timeout. Returns twice the configured timeout if the
+    /// observation is consistent with it.
+    /// </summary>
     internal static TimeSpan EstimateElectionTime(TimeSpan draw, TimeSpan? requestedTimeout)
     {
         const double NoiseSeconds = 0.5;
@@ -83,7 +90,10 @@ public static class NodeProbe
         return TimeSpan.FromMilliseconds(tenths * 100);
     }
 
-    /// <summary>The median, since the first write of a process is slow. A new leader may refuse writes for a moment.</summary>
+    /// <summary>
+    /// Returns the median latency of several writes, since the first is slow, or null if none succeeds. Retries,
+    /// because a new leader may briefly refuse writes.
+    /// </summary>
     private static async Task<TimeSpan?> TimeWritesAsync(
         IClusterControl control,
         INode leader,
@@ -105,7 +115,10 @@ public static class NodeProbe
         return times.Count == 0 ? null : times.Order().ElementAt((times.Count - 1) / 2);
     }
 
-    /// <summary>How long a follower that is cut off goes on following. Null if the group cannot spare one.</summary>
+    /// <summary>
+    /// Measures an election timeout by isolating a follower. Returns null if the cluster cannot spare one or the
+    /// measurement fails.
+    /// </summary>
     private static async Task<TimeSpan?> TimeElectionTimeoutAsync(
         ICluster cluster, IClusterControl control, TimeProvider time, CancellationToken cancellationToken)
     {

@@ -9,30 +9,30 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs;
 
-/// <summary>What a run is made of.</summary>
+/// <summary>The plan, cluster, workload and output sinks that a <see cref="Runner"/> needs.</summary>
 public sealed record RunSetup
 {
     public required Plan Plan { get; init; }
 
-    /// <summary>Not started yet; the run starts it, and whoever made it disposes of it.</summary>
+    /// <summary>The cluster, not yet started. The run starts it, and the caller disposes it.</summary>
     public required ICluster Cluster { get; init; }
 
     public required IClusterControl Control { get; init; }
 
     public required IWorkload Workload { get; init; }
 
-    /// <summary>Begins before the cluster is made, so that the time which that takes is on record, too.</summary>
+    /// <summary>The run's clock, started before the cluster is created so that setup time is recorded.</summary>
     public required RunClock Clock { get; init; }
 
     public TimeProvider Time => Clock.Time;
 
-    /// <summary>Stores one line of the history before it returns.</summary>
+    /// <summary>A callback that synchronously stores one history operation.</summary>
     public required Action<Operation> WriteHistory { get; init; }
 
-    /// <summary>Stores one line of the timeline before it returns.</summary>
+    /// <summary>A callback that synchronously stores one timeline event.</summary>
     public required Action<RunEvent> WriteTimeline { get; init; }
 
-    /// <summary>Told of each stage as it begins, however soon it is over.</summary>
+    /// <summary>A callback invoked at the start of every stage.</summary>
     public Action<RunStage> StageBegan { get; init; } = _ => { };
 
     /// <summary>Whether the nodes are only paused for the final capture, and run on afterwards.</summary>
@@ -41,9 +41,9 @@ public sealed record RunSetup
     /// <summary>The run's folder. If it is given, the run ends once its file system is full, and records that.</summary>
     public string? StoreFolder { get; init; }
 
-    /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
+    /// <summary>Election times from other runs of the same build; null to always measure.</summary>
     public ElectionTimes? Elections { get; init; }
 
-    /// <summary>Without it, no plan can start a program or send a call of its own.</summary>
+    /// <summary>The executor of program and gRPC call steps; null if they are unavailable.</summary>
     internal IActions? Actions { get; init; }
 }

@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs;
 
-/// <summary>How a run stands, for people who watch it.</summary>
+/// <summary>A run's current status, for progress displays.</summary>
 /// <param name="Elapsed">Since the start of the run.</param>
-/// <param name="Stage">What it is doing.</param>
 /// <param name="Phase">The phase of the rollout, as its name; empty before the first.</param>
 /// <param name="Faults">The faults that are going on.</param>
 /// <param name="Counts">Completed operations so far.</param>

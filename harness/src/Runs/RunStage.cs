@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Harness.Runs;
 
-/// <summary>What a run is doing.</summary>
 public enum RunStage
 {
     Starting,

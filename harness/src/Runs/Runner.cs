@@ -16,19 +16,20 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 namespace Elastickv.Jepsen.Harness.Runs;
 
 /// <summary>
-/// Carries out a plan: starts and probes the cluster, lets clients work while the plan is done to it, heals everything,
-/// checks that every node serves, reads everything back, stops the nodes and captures their disks. What it saw is in
-/// the history, the timeline and the captures.
+/// Executes a plan: starts and probes the cluster, runs clients during the plan's steps, heals all faults, checks
+/// liveness, performs final reads, and captures the disks. Records a history and a timeline.
 /// </summary>
 public sealed class Runner
 {
-    /// <summary>A run that falls behind may take this multiple of its time limit: a late verdict is worth more than none.</summary>
+    /// <summary>The multiple of its time limit that a delayed run may take before its plan is cut off.</summary>
     private const double TimeLimitFactor = 2.5;
 
-    /// <summary>The time limit of a swarm plan covers its streams. This is added for what follows them.</summary>
+    /// <summary>Extra time for a swarm plan's final steps, which its time limit does not cover.</summary>
     private static readonly TimeSpan EndingTime = TimeSpan.FromSeconds(60);
 
-    /// <summary>What nodes do on their own after a write, such as registering a writer, is done before they are stopped.</summary>
+    /// <summary>
+    /// The delay before stopping the nodes, which lets background work such as writer registration finish.
+    /// </summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(5);
 
@@ -79,11 +80,15 @@ public sealed class Runner
         Awaiting = [.. _executor?.Awaited ?? [], .. _timeline.Waits.Current],
     };
 
-    /// <summary>Runs to the end, or, once a person or a lost cluster stops it, heals and finishes with what there is.</summary>
+    /// <summary>
+    /// Executes the run. If stopped early by the user or a lost cluster, still attempts to heal and finish.
+    /// </summary>
     /// <returns>The final captures; none if the store is full.</returns>
     /// <exception cref="ClusterException">The cluster could not be started.</exception>
     /// <exception cref="NodeFlagsException">A node rejects the suite's own flags.</exception>
-    /// <exception cref="OperationCanceledException">It was stopped before a client could write, or abandoned. Nothing of it goes on.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The run was abandoned, or stopped before any client could write.
+    /// </exception>
     public async Task<ImmutableArray<DiskImage>> RunAsync(Interruption interruption)
     {
         using var full = new CancellationTokenSource();
@@ -168,7 +173,10 @@ public sealed class Runner
         _setup.StageBegan(stage);
     }
 
-    /// <summary>The plan's times count from a cluster that can serve; one that cannot is put to the test all the same.</summary>
+    /// <summary>
+    /// Waits for a leader, probes the build and sets up the workloads before the plan's clock starts. Proceeds even if
+    /// the cluster is unavailable.
+    /// </summary>
     private async Task<NodeProfile> SetUpAsync(CancellationToken stop)
     {
         NodeProfile profile;
@@ -193,7 +201,7 @@ public sealed class Runner
         return profile;
     }
 
-    /// <summary>Clients work while the plan is done to the cluster.</summary>
+    /// <summary>Runs the clients while executing the plan's steps.</summary>
     private async Task WorkAsync(
         NodeProfile profile, Interruption interruption, CancellationToken stop, CancellationToken watching)
     {
@@ -270,7 +278,7 @@ public sealed class Runner
         Begin(RunStage.FinalReads);
         await _clients.ReadEverythingAsync(isServing, _keeper.IsOutside, abandon);
 
-        // A cluster that takes no writes neither catches up nor registers anybody.
+        // A cluster that accepts no writes can neither catch up nor register writers.
         if (!isServing)
             return;
         var groups = await Task.WhenAll(Enumerable.Range(1, cluster.Groups).Select(group =>
@@ -284,18 +292,20 @@ public sealed class Runner
 
     private bool IsRunningMember(INode node) => node.State == NodeState.Running && !_keeper.IsOutside(node);
 
-    /// <summary>A node that hangs may be waiting for another, so all of them dump their goroutines.</summary>
+    /// <summary>
+    /// Stops a node. If any node hangs, dumps goroutines first, since it may be waiting for this one.
+    /// </summary>
     private Task StopAsync(INode node, CancellationToken abandon) =>
         _hangs ? node.DumpAndKillAsync(abandon) : node.StopAsync(StopGrace, abandon);
 
-    /// <summary>A node that is down because of the suite's flags must not be blamed for it, so there is no verdict.</summary>
+    /// <summary>Throws if a node rejected its flags, so that the run gets no verdict against the node.</summary>
     private void RequireAcceptedFlags()
     {
         if (_keeper.Rejection is { } rejection)
             throw rejection.ToException(hasUserArguments: !_setup.Plan.Settings.NodeArgs.IsEmpty);
     }
 
-    /// <summary>Stops or pauses the nodes, and takes their disks as a thief would find them.</summary>
+    /// <summary>Stops or pauses all nodes and captures their disks.</summary>
     private async Task<ImmutableArray<DiskImage>> CaptureAsync(CancellationToken abandon)
     {
         Begin(RunStage.Stopping);

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs;
 
-/// <summary>Looks for signs that the optional settings took effect. A node ignores a variable that it does not know.</summary>
+/// <summary>
+/// Records evidence that optional settings took effect, since nodes silently ignore unknown variables.
+/// </summary>
 internal static class SettingWitness
 {
     private const int LogLines = 500;
@@ -26,7 +28,10 @@ internal static class SettingWitness
         }
     }
 
-    /// <summary>A node that runs has accepted its arguments.</summary>
+    /// <summary>
+    /// Checks the node's log or metrics for a setting's effect. For a flags-only setting without a pattern, a running
+    /// node suffices.
+    /// </summary>
     private static async Task<bool> IsShownAsync(SettingRow row, INode node, CancellationToken cancellationToken) =>
         row switch
         {

@@ -5,17 +5,20 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs;
 
 /// <summary>
-/// Notices that the file system of the run is full, which is no fault of the node. It holds some space in reserve, so
-/// that this can still be recorded and the run be analyzed.
+/// Stops a run when its store's file system fills up. Reserves some space, so that the event can be recorded and the
+/// run checked.
 /// </summary>
 internal sealed class StoreWatch : IDisposable
 {
     private const long ReserveBytes = 1 << 20;
 
-    /// <summary>The run ends before the last byte is gone, so that no line of its history is cut.</summary>
+    /// <summary>The free space below which the run stops, early enough that no history line is truncated.</summary>
     private const long LeastBytes = 512 << 10;
 
-    /// <summary>A large allocation, such as a 64 MB log segment, fails while there is still some space.</summary>
+    /// <summary>
+    /// The free space below which an out-of-space error is attributed to the store. A 64 MB allocation fails before the
+    /// disk is full.
+    /// </summary>
     private const long ScarceBytes = 128 << 20;
 
     private static readonly string[] NoSpace = ["no space left on device", "disk is full"];
@@ -42,14 +45,14 @@ internal sealed class StoreWatch : IDisposable
         ? new StoreWatch(() => long.MaxValue, reserve: null, timeline, stop)
         : new StoreWatch(() => new DriveInfo(folder).AvailableFreeSpace, Reserve(folder), timeline, stop);
 
-    /// <summary>Watches until it is full or cancelled.</summary>
+    /// <summary>Polls the free space until the store is full or the token is cancelled.</summary>
     public async Task WatchAsync(TimeProvider time, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested && !Check())
             await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Looks now, and returns <see cref="IsFull"/>.</summary>
+    /// <summary>Checks the free space, stopping the run if it is too low, and returns <see cref="IsFull"/>.</summary>
     /// <param name="failure">An error that may have come from a lack of space.</param>
     public bool Check(Exception? failure = null)
     {
@@ -77,7 +80,7 @@ internal sealed class StoreWatch : IDisposable
 
     public void Dispose() => _reserve?.Dispose();
 
-    /// <summary>A fault that fills a node's own disk makes its exit an expected one.</summary>
+    /// <summary>Checks whether a node reported a lack of disk space, ignoring exits expected from a fault.</summary>
     private static bool IsComplaint(RunEvent happened) => happened.Data switch
     {
         NodeExited exit => happened.Name != ExitReason.Excused && exit.Output.Append(exit.Message).Any(MentionsSpace),
@@ -88,7 +91,7 @@ internal sealed class StoreWatch : IDisposable
     private static bool MentionsSpace(string? text) =>
         NoSpace.Any(phrase => text?.Contains(phrase, StringComparison.OrdinalIgnoreCase) == true);
 
-    /// <summary>The file is deleted at once and held open, so that even a killed suite leaves nothing behind.</summary>
+    /// <summary>Reserves space in an open, unlinked file, so that a killed suite leaves nothing behind.</summary>
     private static FileStream? Reserve(string folder)
     {
         var path = Path.Combine(folder, "reserve");

@@ -6,53 +6,53 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>Many runs that get one verdict.</summary>
-/// <param name="Name">For people.</param>
-/// <param name="IsComplete">Whether its verdict speaks for every run of it, so that one that was not reached leaves it unknown.</param>
-/// <param name="Runs">What is run; the order is the runner's.</param>
+/// <summary>A set of runs with one overall verdict.</summary>
+/// <param name="IsComplete">Whether a missing run or an unwaived coverage gap makes the verdict unknown.</param>
+/// <param name="Runs">The runs, which the runner may reorder.</param>
 public sealed record Campaign(string Name, bool IsComplete, ImmutableArray<CampaignRun> Runs)
 {
-    /// <summary>Whether it is unknown while a run is missing. A complete campaign always is.</summary>
+    /// <summary>Whether a missing run makes the verdict unknown. Always true if <c>IsComplete</c> is set.</summary>
     public bool NeedsEveryRun { get => field || IsComplete; init; }
 
-    /// <summary>Whether its runs are a queue that is longer than its budget. Only those that begin count.</summary>
+    /// <summary>
+    /// Whether the campaign has more runs than fit its time budget, so that only those started count.
+    /// </summary>
     public bool FillsBudget { get; init; }
 
-    /// <summary>What belongs to it and cannot be done on this machine, each with the reason.</summary>
+    /// <summary>Descriptions of the required tests that cannot run on this machine, with reasons.</summary>
     public ImmutableArray<string> Impossible { get; init; } = [];
 
-    /// <summary>The runs that belong to it and are not attempted.</summary>
+    /// <summary>The planned runs that will not be attempted, with reasons.</summary>
     public ImmutableArray<SkippedRun> Skipped { get; init; } = [];
 
-    /// <summary>What its runs will not be able to test, as far as that is known before the first.</summary>
+    /// <summary>The features known in advance to be untestable.</summary>
     public ImmutableArray<Untested> Unsupported { get; init; } = [];
 
-    /// <summary>What may stay untested without making the verdict unknown.</summary>
+    /// <summary>The features that may stay untested without making the verdict unknown.</summary>
     public Waivers Waivers { get; init; } = Waivers.None;
 
-    /// <summary>The build, the suite and the date that its reports name.</summary>
+    /// <summary>The build, suite version and date shown in reports.</summary>
     internal Provenance Tested { get; init; } = Provenance.Unrecorded;
 
-    /// <summary>The ids of the promises without which it is not valid.</summary>
+    /// <summary>The ids of the guarantees that must be verified for a valid verdict.</summary>
     internal ImmutableArray<string> RequiredPromises { get; init; } = [];
 
-    /// <summary>The lists of known issues that a merge applied to its promises.</summary>
+    /// <summary>The known-issue lists that were applied to the guarantees when shards were merged.</summary>
     internal ImmutableArray<string> LaterLists { get; init; } = [];
 
-    /// <summary>The part of the whole campaign that these runs are.</summary>
+    /// <summary>The shard of the full campaign to which these runs belong.</summary>
     internal Shard Shard { get; init; } = Shard.Whole;
 
-    /// <summary>What is known to be wrong with the nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
-    /// <summary>Whether a run that shows nothing but known issues is good enough.</summary>
+    /// <summary>Whether a run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }
 
     /// <summary>
-    /// Waives what accepted known issues say that the build lacks, as far as its probe confirms that. A feature that
-    /// the build has gained must be tested.
+    /// Waives the features that accepted known issues list as missing, if the probe confirms their absence. A feature
+    /// that the build has gained must be tested.
     /// </summary>
-    /// <param name="probed">What the probe says that the runs cannot test.</param>
+    /// <param name="probed">The untestable features found by the probe.</param>
     public Campaign WaiveLacks(IEnumerable<Untested> probed)
     {
         var lacks = probed.Concat(Skipped.Select(run => run.Reason))

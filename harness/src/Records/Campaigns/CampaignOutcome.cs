@@ -6,19 +6,17 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
-/// <summary>How a run of a campaign went.</summary>
-/// <param name="Run">The run.</param>
-/// <param name="Entry">What is recorded of it.</param>
+/// <summary>The result of one attempt at a campaign's run.</summary>
+/// <param name="Entry">The journal record.</param>
 /// <param name="Judgement">Its verdict; null if the suite failed to carry it out.</param>
 public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVerdict? Judgement)
 {
-    /// <summary>See <see cref="Campaign.AcceptsKnown"/>.</summary>
+    /// <summary>Whether the run passes if all its violations are known issues.</summary>
     public bool AcceptsKnown { get; init; }
 
-    /// <summary>See <see cref="Campaign.Waivers"/>.</summary>
+    /// <summary>The features that the campaign allows to stay untested.</summary>
     public Waivers Waivers { get; init; } = Waivers.None;
 
-    /// <summary>See <see cref="Campaign.KnownIssues"/>.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
     /// <summary>The shard that made the run; null unless shards were merged.</summary>
@@ -27,18 +25,20 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>How the violations of this run compare with a base build.</summary>
     public BuildComparison? Comparison { get; init; }
 
-    /// <summary>What the runs of its campaign decided on its kind of cluster.</summary>
+    /// <summary>The checks that the campaign's runs completed on the same kind of cluster.</summary>
     internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
 
-    /// <summary>Its kind of cluster. Transactions take other code with several groups than with one.</summary>
+    /// <summary>
+    /// A label for whether the run had one or several Raft groups, which use different transaction code.
+    /// </summary>
     internal string Cluster => Run.Plan.Settings.GroupCount > 1 ? "several Raft groups" : "one Raft group";
 
-    /// <summary>The verdict that counts, with its reason.</summary>
+    /// <summary>The effective verdict under the campaign's policy, with its reason.</summary>
     public RunOutcome Outcome => Policy.Decide(Judgement, Comparison?.Result ?? default);
 
     public Verdict Verdict => Outcome.Verdict;
 
-    /// <summary>The rules of its campaign, for any run of its plan.</summary>
+    /// <summary>The campaign's outcome rules as they apply to this plan.</summary>
     public OutcomePolicy Policy => new()
     {
         AcceptsKnown = AcceptsKnown,
@@ -50,13 +50,12 @@ public sealed record CampaignOutcome(CampaignRun Run, CampaignEntry Entry, RunVe
     /// <summary>Whether the checkers found violations, accepted or not.</summary>
     internal bool HasViolations => Judgement?.Verdict == Verdict.Invalid;
 
-    /// <summary>What the run did not test.</summary>
     internal IEnumerable<Untested> NotTested => Judgement?.NotTested ?? [];
 
     /// <summary>
-    /// Whether another attempt could decide more. It cannot where the node or the machine lacks a feature, where a
-    /// check is quarantined, or where the run is meant to show the bug that cut it short. Nor can it prove a stop.
-    /// A run that a known bug cut short is repeated only while the verdict needs what that prevented.
+    /// Whether a retry could be more conclusive. False for missing features, quarantined checks, unproven stops, and
+    /// runs meant to trigger the bug that ended them. After another known bug, true only while the verdict needs the
+    /// prevented checks.
     /// </summary>
     internal bool IsWorthRepeating
     {

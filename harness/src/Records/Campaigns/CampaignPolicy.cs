@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 /// <summary>Combines the outcomes of a campaign's runs, which <see cref="OutcomePolicy"/> decides one by one.</summary>
 internal static class CampaignPolicy
 {
-    /// <summary>Everything that keeps a campaign from being valid. Its verdict is the worst of these.</summary>
+    /// <summary>Lists all reasons why a campaign is not valid. The worst determines its verdict.</summary>
     public static IEnumerable<CampaignObjection> Objections(CampaignResult result) =>
     [
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
@@ -24,7 +24,9 @@ internal static class CampaignPolicy
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
     ];
 
-    /// <summary>Tells the attempts with violations what the others decided on the same kind of cluster.</summary>
+    /// <summary>
+    /// Annotates each attempt that has violations with the checks completed by attempts on the same kind of cluster.
+    /// </summary>
     public static ImmutableArray<CampaignOutcome> Relate(Campaign campaign, ImmutableArray<CampaignOutcome> attempts)
     {
         var decided = attempts.Where(attempt => attempt.Judgement is not null)

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// The one rule that leads from the checkers' results to the exit code of a run. It uses only what
-/// <c>verdict.json</c> holds, so a stored run or campaign gets the same outcome again.
+/// Derives a run's exit code from its checker results. Uses only <c>verdict.json</c>, so a stored run or campaign
+/// always gets the same outcome.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OutcomePolicy
@@ -17,10 +17,13 @@ public sealed record OutcomePolicy
     /// <summary>Whether a campaign allows the fault, step or workload of this name to stay untested.</summary>
     internal Func<RunVerdict, string, bool> Waives { get; init; } = (_, _) => false;
 
-    /// <summary>The known issues whose scenario the run is, by their labels. There a symptom is proof enough.</summary>
+    /// <summary>
+    /// The labels of the known issues that this run's scenario reproduces, for which a matching symptom counts as
+    /// proof.
+    /// </summary>
     internal ImmutableArray<string> Provoked { get; init; } = [];
 
-    /// <summary>What the other runs of the campaign decided.</summary>
+    /// <summary>The checks that were conclusive in the campaign's other runs.</summary>
     internal DecidedChecks Elsewhere { get; init; } = DecidedChecks.None;
 
     /// <param name="verdict">The checkers' results; null if the run could not be carried out.</param>
@@ -53,15 +56,19 @@ public sealed record OutcomePolicy
         };
     }
 
-    /// <summary>The results without what known issues explain.</summary>
+    /// <summary>Returns the checker results without the findings that known issues explain.</summary>
     internal static ImmutableArray<CheckResult> Remaining(RunVerdict verdict) =>
         !verdict.Remaining.IsEmpty ? verdict.Remaining : verdict.Results.IsDefault ? [] : verdict.Results;
 
-    /// <summary>Only a scenario reports an avoided fault as a finding, because it is about its faults.</summary>
+    /// <summary>
+    /// Checks whether known issues excluded any of a scenario's faults. Only scenarios report that as a finding.
+    /// </summary>
     private static bool HasLostFaults(RunVerdict verdict) =>
         verdict.Results.Any(result => result.Findings.Any(finding => finding.Kind == CoverageKinds.FaultAvoided));
 
-    /// <summary>Null if no violation counts against the build.</summary>
+    /// <summary>
+    /// Returns the outcome that the run's violations imply, or null if none counts against the build.
+    /// </summary>
     private OutcomeReason? CheckViolations(RunVerdict verdict, RunOutcome found, ComparisonResult comparison) =>
         comparison switch
         {
@@ -93,7 +100,10 @@ public sealed record OutcomePolicy
             : OutcomeReason.OnlyKnownIssues;
     }
 
-    /// <summary>A quarantine proves nothing about the violations that it takes, so it always needs another run.</summary>
+    /// <summary>
+    /// Checks whether prevented checks may be reported as not tested. A quarantined check always needs another run,
+    /// since its violations are unexplained.
+    /// </summary>
     private bool MayStayUntested(RunOutcome found) => Elsewhere.AllowsGaps && found.NewCauses.IsEmpty
         && !found.Undecided.Any(check =>
             check.Findings.Any(doubt => doubt.Is(CoverageKinds.Quarantined)) && Elsewhere.FindMissing(check).Any());

@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
 /// <summary>
-/// Recognizes the checks that accepted bugs prevented. A bug that takes nodes out of service explains why something did
-/// not happen. One that fails some requests explains only that clients were not served. No bug explains evidence that
-/// cannot be read, a limit of a checker or a failure of the suite.
+/// Identifies inconclusive checks that accepted bugs caused. An outage explains missing events; failed requests explain
+/// only unserved clients. No bug explains unreadable evidence, checker limits or suite errors.
 /// </summary>
 /// <param name="causes">The bugs that are proven to have shown in the run.</param>
 internal sealed class PreventedChecks(IEnumerable<Cause> causes)
@@ -40,8 +39,8 @@ internal sealed class PreventedChecks(IEnumerable<Cause> causes)
     }
 
     /// <summary>
-    /// Only a stop has a certain beginning: a stall or a halt may be noticed much later. On its own node, a stop can
-    /// be the late sign of older damage, such as a missed registration.
+    /// Checks whether a node stop clearly began after the finding. Stalls and halts may be noticed late, and a stop on
+    /// the finding's own node may stem from older damage, so neither qualifies.
     /// </summary>
     private static bool BeganAfter(Cause cause, Finding doubt) =>
         MechanismCatalogue.DisruptionOf(cause.Mechanism) == Disruption.Stop

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Outcomes;
 
-/// <summary>What a run means to its user, as <see cref="OutcomePolicy"/> decides it.</summary>
-/// <param name="Reason">Why. It determines the verdict.</param>
+/// <summary>A run's final verdict and exit code, as determined by <see cref="OutcomePolicy"/>.</summary>
+/// <param name="Reason">The reason, which determines the verdict.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunOutcome(OutcomeReason Reason)
 {
@@ -16,8 +16,8 @@ public sealed record RunOutcome(OutcomeReason Reason)
     public ImmutableArray<Cause> KnownCauses { get; init; } = [];
 
     /// <summary>
-    /// The checks that this run did not decide, each with only the findings that say why. Those that a known issue
-    /// prevented come last.
+    /// The inconclusive checks, each with only the findings that explain why. Those prevented by a known issue come
+    /// last.
     /// </summary>
     public ImmutableArray<CheckResult> Undecided { get; init; } = [];
 
@@ -41,7 +41,7 @@ public sealed record RunOutcome(OutcomeReason Reason)
     /// </summary>
     internal Finding? LastingDoubt { get; init; }
 
-    /// <summary>Whether accepted bugs account for every check that this run did not decide.</summary>
+    /// <summary>Whether accepted bugs account for all of the run's inconclusive checks.</summary>
     internal bool IsPrevented =>
         IsCutShort || Reason is OutcomeReason.PreventedByKnownIssue or OutcomeReason.DecidedElsewhere;
 

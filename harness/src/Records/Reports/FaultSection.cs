@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The faults: how many of each kind, and each with its nodes and times.</summary>
+/// <summary>Formats the summary's fault counts, and each fault's nodes and times.</summary>
 internal static class FaultSection
 {
     private const int MaxLines = 60;
@@ -27,7 +27,7 @@ internal static class FaultSection
             yield return kind;
     }
 
-    /// <summary>What the plan wanted and this cluster's links do not allow, or what met nothing to hurt, by kind.</summary>
+    /// <summary>Counts the faults skipped as unsupported or ineffective, by fault and reason.</summary>
     private static IEnumerable<string> NotDone(ImmutableArray<RunEvent> timeline) => timeline
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultUnavailable or RunNote.FaultWithoutEffect })
         .Select(happened => happened.Data).OfType<FaultSkipped>()
@@ -46,7 +46,7 @@ internal static class FaultSection
     private static string End(ImmutableArray<RunEvent> timeline, RunEvent begin) =>
         EndOf(timeline, begin) is { } end ? EventText.Time(end) : "not healed";
 
-    /// <summary>What its witnesses saw, and how healing went.</summary>
+    /// <summary>Describes a fault's observed effect, healing and recovery time.</summary>
     private static string Outcome(ImmutableArray<RunEvent> timeline, RunEvent begin, RunVerdict verdict)
     {
         var step = (begin.Data as FaultBegan)?.Step;

@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What was found, in words, with the operations that prove it.</summary>
+/// <summary>Formats each checker's findings with their supporting operations.</summary>
 internal static class FindingSection
 {
-    /// <summary>verdict.json has all; a person reads the first few of each checker.</summary>
+    /// <summary>The number of findings shown per checker. <c>verdict.json</c> has them all.</summary>
     private const int MaxPerChecker = 5;
     private const int MaxOperations = 8;
 
@@ -44,7 +44,9 @@ internal static class FindingSection
             yield return $"and {finding.Operations.Length - MaxOperations} more operations";
     }
 
-    /// <summary>What the final captures show, the node's own folder still shows, too.</summary>
+    /// <summary>
+    /// Formats a finding's capture label. Omits it for final disks, which match the node's own folder.
+    /// </summary>
     private static string Capture(Finding finding) => finding.Capture is null or CaptureLabel.Final or CaptureLabel.LeftBehind ? "" : $"capture {finding.Capture}, ";
 
     private static string Describe(Operation operation) =>

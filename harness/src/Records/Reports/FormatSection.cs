@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The lines that would describe what is new in a build, unwrapped so that they can be pasted.</summary>
+/// <summary>
+/// Formats suggested <c>--formats</c> entries for a build's unrecognized data formats, unwrapped for pasting.
+/// </summary>
 internal static class FormatSection
 {
     public const string Title = "If these new formats are intended, add their lines to the file of --formats";
@@ -12,7 +14,9 @@ internal static class FormatSection
     public static List<string> Lines(RunVerdict verdict) =>
         SuggestedLines.Of(verdict.Results.IsDefault ? [] : verdict.Results).ConvertAll(line => $"{line},");
 
-    /// <summary>The lines that change how bytes are read. A wrong one can cause any finding.</summary>
+    /// <summary>
+    /// Lists the user's format entries that change how bytes are decoded. A wrong one can cause any finding.
+    /// </summary>
     public static IEnumerable<string> Assumptions(StoredRun run) => RunFormats.Choose(run.Folder.Root).Additions
         .Where(line => line.Like is not null || line.Is == InventoryLine.Replicated).Select(line => line.Citation);
 

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The folded known issues in the job summary of a run.</summary>
+/// <summary>Formats the collapsed known-issues section of a run's CI job summary.</summary>
 internal static class KnownIssueMarkdown
 {
     public static void AppendFolded(StringBuilder text, IReadOnlyList<Cause> causes, Action<int> appendCause)

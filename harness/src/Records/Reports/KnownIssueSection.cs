@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What the known issues excused, what they declined to, and which of them may be fixed.</summary>
+/// <summary>
+/// Reports which evidence known issues explained, why similar issues did not match, and which may be fixed.
+/// </summary>
 internal static class KnownIssueSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict) =>
@@ -45,7 +47,7 @@ internal static class KnownIssueSection
         select PrintableText.Of(
             $"{issue} did not show after {TextLayout.Count(outcome.Triggers, "trigger")}, so it may be fixed");
 
-    /// <summary>The places that the entries of a cause name.</summary>
+    /// <summary>Returns the source locations listed by the known or regressed issues behind a cause.</summary>
     public static IEnumerable<string> FindSource(StoredRun run, Cause cause) => run.KnownIssues
         .UnionBy(KnownIssueFile.ShippedIssues, one => one.Id, StringComparer.Ordinal)
         .Where(issue => IssueReference.Names(cause.Known, issue))
@@ -54,7 +56,10 @@ internal static class KnownIssueSection
         .Where(places => !places.IsEmpty)
         .Select(places => string.Join(", ", places));
 
-    /// <summary>Entries that merely resemble a bug that came back would only mislead.</summary>
+    /// <summary>
+    /// Checks whether all unaccepted causes are already attributed to listed bugs, so that near-miss hints would
+    /// mislead.
+    /// </summary>
     private static bool IsAllNamed(RunVerdict verdict) =>
         verdict.Causes.RemoveAll(cause => cause.Known is not null) is [_, ..] open
         && open.All(cause => !cause.Unfixed.IsEmpty);

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>Starts that were refused or made with a changed sidecar, rebuilt sidecars, and nodes that ended by themselves: the evidence of what nodes said.</summary>
+/// <summary>Formats the summary's refused or tampered starts, sidecar rebuilds and unexpected exits.</summary>
 internal static class NodeSection
 {
     private const int MaxLines = 40;

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>How many operations there were, how they ended, and why they did not succeed.</summary>
+/// <summary>Formats the summary's operation counts by outcome, and the most frequent errors.</summary>
 internal static class OperationSection
 {
     private const int MaxErrors = 8;
@@ -31,7 +31,7 @@ internal static class OperationSection
 
     private static int Count(IEnumerable<Operation> operations, OperationType type) => operations.Count(operation => operation.Type == type);
 
-    /// <summary>The error without its numbers, which differ from one to the next.</summary>
+    /// <summary>Normalizes an error for grouping by replacing its numbers with <c>#</c> and truncating it.</summary>
     private static string Shape(string error)
     {
         var text = string.Concat(error.Select(letter => char.IsAsciiDigit(letter) ? '#' : letter));

@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What a valid verdict rests on. It counts what was seen to happen, not what was planned.</summary>
+/// <summary>
+/// Summarizes the evidence for a valid verdict: successful operations, observed faults, completed steps and scanned
+/// bytes.
+/// </summary>
 internal static class ProofLine
 {
     public static string Format(StoredRun run, RunVerdict verdict)

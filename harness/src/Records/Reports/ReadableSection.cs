@@ -6,7 +6,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>
-/// The table of what a stolen disk shows in spite of encryption; empty unless the run wrote markers for it.
+/// Formats the table of user data that stays readable on disk despite encryption. Empty unless the run wrote markers
+/// for it.
 /// </summary>
 internal static class ReadableSection
 {

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>How to do it again.</summary>
+/// <summary>Formats the commands that replay and recheck a run.</summary>
 internal static class ReplaySection
 {
     public static IEnumerable<string> Lines(StoredRun run)

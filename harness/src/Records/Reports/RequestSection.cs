@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>Why requests failed or took over a second.</summary>
+/// <summary>Formats the table of reasons why requests failed or took over a second.</summary>
 internal static class RequestSection
 {
     public const string Title = "Failed and slow requests";
@@ -23,7 +23,9 @@ internal static class RequestSection
         }),
     ];
 
-    /// <summary>The errors that only a fault excuses, the most frequent first.</summary>
+    /// <summary>
+    /// Lists unrecognized errors that were tolerated only because they occurred near a fault, most frequent first.
+    /// </summary>
     public static IEnumerable<string> ListUnlisted(IEnumerable<RequestCount> rows) =>
         from row in rows
         where row.Reason == RequestCount.UnlistedError

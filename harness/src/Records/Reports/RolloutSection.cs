@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The rollout's steps, when they were taken, and in how many attempts.</summary>
+/// <summary>Formats each rollout step's times, attempts and result.</summary>
 internal static class RolloutSection
 {
     public static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline)

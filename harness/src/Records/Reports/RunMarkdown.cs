@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>A run as Markdown for the page of a CI job: what is new first, and known issues folded.</summary>
+/// <summary>Formats a run as a Markdown CI job summary, with new causes first and known issues collapsed.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RunMarkdown
 {

@@ -7,26 +7,26 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>A run's outcome in the words that all of its reports share. It decides nothing.</summary>
+/// <summary>The wording of a run's outcome, shared by all its reports.</summary>
 internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
 {
-    /// <summary>Uses the options with which the run was checked.</summary>
+    /// <summary>Creates an overview using the verdict's recorded <c>--accept-known</c> setting.</summary>
     public RunOverview(RunVerdict verdict)
         : this(verdict, new OutcomePolicy { AcceptsKnown = verdict.AcceptsKnown == true }.Decide(verdict))
     {
     }
 
-    /// <summary>Also uses the run's comparison with a base build.</summary>
+    /// <summary>Creates an overview that also reflects the run's comparison with a base build.</summary>
     public RunOverview(StoredRun run, RunVerdict verdict)
         : this(verdict, StoredOutcome.Decide(run, verdict))
     {
         Issues = run.KnownIssues;
     }
 
-    /// <summary>The entries that give known causes their harm, besides the shipped ones.</summary>
+    /// <summary>The known issues used to rank causes by severity, in addition to the shipped ones.</summary>
     public ImmutableArray<KnownIssue> Issues { get; init; } = [];
 
-    /// <summary>With the worst causes first.</summary>
+    /// <summary>The run's outcome, with causes sorted worst first.</summary>
     public RunOutcome Outcome => field ??= outcome with
     {
         NewCauses = HarmOrder.Sort(outcome.NewCauses, Issues),
@@ -55,11 +55,11 @@ internal sealed class RunOverview(RunVerdict verdict, RunOutcome outcome)
     /// <summary>Why the outcome is unknown; empty for any other outcome.</summary>
     public ImmutableArray<UnknownReason> Reasons { get; } = UnknownReason.FindAll(outcome);
 
-    /// <summary>In a run without violations: the halts and hangs that the nodes' logs show.</summary>
+    /// <summary>The halts and hangs found in node logs, if the verdict is unknown.</summary>
     public IEnumerable<Cause> Hints => verdict.Causes.Where(cause =>
         verdict.Verdict == Verdict.Unknown && (cause.Mechanism == Cause.NodeHalted || !cause.Stacks.IsEmpty));
 
-    /// <summary>One line that begins with the verdict of the exit code.</summary>
+    /// <summary>A one-line conclusion that starts with the final verdict.</summary>
     public string Conclusion => $"{VerdictName.Of(outcome.Verdict).ToUpperInvariant()}: {Explain()}";
 
     private bool HasUnfixed => outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);

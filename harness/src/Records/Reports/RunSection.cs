@@ -7,13 +7,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What kind of run it was.</summary>
+/// <summary>Formats the summary's description of a run's settings, build and timing.</summary>
 public static class RunSection
 {
-    /// <summary>The name of the note on how the nodes were started.</summary>
+    /// <summary>The name of the timeline note that records the driver.</summary>
     public const string DriverNote = "driver";
 
-    /// <summary>The name of the note on what clients use.</summary>
+    /// <summary>The name of the timeline note that records the client library.</summary>
     public const string ClientNote = "client";
 
     public static IEnumerable<string> Lines(StoredRun run)
@@ -57,7 +57,9 @@ public static class RunSection
 
     private static string? Note(StoredRun run, string name) => run.Timeline.FirstOrDefault(happened => happened.Kind == RunEventKind.Note && happened.Name == name)?.Detail;
 
-    /// <summary>What clients and nodes did to each other: a library has been seen that cannot connect, and a node that does not outlive the attempt.</summary>
+    /// <summary>
+    /// Summarizes failed connections and unexpected node exits, both of which an incompatible client library can cause.
+    /// </summary>
     private static string Effect(StoredRun run)
     {
         var unconnected = run.History.Count(operation => operation.Error?.StartsWith($"{OwnWords.NotSent}connect", StringComparison.Ordinal) == true);

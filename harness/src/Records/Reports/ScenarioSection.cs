@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What a sound node does in the scenario that was carried out, and whether these did. Empty for a random plan.</summary>
+/// <summary>Formats a scenario's expectations and their results. Empty for a random plan.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ScenarioSection
 {

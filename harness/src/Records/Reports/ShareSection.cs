@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>How many requests of each workload the checkers decided.</summary>
+/// <summary>Formats the table of how many of each workload's requests were conclusively checked.</summary>
 internal static class ShareSection
 {
     public const string Title = "Requests checked";
 
-    /// <summary>The heading and the rows; nothing for a verdict without shares.</summary>
+    /// <summary>Returns the header and data rows; empty if the verdict has no request counts.</summary>
     public static List<string[]> Rows(RunVerdict verdict) => verdict.Shares.IsEmpty ? [] :
     [
         ["workload", "sent", "checked", "failed", "excused", "skipped", "loosely"],

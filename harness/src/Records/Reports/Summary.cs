@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary><c>summary.txt</c>: a run for a person. The verdict comes first, then what was done, what was seen, and what proves it.</summary>
+/// <summary>
+/// Formats a run's <c>summary.txt</c>: the verdict first, then causes, settings, findings and events.
+/// </summary>
 public static class Summary
 {
     public static string Of(StoredRun run, RunVerdict verdict)

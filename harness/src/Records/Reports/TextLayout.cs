@@ -9,22 +9,25 @@ public static class TextLayout
 
     private const string Gap = " … ";
 
-    /// <summary>Text is cut between words, unless that loses more than this many characters.</summary>
+    /// <summary>The most characters that may be dropped in order to cut at a word boundary.</summary>
     private const int LongestWord = 20;
 
     /// <summary>The width of the terminal that shows the output; null for a file or a pipe.</summary>
     internal static int? TerminalWidth { get; set; }
 
-    /// <summary>The width of text that is always wrapped.</summary>
+    /// <summary>The wrap width: the terminal's, up to <c>Width</c>.</summary>
     internal static int Columns => Math.Min(TerminalWidth ?? Width, Width);
 
     /// <summary>Breaks a line between words for a terminal. In a pipe it stays whole, so that grep finds it.</summary>
     internal static List<string> Fit(string line) => TerminalWidth is { } width ? Break(line, width) : [line];
 
-    /// <summary>One printable line.</summary>
+    /// <summary>Converts text to one printable line of at most the given width.</summary>
     public static string Clip(string text, int width = Width) => Shorten(Flatten(text), width);
 
-    /// <summary>The text after a label, on at most <paramref name="maxLines"/> lines that are indented alike.</summary>
+    /// <summary>
+    /// Wraps text after a label with a hanging indent, shortening it to <paramref name="maxLines"/> lines, or
+    /// proportionally more on a narrow terminal.
+    /// </summary>
     internal static List<string> Wrap(string label, string text, int maxLines)
     {
         var (flat, width) = (Flatten(text), Columns - label.Length);
@@ -39,7 +42,7 @@ public static class TextLayout
         }
     }
 
-    /// <summary>Leaves out the middle, because a Go error ends with its root cause.</summary>
+    /// <summary>Shortens text by eliding its middle, because a Go error ends with its root cause.</summary>
     internal static string Shorten(string text, int length)
     {
         if (text.Length <= length)
@@ -57,7 +60,7 @@ public static class TextLayout
 
     private static string Flatten(string text) => PrintableText.Of(text.ReplaceLineEndings(" ").Replace('\t', ' '));
 
-    /// <summary>Never ends between the halves of a surrogate pair.</summary>
+    /// <summary>Returns a prefix of the text without splitting a surrogate pair.</summary>
     private static string Head(string text, int length) => text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)];
 
     internal static List<string> Break(string text, int width)

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>How long the user waited for the cluster and for its disks. Times count from before the cluster was made.</summary>
+/// <summary>Formats the cluster's startup milestones and the disk capture time.</summary>
 internal static class TimeSection
 {
     public static IEnumerable<string> Lines(StoredRun run)

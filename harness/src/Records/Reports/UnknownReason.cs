@@ -11,7 +11,9 @@ internal sealed record UnknownReason(string Text, string Next)
 {
     private const string Replay = "Replay the run. If the reason comes back, read its finding in the report.";
 
-    /// <summary>One for each kind of inconclusive finding, and at least one if the outcome is unknown.</summary>
+    /// <summary>
+    /// Returns one reason per kind of inconclusive finding. Non-empty exactly if the outcome is unknown.
+    /// </summary>
     public static ImmutableArray<UnknownReason> FindAll(RunOutcome outcome)
     {
         if (outcome.Verdict != Verdict.Unknown)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>What the run did not test, and why.</summary>
+/// <summary>Formats the items that a run did not test, with reasons.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class UntestedSection
 {

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>The longest gap in writes at each rollout step, beside that of quiet time.</summary>
+/// <summary>
+/// Formats the longest write gap during each rollout step, and during fault-free time for comparison.
+/// </summary>
 internal static class WriteGapSection
 {
     public static IEnumerable<string> Lines(StoredRun run, RunVerdict verdict) =>

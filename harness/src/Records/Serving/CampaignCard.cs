@@ -4,21 +4,21 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>A campaign as a part of the page.</summary>
+/// <summary>A campaign's entry in the <c>serve</c> web UI.</summary>
 /// <param name="Id">Its folder in the store, <c>campaigns/&lt;time&gt;</c>.</param>
-/// <param name="Name">What was asked for, such as <c>nightly</c>.</param>
-/// <param name="Shard">Which part of it, as <c>2/4</c>.</param>
+/// <param name="Name">The campaign's name, such as <c>nightly</c>.</param>
+/// <param name="Shard">The shard, such as <c>2/4</c>.</param>
 /// <param name="Started">When its first run began.</param>
 /// <param name="IsOver">Whether it is done; one that was cut off goes on with the same command.</param>
 /// <param name="Runs">Its runs, in the order of time.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record CampaignCard(string Id, string Name, string Shard, DateTimeOffset Started, bool IsOver, ImmutableArray<CampaignCard.Run> Runs)
 {
-    /// <summary>Null until it has written its reports.</summary>
+    /// <summary>The campaign's result; null until its reports are written.</summary>
     [JsonInclude]
     internal CampaignCardResult? Result { get; init; }
 
-    /// <summary>A run of it.</summary>
+    /// <summary>One run in a campaign's web UI entry.</summary>
     /// <param name="Name">Scenario, workload, driver and seed.</param>
     /// <param name="Seconds">How long it took, with its verdict.</param>
     /// <param name="Id">Its folder in the store; null if the suite failed to carry it out.</param>

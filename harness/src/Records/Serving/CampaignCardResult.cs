@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>What a campaign's reports begin with.</summary>
+/// <summary>A finished campaign's verdict, headline and report files, for the web UI.</summary>
 /// <param name="Advice">Empty in older campaigns.</param>
 /// <param name="Files">The reports that its folder has.</param>
 internal sealed record CampaignCardResult(

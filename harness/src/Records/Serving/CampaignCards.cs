@@ -7,11 +7,11 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>The campaigns of a store, the newest first, also the one that is under way.</summary>
+/// <summary>Lists a store's finished and running campaigns for the web UI, newest first.</summary>
 internal static class CampaignCards
 {
     /// <param name="store">The folder of the store.</param>
-    /// <param name="runs">Its runs, which know their verdicts.</param>
+    /// <param name="runs">The store's runs, which supply the verdicts.</param>
     public static ImmutableArray<CampaignCard> Read(string store, IEnumerable<RunCard> runs)
     {
         var verdicts = runs.ToDictionary(run => run.Id, StringComparer.Ordinal);
@@ -30,7 +30,10 @@ internal static class CampaignCards
         };
     }
 
-    /// <summary>Older campaigns have their headline only as the first line of their summary.</summary>
+    /// <summary>
+    /// Reads a campaign's result, or returns null if unavailable. For older campaigns, takes the headline from
+    /// <c>summary.txt</c>.
+    /// </summary>
     private static CampaignCardResult? ReadResult(CampaignFolder campaign)
     {
         var stored = TopLevel.Read(campaign.Verdict, "verdict", "headline", "advice");
@@ -52,7 +55,7 @@ internal static class CampaignCards
         }
     }
 
-    /// <summary>A run that was removed since, or that another store has, keeps its line without a link.</summary>
+    /// <summary>Creates a run's entry, without a link if the run is not in this store.</summary>
     private static CampaignCard.Run Run(CampaignEntry entry, Dictionary<string, RunCard> verdicts)
     {
         var label = entry.Folder is { } folder ? new RunFolder(folder).Label : null;

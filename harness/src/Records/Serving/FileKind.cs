@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>How a browser takes a file. Only pages that the suite wrote may be pages: what nodes and clients wrote is text or bytes, whatever stands in it.</summary>
+/// <summary>
+/// Chooses the MIME type of a served file. Only the suite's own reports are served as HTML or SVG; everything else is
+/// plain text or binary.
+/// </summary>
 internal static class FileKind
 {
     private const string Text = "text/plain; charset=utf-8";
@@ -14,6 +17,6 @@ internal static class FileKind
         _ => "application/octet-stream",
     };
 
-    /// <summary>Whether a path, <c>&lt;name&gt;/&lt;time&gt;/…</c>, is of a file that stands in the run's own folder, and not in one of a node.</summary>
+    /// <summary>Checks whether a store path names a file directly in a run's folder, as opposed to a node's.</summary>
     private static bool IsOfTheRun(string path) => path.Count(letter => letter == '/') == 2;
 }

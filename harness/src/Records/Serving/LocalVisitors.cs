@@ -4,8 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
 /// <summary>
-/// Lets nobody in but this machine's own browser. Listening on the loopback address is not enough for that: a page from elsewhere can give its own name this address, and
-/// then read what it likes.
+/// Middleware that rejects non-loopback <c>Host</c> headers to prevent DNS rebinding, and sets security headers.
 /// </summary>
 internal static class LocalVisitors
 {

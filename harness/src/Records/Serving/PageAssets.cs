@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>The parts of the page: those of the folder <c>Page</c>, and of the report's what both share.</summary>
+/// <summary>Serves the web UI's embedded assets, including those shared with the HTML report.</summary>
 internal static class PageAssets
 {
     private static readonly string[] Folders = ["serve/", "page/"];

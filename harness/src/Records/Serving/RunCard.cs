@@ -4,22 +4,22 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>A run as a line of the list: as much as can be read of it without reading it all.</summary>
+/// <summary>A run's entry in the web UI's list, limited to data that is cheap to read.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunCard
 {
-    /// <summary>Its folder in the store, <c>&lt;name&gt;/&lt;time&gt;</c>.</summary>
+    /// <summary>The run's folder in the store, as <c>NAME/TIME</c>.</summary>
     public required string Id { get; init; }
 
     public required DateTimeOffset Started { get; init; }
 
-    /// <summary>As <c>verdict.json</c> spells it; null for a run that goes on, or was never judged.</summary>
+    /// <summary>The verdict in <c>verdict.json</c>; null if the run is in progress or was never checked.</summary>
     public string? Verdict { get; init; }
 
-    /// <summary>The verdict of its exit code, which differs if known issues were accepted.</summary>
+    /// <summary>The verdict reflected in the exit code, which differs if known issues were accepted.</summary>
     public string? Outcome { get => field ?? Verdict; init; }
 
-    /// <summary>As text: a browser has no whole numbers of that size.</summary>
+    /// <summary>The seed as a string, since JavaScript numbers cannot hold 64-bit integers.</summary>
     public string? Seed { get; init; }
 
     public string? Workload { get; init; }
@@ -28,12 +28,11 @@ public sealed record RunCard
 
     public string? Defect { get; init; }
 
-    /// <summary>How many nodes it had.</summary>
     public int? Nodes { get; init; }
 
     public ImmutableArray<CardCause> Causes { get; init; } = [];
 
-    /// <summary>What it tested, in a few words; null if it does not say.</summary>
+    /// <summary>A short description of the tested build; null if not recorded.</summary>
     [JsonInclude]
     internal string? Build { get; init; }
 }

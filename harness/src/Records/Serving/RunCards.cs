@@ -15,15 +15,14 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>The runs of a store, the newest first. What was read once is read again only if the run was judged since.</summary>
-/// <param name="store">The store.</param>
+/// <summary>Lists a store's runs, newest first. Caches each entry until its verdict or folder changes.</summary>
 internal sealed class RunCards(RunStore store)
 {
     private readonly ConcurrentDictionary<string, ((DateTime, DateTime) Judged, RunCard Card)> _known = new(StringComparer.Ordinal);
 
     public ImmutableArray<RunCard> Read() => [.. store.Runs.AsParallel().Select(Card).OrderByDescending(card => card.Started).ThenBy(card => card.Id, StringComparer.Ordinal)];
 
-    /// <summary>Null if the run has no verdict that can be read.</summary>
+    /// <summary>Reads a run's outcome, or returns null if its verdict is missing or unreadable.</summary>
     public static PageOutcome? ReadOutcome(RunFolder run)
     {
         try
@@ -77,7 +76,9 @@ internal sealed class RunCards(RunStore store)
         };
     }
 
-    /// <summary>A run records its subject before it starts a node, so the rest of a long timeline is not read.</summary>
+    /// <summary>
+    /// Reads the tested build from the first timeline events, where it is recorded before any node starts.
+    /// </summary>
     private static string? ReadBuild(RunFolder run)
     {
         const int FirstEvents = 5;
@@ -106,7 +107,7 @@ internal sealed class RunCards(RunStore store)
 
     private static JsonElement[] Items(JsonElement element) => element.ValueKind == JsonValueKind.Array ? [.. element.EnumerateArray()] : [];
 
-    /// <summary>A text, or a number as it was written.</summary>
+    /// <summary>Returns a JSON string's value or a number's raw text; otherwise null.</summary>
     private static string? Text(JsonElement element) => element.ValueKind switch
     {
         JsonValueKind.String => element.GetString(),

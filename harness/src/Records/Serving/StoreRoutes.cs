@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>What can be asked for.</summary>
+/// <summary>The HTTP routes of the <c>serve</c> web UI.</summary>
 /// <param name="folder">The folder of the store.</param>
 /// <param name="archive">Where trends come from; null for the store's own archive.</param>
 internal sealed class StoreRoutes(string folder, IArchive? archive)
@@ -22,7 +22,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
 
     public void Map(WebApplication application)
     {
-        // Once before the first page asks for it, which would have to wait.
+        // Warm the cache before the first request.
         _cards.Read();
         application.MapGet("/", () => PageAssets.Find("page.html"));
         application.MapGet("/assets/{name}", PageAssets.Find);
@@ -41,7 +41,9 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         ? Results.File(file.FullName, FileKind.Of(path!), enableRangeProcessing: true)
         : Results.NotFound();
 
-    /// <summary>What is wrong with an archive is told in the page: the runs can be looked at without it.</summary>
+    /// <summary>
+    /// Returns the archive's trends. Errors are returned as a message for the page, which works without an archive.
+    /// </summary>
     private async Task<IResult> TrendsAsync(CancellationToken cancellationToken)
     {
         var nothing = Results.Json(new { trouble = $"The archive is empty. New runs are added automatically; add stored runs with: {OwnCommand.Name} archive" });
@@ -58,7 +60,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
         }
     }
 
-    /// <summary>What a run tested, and the commands that repeat it on the same node.</summary>
+    /// <summary>Returns a run's tested build and the commands that replay and recheck it.</summary>
     private IResult Subject(string name, string time)
     {
         if (_files.Find($"{name}/{time}") is not DirectoryInfo found)
@@ -79,7 +81,7 @@ internal sealed class StoreRoutes(string folder, IArchive? archive)
             ? Results.Json(outcome)
             : Results.NotFound();
 
-    /// <summary>Measured anew, so that runs can be compared that are in no archive.</summary>
+    /// <summary>Computes a run's latencies from its history, so that unarchived runs can be compared.</summary>
     private IResult Speeds(string name, string time)
     {
         if (_files.Find($"{name}/{time}") is not DirectoryInfo found)

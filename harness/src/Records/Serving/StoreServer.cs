@@ -6,14 +6,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>The store in a browser of this machine: a page, what it asks for, and the files of the runs. Nothing can be changed through it.</summary>
+/// <summary>A read-only local web server for browsing a store's runs.</summary>
 public sealed class StoreServer : IAsyncDisposable
 {
     private readonly WebApplication _application;
 
     private StoreServer(WebApplication application) => _application = application;
 
-    /// <summary>Where it answers.</summary>
     public Uri Address => new(_application.Urls.First());
 
     /// <param name="store">The folder of the store.</param>

@@ -3,16 +3,18 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>The files of a store's runs, and nothing else of the machine.</summary>
+/// <summary>Resolves request paths to files within a store, excluding symlinks and key files.</summary>
 /// <param name="root">The folder of the store.</param>
 internal sealed class StoredFiles(string root)
 {
-    /// <summary>A folder of a node that went wild may have millions.</summary>
+    /// <summary>The maximum number of entries listed per folder, since a faulty node may create millions.</summary>
     private const int MostEntries = 5_000;
 
     private readonly string _root = Path.GetFullPath(root);
 
-    /// <summary>Finds a file or folder of a run; null if there is none, or if the way to it leads through a link, which may lead anywhere.</summary>
+    /// <summary>
+    /// Resolves a store path. Returns null if it is missing, is a key file, or passes through <c>..</c> or a symlink.
+    /// </summary>
     /// <param name="path">Relative to the store, with slashes.</param>
     public FileSystemInfo? Find(string path)
     {
@@ -30,7 +32,7 @@ internal sealed class StoredFiles(string root)
         return found;
     }
 
-    /// <summary>What a folder holds, folders first; null if there is no such folder.</summary>
+    /// <summary>Lists a folder's entries, subfolders first. Returns null if there is no such folder.</summary>
     public ImmutableArray<FileEntry>? List(string path) => Find(path) is DirectoryInfo folder
         ? [.. folder.EnumerateFileSystemInfos()
             .Take(MostEntries)
@@ -40,7 +42,9 @@ internal sealed class StoredFiles(string root)
             .ThenBy(entry => entry.Name, StringComparer.Ordinal)]
         : null;
 
-    /// <summary>Links are not served, and neither are keys: with one, every disk of the run can be read.</summary>
+    /// <summary>
+    /// Checks that an entry is neither a symlink nor a key file, which would decrypt the run's disks.
+    /// </summary>
     private static bool IsServed(FileSystemInfo entry) =>
         entry.LinkTarget is null && !(entry is FileInfo && HoldsKeys(entry.Name));
 

@@ -2,10 +2,14 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>Reads some members of a large object of JSON and passes over the others, which costs a tenth of reading them.</summary>
+/// <summary>
+/// Reads selected top-level members of a large JSON file. Skipping the rest is about ten times faster than parsing it.
+/// </summary>
 internal static class TopLevel
 {
-    /// <summary>The members that are there; none if the file is missing or no such object.</summary>
+    /// <summary>
+    /// Returns the requested members. For a missing or malformed file, returns those read before the error.
+    /// </summary>
     public static Dictionary<string, JsonElement> Read(string path, params ReadOnlySpan<string> names)
     {
         var members = new Dictionary<string, JsonElement>(StringComparer.Ordinal);

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Harness.Records.Trends;
 
 namespace Elastickv.Jepsen.Harness.Records.Serving;
 
-/// <summary>What the page draws of an archive.</summary>
-/// <param name="Archive">Where it is.</param>
+/// <summary>The data for the web UI's trends page, read from an archive.</summary>
+/// <param name="Archive">The archive's address.</param>
 /// <param name="Runs">The runs in the order of time.</param>
 /// <param name="Causes">Since when, and until when, each cause has shown.</param>
 /// <param name="Kinds">How the runs of each scenario ended.</param>
@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Harness.Records.Serving;
 public sealed record TrendPage(
     string Archive, ImmutableArray<TrendPage.Run> Runs, ImmutableArray<TrendPage.Cause> Causes, ImmutableArray<KindTrend> Kinds, ImmutableArray<SpeedTrend> Speeds)
 {
-    /// <summary>So many runs fit into a picture.</summary>
+    /// <summary>The maximum number of runs in a trend chart.</summary>
     private const int MostRuns = 1_000;
 
     internal static async Task<TrendPage> ReadAsync(IArchive archive, CancellationToken cancellationToken)
@@ -43,17 +43,17 @@ public sealed record TrendPage(
             [.. SpeedTrend.Of(await archive.ReadSpeedsAsync(MostRuns, cancellationToken))]);
     }
 
-    /// <summary>A run as a mark in a picture.</summary>
+    /// <summary>One run's marker in a trend chart.</summary>
     /// <param name="Id">Its folder in its store.</param>
     /// <param name="Kind">The row that it is in.</param>
     /// <param name="Causes">The mechanisms that it showed.</param>
     public sealed record Run(string Id, DateTimeOffset Started, string Kind, string Verdict, string? Commit, ImmutableArray<string> Causes)
     {
-        /// <summary>The verdict of its exit code.</summary>
+        /// <summary>The verdict reflected in the run's exit code.</summary>
         public string? Outcome { get; init; }
     }
 
-    /// <summary>A cause as a row of a picture.</summary>
+    /// <summary>One failure cause's row in a trend chart.</summary>
     /// <param name="Since">How many runs of the same kind came after the last that showed it.</param>
     public sealed record Cause(string Mechanism, string What, int Runs, int Since)
     {
@@ -65,7 +65,7 @@ public sealed record TrendPage(
         /// <inheritdoc cref="CauseTrend.KnownIssueLink"/>
         public string? KnownIssueLink { get; init; }
 
-        /// <summary>The indices of the runs that show it.</summary>
+        /// <summary>The indexes of the runs in which the cause occurred.</summary>
         public ImmutableArray<int> ShownBy { get; init; } = [];
     }
 }

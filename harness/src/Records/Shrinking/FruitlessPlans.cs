@@ -5,14 +5,18 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Plans that did not show the cause. One that does nothing more than they did, in no more time and with no more clients, need not be run.</summary>
+/// <summary>
+/// Remembers plans that did not reproduce a failure, so that the shrinker can skip plans that they subsume.
+/// </summary>
 internal sealed class FruitlessPlans
 {
     private readonly List<(ImmutableHashSet<string> Steps, PlanSize Size)> _plans = [];
 
     public void Add(Plan plan) => _plans.Add((Steps(plan), PlanSize.Of(plan)));
 
-    /// <summary>Whether it would show nothing either.</summary>
+    /// <summary>
+    /// Checks whether a recorded plan has all of this plan's steps and at least its duration, clients and rate.
+    /// </summary>
     public bool Cover(Plan plan)
     {
         var (steps, size) = (Steps(plan), PlanSize.Of(plan));

@@ -2,18 +2,20 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Is told how the search for a smaller plan goes on.</summary>
+/// <summary>Receives progress notifications from the plan shrinker.</summary>
 public interface IShrinkObserver
 {
-    /// <summary>A run of a plan begins; it will not be told of if it is recorded already.</summary>
+    /// <summary>Called before a plan runs. Not called for results replayed from the journal.</summary>
     void Tries(Plan plan);
 
-    /// <summary>It is over.</summary>
+    /// <summary>Called after a run, with whether it reproduced the failure.</summary>
     void Tried(bool isShown);
 
-    /// <summary>A plan is the smallest from now on.</summary>
+    /// <summary>Called when a plan becomes the current best.</summary>
     void Shrunk(Plan plan);
 
-    /// <summary>The smallest plan shows the cause too seldom: a larger one, or one with more clients, is measured.</summary>
+    /// <summary>
+    /// Called when the smallest plan reproduces too rarely, before a larger or busier one is measured.
+    /// </summary>
     void Unreliable(ShrinkResult smaller, Plan larger);
 }

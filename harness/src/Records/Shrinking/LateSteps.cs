@@ -6,11 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Removes what a run began only after its cause had shown, which cannot have led to it.</summary>
+/// <summary>Removes the plan steps that started after a failure appeared, and so cannot have caused it.</summary>
 internal static class LateSteps
 {
-    /// <param name="plan">The run's plan.</param>
-    /// <param name="timeline">Its events.</param>
     /// <param name="shown">When the cause showed; null if that is unknown, which removes only what never began.</param>
     public static Plan Remove(Plan plan, ImmutableArray<RunEvent> timeline, TimeSpan? shown)
     {

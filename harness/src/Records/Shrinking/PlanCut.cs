@@ -5,10 +5,12 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Takes steps out of a plan. What waited for one of them waits for what that one waited for, so that the order of the rest stays as it was.</summary>
+/// <summary>
+/// Removes steps from a plan. Dependents inherit a removed step's dependencies, which preserves the order of the rest.
+/// </summary>
 internal static class PlanCut
 {
-    /// <summary>Without some faults: their begins, ends and captures.</summary>
+    /// <summary>Removes the inject, heal and capture steps of the given faults.</summary>
     public static Plan WithoutFaults(Plan plan, HashSet<string> faults) => Without(plan, step => step switch
     {
         FaultBeginStep begin => faults.Contains(begin.Id),
@@ -17,14 +19,14 @@ internal static class PlanCut
         _ => false,
     });
 
-    /// <summary>Without some steps, which must leave every fault with its end.</summary>
+    /// <summary>Removes the matching steps. Every remaining fault must keep its heal step.</summary>
     public static Plan Without(Plan plan, Func<Step, bool> isCut)
     {
         var cut = new Dictionary<string, Step>(StringComparer.Ordinal);
         var kept = ImmutableArray.CreateBuilder<Step>();
         foreach (var step in plan.Steps)
         {
-            // Those before it are whole already, so one look is enough however many were cut.
+            // Earlier steps are already rewired, so one level of substitution suffices.
             var joined = step with { When = Join(step.When, cut) };
             if (isCut(step))
                 cut.Add(step.Id, joined);
@@ -57,7 +59,7 @@ internal static class PlanCut
         };
     }
 
-    /// <summary>Who was to hurt the same node as a fault that is gone hurts whom that one would have hurt.</summary>
+    /// <summary>Replaces <c>same-as:</c> references to removed faults with those faults' targets.</summary>
     private static Step Retarget(Step step, Dictionary<string, Step> cut) => step is FaultBeginStep begin
         ? begin with { Fault = begin.Fault with { Targets = [.. begin.Fault.Targets.SelectMany(target => Resolve(target, cut)).Distinct(StringComparer.Ordinal)] } }
         : step is ActionStep { Target: { } node } action ? action with { Target = Resolve(node, cut)[0] }

@@ -4,11 +4,9 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>How much somebody has to look at who is to understand a plan.</summary>
-/// <param name="Faults">Faults that happen.</param>
+/// <summary>The measures of a plan's size that shrinking minimizes.</summary>
 /// <param name="Rollout">Steps of the rollout.</param>
-/// <param name="Time">How long it takes as a rule.</param>
-/// <param name="Clients">Clients that work.</param>
+/// <param name="Time">The estimated duration.</param>
 /// <param name="Rate">Operations a second.</param>
 public sealed record PlanSize(int Faults, int Rollout, TimeSpan Time, int Clients, int Rate)
 {

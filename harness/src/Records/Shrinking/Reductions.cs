@@ -5,19 +5,20 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>The plans that are smaller than a given one, the boldest first: what succeeds early saves the time of all that follows.</summary>
+/// <summary>
+/// Generates smaller candidates for a plan, most aggressive first, since an early success saves the most time.
+/// </summary>
 internal static class Reductions
 {
     private const int LeastRate = 50;
 
-    /// <summary>Shorter faults have no effect on nodes that do not notice them.</summary>
+    /// <summary>The minimum fault duration. Nodes may not notice shorter faults.</summary>
     private static readonly TimeSpan LeastDelay = TimeSpan.FromSeconds(0.3);
 
-    /// <summary>Clients work for this long before anything happens, so that there are values that were never sealed.</summary>
+    /// <summary>The initial period in which clients write unencrypted values.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);
 
-    /// <param name="plan">What is to become smaller.</param>
-    /// <param name="shown">When its cause showed, since the clients began; null if nobody knows.</param>
+    /// <param name="shown">When the failure appeared, relative to the workload's start; null if unknown.</param>
     public static IEnumerable<Plan> Of(Plan plan, TimeSpan? shown)
     {
         var all = LastFaults(plan, shown).Select(fewer => WithoutCaptures(Tighten(fewer)))
@@ -35,7 +36,8 @@ internal static class Reductions
     }
 
     /// <summary>
-    /// Each half of a fault's points, and then all but each quarter, for a race that needs two sleeps.
+    /// Generates plans that drop half of a fault's instrumentation points, then a quarter, for races that need two
+    /// delays.
     /// </summary>
     private static IEnumerable<Plan> FewerPoints(Plan plan) =>
         from step in plan.Steps.OfType<FaultBeginStep>()
@@ -47,7 +49,9 @@ internal static class Reductions
         where !kept.IsEmpty
         select plan with { Steps = plan.Steps.Replace(step, step with { Fault = fault.Narrow(kept) }) };
 
-    /// <summary>No fault at all; then only the last before the cause showed, the last two, four, and so on.</summary>
+    /// <summary>
+    /// Generates a plan without faults, then plans with only the last 1, 2, 4, … faults before the failure.
+    /// </summary>
     private static IEnumerable<Plan> LastFaults(Plan plan, TimeSpan? shown)
     {
         var times = PlanTimes.Of(plan);
@@ -59,7 +63,10 @@ internal static class Reductions
             yield return Keep(plan, suspects[..count]);
     }
 
-    /// <summary>Without one half of the faults or the other, then without each quarter, down to each fault, as delta debugging does it.</summary>
+    /// <summary>
+    /// Generates delta-debugging candidates that omit each half of the faults, then each quarter, down to single
+    /// faults.
+    /// </summary>
     private static IEnumerable<Plan> WithoutParts(Plan plan)
     {
         var faults = Faults(plan);
@@ -74,7 +81,9 @@ internal static class Reductions
 
     private static Plan Keep(Plan plan, ImmutableArray<string> kept) => PlanCut.WithoutFaults(plan, Faults(plan).Except(kept).ToHashSet(StringComparer.Ordinal));
 
-    /// <summary>Only the end of a rollout can be left out: each step needs those before it.</summary>
+    /// <summary>
+    /// Generates plans with each proper prefix of the rollout, since every step needs the earlier ones.
+    /// </summary>
     private static IEnumerable<Plan> LessRollout(Plan plan)
     {
         var steps = plan.Steps.OfType<RolloutStep>().Select(step => step.Id).ToImmutableArray();
@@ -84,10 +93,10 @@ internal static class Reductions
 
     private static Plan WithoutCaptures(Plan plan) => PlanCut.Without(plan, step => step is CaptureStep);
 
-    /// <summary>One thing after the other, without the times in between.</summary>
+    /// <summary>Removes the steps' absolute start times.</summary>
     private static Plan Tighten(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step with { When = step.When with { At = null } })] };
 
-    /// <summary>Everything at half its time: where a cause takes a while to show, no more of that is left than it needs.</summary>
+    /// <summary>Halves the absolute start times after the warm-up.</summary>
     private static Plan Hasten(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step.When.At > WarmUp ? step with { When = step.When with { At = Whole(step.When.At.Value / 2) } } : step)] };
 
     private static Plan ShorterFaults(Plan plan) => plan with
@@ -105,7 +114,9 @@ internal static class Reductions
             yield return plan with { Settings = plan.Settings with { Rate = Math.Max(LeastRate, rate / 2) } };
     }
 
-    /// <summary>What is left waits for the warm-up, and has as much time again as it should take, for machines that are busy.</summary>
+    /// <summary>
+    /// Makes initial steps wait for the warm-up, and lowers the time limit to twice the estimated duration plus 5 s.
+    /// </summary>
     private static Plan Fit(Plan plan)
     {
         var warm = plan with { Steps = [.. plan.Steps.Select(step => step.When is { At: null, Entries: 0 } && !step.When.Awaited.Any() ? step with { When = step.When with { At = WarmUp } } : step)] };
@@ -113,6 +124,6 @@ internal static class Reductions
         return limit < warm.Settings.TimeLimit ? warm with { Settings = warm.Settings with { TimeLimit = limit } } : warm;
     }
 
-    /// <summary>To whole milliseconds, as the file has them.</summary>
+    /// <summary>Rounds to whole milliseconds, the precision of plan files.</summary>
     private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
 }

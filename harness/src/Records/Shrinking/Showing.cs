@@ -1,7 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
-/// <summary>Whether a run of a plan showed the cause that is looked for.</summary>
+/// <summary>Whether one run of a plan reproduced the target failure.</summary>
 /// <param name="Plan">The digest of the plan.</param>
-/// <param name="IsShown">Whether it did.</param>
-/// <param name="Seconds">When, since the run began; null if nobody knows.</param>
+/// <param name="Seconds">When the failure appeared, from the run's start; null if unknown.</param>
 public sealed record Showing(string Plan, bool IsShown, double? Seconds);

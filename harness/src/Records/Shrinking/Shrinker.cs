@@ -8,24 +8,28 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Shrinking;
 
 /// <summary>
-/// Searches for the smallest plan that still shows a cause. Each step of the search depends only on what runs showed: after a kill it is taken again from the journal, without running anything twice.
+/// Searches for the smallest plan that still reproduces a failure. The search is deterministic given the run results,
+/// so it resumes from its journal without repeating runs.
 /// </summary>
+/// <remarks>
+/// Greedily accepts the first candidate from <see cref="Reductions"/> that reproduces three times in a row, and
+/// repeats. Then measures the result, falling back to larger plans or more clients if it is unreliable.
+/// </remarks>
 /// <param name="run">Runs a plan once; the digest of the plan is filled in here.</param>
-/// <param name="journal">What is recorded.</param>
-/// <param name="observer">Is told.</param>
-/// <param name="time">The clock of the budget.</param>
 public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, Journal<Showing> journal, IShrinkObserver observer, TimeProvider time)
 {
-    /// <summary>So many runs in a row must show the cause: a plan that shows it now and then helps nobody.</summary>
+    /// <summary>The number of consecutive reproductions required to accept a smaller plan.</summary>
     private const int Confirmations = 3;
 
-    /// <summary>How often the smallest plan is run in the end, to say how reliable it is.</summary>
+    /// <summary>The number of final runs that measure a plan's reliability.</summary>
     private const int Measurements = 10;
 
-    /// <summary>So many of them must show the cause; otherwise the plan before it is better, though it is larger.</summary>
+    /// <summary>
+    /// The number of measurement runs that must reproduce the failure; otherwise a larger plan is tried.
+    /// </summary>
     private const int Reliable = 8;
 
-    /// <summary>As many times the clients, and the operations, of a plan that shows the cause too seldom.</summary>
+    /// <summary>The factor applied to the clients and rate of a plan that reproduces too rarely.</summary>
     private const int MoreClients = 3;
 
     /// <summary>The part of the budget that the search may take; the rest is for the measurement.</summary>
@@ -39,13 +43,12 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     private bool _isCutShort;
     private bool _isReproduced = journal.Entries.Any(showing => showing.IsShown);
 
-    /// <summary>The events of the run that showed the cause. What it began later is cut without a run.</summary>
+    /// <summary>The original run's events, used to drop steps after the failure without a trial run.</summary>
     public ImmutableArray<RunEvent> Timeline { get; init; } = [];
 
-    /// <param name="plan">What showed the cause.</param>
-    /// <param name="shown">When it did, since the run began; null if nobody knows.</param>
-    /// <param name="budget">How long all of it may take.</param>
-    /// <param name="stop">Ends the search with what there is.</param>
+    /// <param name="plan">The plan that failed.</param>
+    /// <param name="shown">When the failure appeared, from the run's start; null if unknown.</param>
+    /// <param name="stop">Ends the search with the best result so far.</param>
     public async Task<ShrinkResult> RunAsync(Plan plan, TimeSpan? shown, TimeSpan budget, CancellationToken stop)
     {
         using var allTime = new CancellationTokenSource(budget, time);
@@ -75,8 +78,8 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     }
 
     /// <summary>
-    /// The smallest plan that shows the cause nearly always; the most reliable one if there is none, or no time to look for it. What takes an operation under way at a certain
-    /// moment may show with more clients only than the run had.
+    /// Returns the smallest plan that reproduces reliably, or else the most reliable one measured. Also tries more
+    /// clients, for failures that need an operation in flight.
     /// </summary>
     private async Task<ShrinkResult> SettleAsync(Plan plan, Stack<Plan> found, CancellationToken end)
     {
@@ -101,7 +104,9 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         return best;
     }
 
-    /// <summary>The first plan that is smaller and shows the cause; null if there is none, or no time for one.</summary>
+    /// <summary>
+    /// Returns the first smaller plan that reproduces the failure, or null if there is none or time runs out.
+    /// </summary>
     private async Task<(Plan Plan, TimeSpan? Shown)?> NextAsync(Plan plan, TimeSpan? shown, HashSet<string> tried, CancellationToken end)
     {
         foreach (var smaller in Reductions.Of(plan, shown).Where(smaller => tried.Add(Digest(smaller)) && !_fruitless.Cover(smaller)))
@@ -134,7 +139,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
         return new ShrinkResult(plan, shown, runs);
     }
 
-    /// <summary>Null if there is no time left.</summary>
+    /// <summary>Runs a plan once, or replays its journaled result. Returns null if time has run out.</summary>
     private async Task<Showing?> TryAsync(Plan plan, CancellationToken end)
     {
         var digest = Digest(plan);

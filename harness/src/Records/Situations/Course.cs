@@ -5,10 +5,15 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>The phases, faults and events of one run, as they were or as they are expected, in seconds.</summary>
+/// <summary>
+/// A run's actual or predicted phases, faults and events, from which coverage situations are derived. Times are in
+/// seconds.
+/// </summary>
 internal sealed class Course
 {
-    /// <summary>An event is seen up to one poll after the fault that it met has ended.</summary>
+    /// <summary>
+    /// How long after healing a fault still counts as active, in seconds, since polling detects events late.
+    /// </summary>
     private const double Grace = 0.2;
 
     /// <summary>When each phase after the first was reached, in order.</summary>
@@ -20,7 +25,9 @@ internal sealed class Course
 
     public ImmutableArray<Situation> ToSituations() => [.. Events.OrderBy(happened => happened.Time).Select(SituationOf).Distinct()];
 
-    /// <summary>A step belongs to the phase that it ends.</summary>
+    /// <summary>
+    /// Classifies an event by its phase and active faults. A rollout step counts toward the phase that it ends.
+    /// </summary>
     private Situation SituationOf((double Time, string Event) happened)
     {
         var phase = Phases.FindLast(reached => reached.Time < happened.Time).Phase ?? Phase.Phase0;

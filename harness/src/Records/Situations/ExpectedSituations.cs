@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>Estimates from a plan which situations its run will reach. It only guides the choice of plans.</summary>
+/// <summary>
+/// Predicts the combinations of phase, event and faults that a plan will cover. Used only to choose plans.
+/// </summary>
 internal static class ExpectedSituations
 {
     /// <summary>How long a restart, an election and a member's return take on a fast node, in seconds.</summary>

@@ -4,11 +4,13 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>Prefers the plans that promise the most situations, workloads and faults that are still rare.</summary>
+/// <summary>
+/// Coverage-guided plan selection, which prefers plans with rarely tested situations, workloads and faults.
+/// </summary>
 /// <param name="reached">How many earlier runs reached each situation.</param>
 public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
 {
-    /// <summary>A workload or fault that the night has not had yet is worth so many new situations.</summary>
+    /// <summary>The score of a feature not yet used in this campaign, where a new situation scores 1.</summary>
     private const double FirstUse = 30;
 
     private readonly Dictionary<string, int> _uses = new(StringComparer.Ordinal);
@@ -17,10 +19,10 @@ public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
         .AggregateBy(item => item.aspect, 0, (sum, item) => sum + item.Value)
         .ToDictionary();
 
-    /// <summary>For each workload, the pairs of its commands that can follow each other on a key.</summary>
+    /// <summary>For each workload, the number of command pairs that can occur consecutively on a key.</summary>
     public IReadOnlyDictionary<string, int> CommandPairs { get; init; } = ImmutableDictionary<string, int>.Empty;
 
-    /// <summary>Picks one of some plans, and counts what it promises as reached.</summary>
+    /// <summary>Picks the plan with the most novelty per second, and records its predicted coverage.</summary>
     /// <param name="candidates">At least one.</param>
     /// <param name="cost">How long the run of a plan takes.</param>
     public Plan Choose(IEnumerable<Plan> candidates, Func<Plan, TimeSpan> cost)
@@ -41,7 +43,10 @@ public sealed class Guidance(IReadOnlyDictionary<Situation, int> reached)
 
     private double Novelty(Situation aspect) => Math.Pow(1 + _counts.GetValueOrDefault(aspect), -2);
 
-    /// <summary>One run tries only some of a workload's pairs, so one with many stays worth repeating.</summary>
+    /// <summary>
+    /// Scores a feature by how rarely it has been used. Workloads with many command pairs score higher, since one run
+    /// tries only some.
+    /// </summary>
     private double Novelty(string feature) => _uses.TryGetValue(feature, out var uses)
         ? Math.Sqrt(CommandPairs.GetValueOrDefault(feature, 1)) / Math.Pow(1 + uses, 1.5)
         : FirstUse;

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Harness.Plans.Swarms;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>What a plan exercises besides situations. A night should have each of these at least once.</summary>
+/// <summary>
+/// Lists a plan's cluster settings, key operations, workloads and faults, each of which a nightly campaign should
+/// cover.
+/// </summary>
 internal static class PlanFeatures
 {
     public static IEnumerable<string> Of(Plan plan)

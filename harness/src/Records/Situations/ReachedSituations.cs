@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Situations;
 
-/// <summary>Reads from a timeline which situations a run reached. Only witnessed faults and observed events count.</summary>
+/// <summary>
+/// Extracts the combinations of phase, event and faults that a run covered. Only faults with an observed effect count.
+/// </summary>
 internal static class ReachedSituations
 {
     public static ImmutableArray<Situation> Of(Plan plan, ImmutableArray<RunEvent> timeline)
@@ -49,7 +51,7 @@ internal static class ReachedSituations
         return course.ToSituations();
     }
 
-    /// <summary>The phase that a step leads to, unless an earlier step has done so.</summary>
+    /// <summary>Returns the phase that a step starts, or null if it starts none that is new.</summary>
     public static string? FindNewPhase(Course course, string action) =>
         RolloutAction.InOrder.Contains(action) && RolloutPhase.Of(action) is { } phase && !course.Phases.Exists(known => known.Phase == phase)
             ? phase

@@ -47,7 +47,7 @@ internal sealed class SituationMatrix
     private static IEnumerable<(string Phase, string Event)> Keys =>
         RolloutPhase.InOrder.SelectMany(_ => Situation.Events, (phase, name) => (phase, name));
 
-    /// <summary>A situation with each of its streams alone.</summary>
+    /// <summary>Splits a situation into one matrix cell per fault stream.</summary>
     public static IEnumerable<Situation> CellsOf(Situation situation) =>
         situation.SplitFaults().DefaultIfEmpty("").Select(stream => situation with { Faults = stream });
 

@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>Removes the disks of a run that nobody will look at again: by far the most of what it stored. Its plan, history, verdict and report stay.</summary>
+/// <summary>
+/// Deletes a run's captures and node folders, which take most of its space. Keeps the plan, history, verdict and
+/// report.
+/// </summary>
 internal static class DiskRemoval
 {
     public static void Of(RunFolder folder)

@@ -3,7 +3,9 @@ using System.IO.Enumeration;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>The size of a folder as an upload or a plain copy sees it: holes count, and links are not followed.</summary>
+/// <summary>
+/// Measures and formats a folder's apparent size. Holes in sparse files count, and symlinks are not followed.
+/// </summary>
 public static class FolderSize
 {
     public static long Measure(string folder)

@@ -2,12 +2,12 @@ using System.IO.Compression;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>Shrinks the history of a run that passed.</summary>
+/// <summary>Gzips the history files of a run that passed.</summary>
 internal static class HistoryCompression
 {
     public const string Suffix = ".gz";
 
-    /// <summary>Compresses the history, and removes its copies by workload.</summary>
+    /// <summary>Compresses the history and deletes the per-workload copies.</summary>
     public static void KeepOneCopy(RunFolder folder)
     {
         if (!File.Exists(folder.History))
@@ -17,7 +17,7 @@ internal static class HistoryCompression
         Apply(folder);
     }
 
-    /// <summary>Compresses the history and its copies by workload.</summary>
+    /// <summary>Compresses the history and the per-workload copies.</summary>
     public static void Apply(RunFolder folder)
     {
         var parts = Path.GetDirectoryName(folder.HistoryOf("any"));

@@ -4,13 +4,13 @@ using System.Text.Json;
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>
-/// What long work has got done: a line of JSON for each part, on disk before the next begins. A line that broke off with a killed suite is no line.
+/// A durable, append-only JSON Lines log that makes long-running work resumable. A torn last line is discarded on
+/// opening.
 /// </summary>
-/// <typeparam name="T">What is kept of a part.</typeparam>
 public sealed class Journal<T> : IDisposable
     where T : class
 {
-    /// <summary>Held by whoever writes. The journal itself may be read meanwhile.</summary>
+    /// <summary>The writer's lock file, separate so that the journal stays readable.</summary>
     private readonly FileStream _lock;
     private readonly FileStream _file;
     private readonly ConcurrentQueue<T> _appended = new();
@@ -35,10 +35,10 @@ public sealed class Journal<T> : IDisposable
         _file.Position = whole;
     }
 
-    /// <summary>What was recorded before it was opened.</summary>
+    /// <summary>The entries that existed when the journal was opened.</summary>
     public IReadOnlyList<T> Entries { get; }
 
-    /// <summary>The same with what was appended since.</summary>
+    /// <summary>All entries, including those appended since opening.</summary>
     internal IReadOnlyList<T> All => [.. Entries, .. _appended];
 
     public void Append(T entry)

@@ -7,14 +7,13 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class JournalFile
 {
-    /// <summary>What is recorded by now, also while another process writes; nothing if there is no journal.</summary>
-    /// <typeparam name="T">What is kept of a part.</typeparam>
+    /// <summary>
+    /// Reads the complete entries, even while another process writes. Returns none if the file is missing.
+    /// </summary>
     public static IReadOnlyList<T> Read<T>(string path)
         where T : class => File.Exists(path) ? Parse<T>(File.ReadAllBytes(path), out _) : [];
 
-    /// <param name="text">The file.</param>
     /// <param name="whole">Where its last whole line ends.</param>
-    /// <typeparam name="T">What is kept of a part.</typeparam>
     internal static List<T> Parse<T>(ReadOnlySpan<byte> text, out int whole)
         where T : class
     {

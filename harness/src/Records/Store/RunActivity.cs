@@ -3,12 +3,14 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// <summary>Finds signs that a run is in use by something that does not hold its <see cref="RunLock"/>.</summary>
 internal static class RunActivity
 {
-    /// <summary>A run without a verdict that was written to this recently may be one of an older suite, which takes no lock.</summary>
+    /// <summary>
+    /// How long after its last write a run without a verdict counts as active, since older releases take no lock.
+    /// </summary>
     private static readonly TimeSpan QuietTime = TimeSpan.FromHours(1);
 
     private const string MountTable = "/proc/self/mounts";
 
-    /// <summary>Why the run's files must stay as they are; null if nothing speaks against changing them.</summary>
+    /// <summary>Returns why the run's files must not be modified, or null if they may be.</summary>
     public static string? Find(RunFolder run, DateTimeOffset now)
     {
         var files = new DirectoryInfo(run.Root).GetFiles();
@@ -32,7 +34,10 @@ internal static class RunActivity
         }
     }
 
-    /// <summary>Compares only the run's name and time, because the way to the store may lead through links.</summary>
+    /// <summary>
+    /// Checks whether anything is mounted in the run's folder. Matches only <c>NAME/TIME</c>, because the store's path
+    /// may contain symlinks.
+    /// </summary>
     private static bool HasMount(RunFolder run) => File.Exists(MountTable) && File.ReadLines(MountTable).Any(line =>
         line.Split(' ') is [_, var point, ..] && $"{point}/".Contains($"/{run.Label}/", StringComparison.Ordinal));
 }

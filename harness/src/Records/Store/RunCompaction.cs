@@ -5,22 +5,24 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>
-/// Makes the disks of a finished run smaller, and changes no more than its size demands: trailing zeros always go, then
-/// the nodes' own folders and the captures from during the run are compressed, then the largest files of the final
-/// captures, and the rest of those last.
+/// Shrinks a finished run's disks only as far as needed: trims trailing zeros, then compresses node folders and mid-run
+/// captures, then large files of the final captures, then the rest.
 /// </summary>
 public static class RunCompaction
 {
-    /// <summary>A run that is no larger than this without trailing zeros keeps every file in its place.</summary>
+    /// <summary>The target size of a run. Files are compressed only if trimming zeros does not reach it.</summary>
     public const long TargetBytes = 50_000_000;
 
-    /// <summary>The same for a run that passed, whose disks are seldom looked at.</summary>
+    /// <summary>The target size of a passing run, whose disks are rarely inspected.</summary>
     internal const long PassedTargetBytes = 10_000_000;
 
-    /// <summary>The write-ahead log of the reference node's SQLite store is larger; a Raft log or a snapshot rarely is.</summary>
+    /// <summary>
+    /// The size from which a final capture's file is compressed first. It selects the reference node's SQLite WAL, but
+    /// rarely a Raft log or snapshot.
+    /// </summary>
     private const long LargeFile = 8_000_000;
 
-    /// <summary>Smaller files, such as sidecars, always stay in place.</summary>
+    /// <summary>The size below which files, such as sidecars, are never compressed.</summary>
     private const long SmallFile = 64 << 10;
 
     private const string DraftFolder = ".compacting";
@@ -29,7 +31,7 @@ public static class RunCompaction
     /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
     public static void Compact(RunFolder run, CancellationToken stop) => Compact(run, TargetBytes, stop);
 
-    /// <summary>Puts every file back as it was.</summary>
+    /// <summary>Restores all compacted files to their original form.</summary>
     /// <exception cref="StoreException">The run is in use.</exception>
     /// <exception cref="IOException">A file cannot be read or written. Nothing is lost.</exception>
     public static void Restore(RunFolder run, CancellationToken stop) => Change(run, (disks, drafts) =>

@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>The copy of the project's formats in a run's folder, which gives it the same verdict anywhere.</summary>
+/// <summary>
+/// Stores the project's data format definitions with a run, so that it gets the same verdict on any machine.
+/// </summary>
 internal static class RunFormats
 {
     private const string Name = "formats.json";
@@ -13,7 +15,7 @@ internal static class RunFormats
             File.WriteAllText(Path.Combine(run.Root, Name), Inventory.Current.Text);
     }
 
-    /// <summary>The lines that the command was given; without any, the run's own.</summary>
+    /// <summary>Returns the format definitions given to the current command, or else the run's stored copy.</summary>
     public static Inventory Choose(string folder) =>
         !Inventory.Current.Additions.Any() && Path.Combine(folder, Name) is var copy && File.Exists(copy)
             ? InventoryFile.Read(copy)

@@ -20,12 +20,14 @@ public sealed partial class RunLock : IDisposable
 
     private RunLock(SafeFileHandle? folder) => _folder = folder;
 
-    /// <summary>For work that needs the run's files to stay as they are.</summary>
+    /// <summary>Takes a shared lock that prevents the run from being compacted or removed.</summary>
     /// <exception cref="StoreException">The run is being compacted or removed.</exception>
     public static RunLock Share(RunFolder run) => Try(run, Shared)
         ?? throw new StoreException($"{run.Root} is being compacted or removed by another process: try again in a moment.");
 
-    /// <summary>For work that moves or removes the run's files; null if the run is in use.</summary>
+    /// <summary>
+    /// Takes an exclusive lock for moving or deleting the run's files. Returns null if the run is in use.
+    /// </summary>
     public static RunLock? TryExclusive(RunFolder run) => Try(run, Exclusive);
 
     public void Dispose()

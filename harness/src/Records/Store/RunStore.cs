@@ -11,7 +11,7 @@ public sealed partial class RunStore(string root)
     private const int LockTries = 100;
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>What is kept of the runs of this store where no other archive is named.</summary>
+    /// <summary>The path of the store's default SQLite archive.</summary>
     public string Archive => Path.Combine(root, "archive.db");
 
     /// <summary>Every run that has a plan, by name and time.</summary>
@@ -25,7 +25,10 @@ public sealed partial class RunStore(string root)
     public RunFolder? Latest =>
         new FileInfo(Path.Combine(root, LatestLink)) is { LinkTarget: not null } link ? new RunFolder(link.FullName) : null;
 
-    /// <summary>Whether the suite has used the folder. The lock file is hidden, so copies often lack it.</summary>
+    /// <summary>
+    /// Whether the folder has a lock file, archive or <c>latest</c> link that identifies it as a store. Copies often
+    /// lack the hidden lock file.
+    /// </summary>
     internal bool IsMarked => File.Exists(Path.Combine(root, LockFile)) || File.Exists(Archive) || Latest is not null;
 
     /// <summary>The store that a run is in; null for a folder that was taken from elsewhere.</summary>
@@ -56,11 +59,13 @@ public sealed partial class RunStore(string root)
         }
     }
 
-    /// <summary>Lets <c>latest</c> point to a run: once it is sure to begin, so that it can be found even if the suite is killed.</summary>
+    /// <summary>
+    /// Points <c>latest</c> at a run. Call this before it starts, so that it can be found even if the suite is killed.
+    /// </summary>
     public void MarkLatest(RunFolder folder) =>
         AtomicFile.Link(Path.Combine(root, LatestLink), Path.GetRelativePath(Path.GetFullPath(root), folder.Root));
 
-    /// <summary>Removes the folder of a run that never began, and that of its name if no other run has it.</summary>
+    /// <summary>Deletes a run's folder, and its parent in the store if that becomes empty.</summary>
     public static void Discard(RunFolder folder)
     {
         var store = Of(folder);
@@ -72,8 +77,8 @@ public sealed partial class RunStore(string root)
     }
 
     /// <summary>
-    /// Removes a finished run. Its plan and verdict go last, so that a removal that was cut off still leaves a run, which
-    /// the next one finishes. Links are removed, not followed.
+    /// Deletes a finished run without following symlinks. The plan and verdict go last, so that an interrupted deletion
+    /// can be resumed.
     /// </summary>
     internal static void Remove(RunFolder folder)
     {
@@ -83,11 +88,11 @@ public sealed partial class RunStore(string root)
         Discard(folder);
     }
 
-    /// <summary>Without links: <c>latest</c> leads to a run that is there by its own name.</summary>
+    /// <summary>Lists subfolders by name, skipping symlinks such as <c>latest</c>.</summary>
     private static IEnumerable<string> Folders(string folder) =>
         Directory.Exists(folder) ? new DirectoryInfo(folder).EnumerateDirectories().Where(found => found.LinkTarget is null).Select(found => found.FullName).Order(StringComparer.Ordinal) : [];
 
-    /// <summary>A name that no run has yet, also if two begin within a millisecond.</summary>
+    /// <summary>Returns an unused <c>NAME/TIME</c> path, adding a numeric suffix if necessary.</summary>
     private string Free(string name, DateTimeOffset now)
     {
         var time = now.UtcDateTime.ToString(RunFolder.TimeFormat, CultureInfo.InvariantCulture);
@@ -99,7 +104,7 @@ public sealed partial class RunStore(string root)
         }
     }
 
-    /// <summary>Held while a run's folder is made, so that two suites never get the same.</summary>
+    /// <summary>Takes the store's lock file, which keeps concurrent suites from choosing the same folder.</summary>
     private FileStream Lock()
     {
         for (var tries = 1; ; tries++)

@@ -1,6 +1,9 @@
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>The store cannot be used, or a folder holds no run: one line that names the cause and the remedy. The command line answers it with exit code 254.</summary>
+/// <summary>
+/// Thrown when the store is unusable or a folder holds no run. The message gives the cause and remedy in one line; the
+/// CLI exits with code 254.
+/// </summary>
 public sealed class StoreException : Exception
 {
     public StoreException()

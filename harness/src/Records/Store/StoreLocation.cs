@@ -7,7 +7,9 @@ public static class StoreLocation
     private const string Alternative = "jepsen-store";
     private const string IgnoreFile = ".gitignore";
 
-    /// <summary>Only what the suite writes, because the folder may hold other files too.</summary>
+    /// <summary>
+    /// The store's <c>.gitignore</c> contents. They cover only the suite's files, since the folder may hold others.
+    /// </summary>
     private const string Ignored = """
         # Written by elastickv-jepsen. Runs hold keys, and must not be committed.
         /.gitignore
@@ -21,7 +23,10 @@ public static class StoreLocation
     /// <summary>The store of the working directory.</summary>
     public static string Default => Choose(".");
 
-    /// <summary><c>store</c>, unless that is something else: in elastickv's checkout it is a Go package.</summary>
+    /// <summary>
+    /// Returns <c>store</c>, or <c>jepsen-store</c> if that name is used for something else, such as elastickv's Go
+    /// package.
+    /// </summary>
     internal static string Choose(string directory)
     {
         var path = Path.Combine(directory, Usual);

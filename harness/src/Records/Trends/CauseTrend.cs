@@ -3,30 +3,32 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Records.Trends;
 
-/// <summary>Since when, and until when, a cause has shown.</summary>
-/// <param name="Mechanism">Its stable short name.</param>
-/// <param name="What">The same as part of a sentence.</param>
+/// <summary>The history of one failure cause across archived runs.</summary>
+/// <param name="Mechanism">The stable name of the failure mode.</param>
+/// <param name="What">A phrase that describes the failure mode.</param>
 /// <param name="Runs">How many runs showed it.</param>
 /// <param name="First">The first of them.</param>
 /// <param name="Last">The last of them.</param>
 /// <param name="Since">How many runs of the same kind as the last one came after it, without showing it.</param>
 public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutline First, RunOutline Last, int Since)
 {
-    /// <summary>Null if only earlier releases archived it; then its mechanism identifies it.</summary>
+    /// <summary>
+    /// The cause's signature. Null if only earlier releases archived it, in which case its failure mode identifies it.
+    /// </summary>
     public string? Signature { get; init; }
 
-    /// <summary>The known issue that last covered it, if one ever did.</summary>
+    /// <summary>The known issue that most recently covered the cause, if any.</summary>
     public string? KnownIssue { get; init; }
 
-    /// <summary>Where that issue is described, if the archive says so.</summary>
+    /// <summary>The link to the known issue's description, if archived.</summary>
     public string? KnownIssueLink { get; init; }
 
-    /// <summary>Of a cause with a known issue: the runs in which no issue covered it.</summary>
+    /// <summary>For a cause with a known issue, the number of runs in which no issue covered it.</summary>
     public int Uncovered { get; init; }
 
     /// <summary>
-    /// "new", "known issue U-03", or "inconclusive" for a reason why runs were unknown. "unclassified" if the archive
-    /// does not say whether it was known.
+    /// A label such as "new", "known issue U-03", "inconclusive" (it only made runs unknown) or "unclassified" (old
+    /// archive data).
     /// </summary>
     public string Status => KnownIssue switch
     {
@@ -36,10 +38,10 @@ public sealed record CauseTrend(string Mechanism, string What, int Runs, RunOutl
         _ => $"known issue {KnownIssue}",
     };
 
-    /// <summary>One for each signature: new causes first, and among equals those that showed last.</summary>
+    /// <summary>Returns one trend per signature: new causes first, then by most recent occurrence.</summary>
     public static IEnumerable<CauseTrend> Of(IReadOnlyList<RunOutline> runs) => Find(runs).Select(found => found.Trend);
 
-    /// <summary>The same, each with the indices of the runs that show it.</summary>
+    /// <summary>Returns each cause's trend with the indexes of the runs in which it occurred.</summary>
     internal static IEnumerable<(CauseTrend Trend, List<int> Runs)> Find(IReadOnlyList<RunOutline> runs)
     {
         // A cause that was archived without a signature continues in a later one with the same title.

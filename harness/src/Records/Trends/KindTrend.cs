@@ -7,16 +7,16 @@ namespace Elastickv.Jepsen.Harness.Records.Trends;
 /// <param name="Name">The scenario or the name, and the planted defect if there is one.</param>
 public sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, int Unknown)
 {
-    /// <summary>The runs that followed another one of the same kind, of the same commit.</summary>
+    /// <summary>The number of runs that repeated an earlier one on the same commit.</summary>
     public required int Repeated { get; init; }
 
-    /// <summary>Those of them that ended otherwise than the one before: with nothing changed, only chance can be the reason.</summary>
+    /// <summary>The number of repeated runs whose outcome differed from the previous run on that commit.</summary>
     public required int Flips { get; init; }
 
-    /// <summary>0 for a scenario that always ends alike, 1 for one that never does; null if none was repeated.</summary>
+    /// <summary>The fraction of repeated runs whose outcome changed; null if none was repeated.</summary>
     public double? Flakiness => Repeated == 0 ? null : (double)Flips / Repeated;
 
-    /// <summary>The flakiest first.</summary>
+    /// <summary>Returns one trend per kind of run, flakiest first.</summary>
     public static IEnumerable<KindTrend> Of(IReadOnlyList<RunOutline> runs) =>
         runs.GroupBy(RunKind.Of, StringComparer.Ordinal).Select(Of).OrderByDescending(trend => trend.Flakiness ?? -1).ThenBy(trend => trend.Name, StringComparer.Ordinal);
 
@@ -32,7 +32,10 @@ public sealed record KindTrend(string Name, int Runs, int Valid, int Invalid, in
         };
     }
 
-    /// <summary>Whether the bugs that failed one run showed in the other too, so that only the lists differ.</summary>
+    /// <summary>
+    /// Checks whether the bugs that failed one run also occurred in the other, so that only the known-issue lists
+    /// differ.
+    /// </summary>
     private static bool IsAcceptedIn(RunOutline failed, RunOutline other) =>
         failed is { Outcome: Verdict.Invalid, Causes.IsEmpty: false }
         && other.Verdict == Verdict.Invalid

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Archives;
 
 namespace Elastickv.Jepsen.Harness.Records.Trends;
 
-/// <summary>Runs of one kind should end alike: the same scenario or name, workload and planted defect.</summary>
+/// <summary>Groups runs that should have the same outcome, by scenario or name and planted defect.</summary>
 internal static class RunKind
 {
     public static string Of(RunOutline run)

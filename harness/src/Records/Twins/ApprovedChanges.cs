@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
 /// <summary>
-/// The intended changes of answers, one on each line. A line begins with a digest of the cause and both replies. The
-/// rest is for the reviewer.
+/// A file of intended response changes, one per line. Each line starts with a digest of the cause and both responses,
+/// followed by text for reviewers.
 /// </summary>
 internal sealed class ApprovedChanges
 {

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>A confirmed difference between two clusters.</summary>
+/// <summary>A confirmed difference between two clusters' responses to the same requests.</summary>
 /// <param name="Cause">The protocol, and what differs.</param>
 /// <param name="Requests">Lines for <c>redis-cli</c> or a shell that show it on an empty node.</param>
 /// <param name="Operation">The request whose replies differ.</param>
@@ -17,10 +17,10 @@ internal sealed record TwinDifference(
     /// <summary>Why the candidate's reply cannot be an intended change; null if it can.</summary>
     public string? Wrong { get; init; }
 
-    /// <summary>The model or server that sides with the candidate.</summary>
+    /// <summary>The model or reference server that agrees with the candidate's response.</summary>
     public string? ConfirmedBy { get; init; }
 
-    /// <summary>The listed bug whose wrong answer became the right one. Such a change needs no approval.</summary>
+    /// <summary>The known bug that this difference fixes. Such a change needs no approval.</summary>
     public string? Fixes { get; init; }
 
     /// <summary>The bug that is marked as fixed, and whose wrong answer is back. It cannot be approved.</summary>
@@ -29,29 +29,29 @@ internal sealed record TwinDifference(
     /// <summary>The other operations whose errors changed in the same way.</summary>
     public ImmutableArray<string> AlsoIn { get; init; } = [];
 
-    /// <summary>The cause of another difference, of which it may be a further effect.</summary>
+    /// <summary>The cause of another difference that may also explain this one.</summary>
     public string? Like { get; init; }
 
     /// <summary>The text of a file for <c>repro</c>.</summary>
     [JsonIgnore]
     public string? Reproduction { get; init; }
 
-    /// <summary>Where that file was written.</summary>
+    /// <summary>The path of the generated <c>repro</c> file.</summary>
     public string? ReproductionFile { get; init; }
 
-    /// <summary>The signature of the exit, if the request ends the nodes of both sides.</summary>
+    /// <summary>The exit signature, if the request crashes the node in both clusters.</summary>
     public string? SharedExit { get; init; }
 
     /// <summary><c>MULTI</c> or <c>EVAL</c> if the request differs only inside one.</summary>
     public string? Inside { get; init; }
 
-    /// <summary>The line that approves it; null for a crash or a hang.</summary>
+    /// <summary>The line that approves this change in an approvals file; null for a crash or hang.</summary>
     public string? Approval { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
 
-    /// <summary>Cuts two long replies down to the place where they part.</summary>
+    /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)
     {
         var start = Math.Max(one.Length, other.Length) <= MaxShown

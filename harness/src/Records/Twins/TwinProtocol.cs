@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary>What was compared in one protocol.</summary>
-/// <param name="Name">The protocol.</param>
+/// <summary>The differential test's statistics for one protocol.</summary>
 /// <param name="Equal">How many replies were equal.</param>
 /// <param name="ReadBack">How often both sides returned a marked value that had been written before.</param>
 /// <param name="Operations">How many different commands or operations were sent.</param>

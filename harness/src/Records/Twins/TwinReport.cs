@@ -10,10 +10,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Twins;
 
-/// <summary><c>twins.json</c>: whether encryption, or a change, alters any answer.</summary>
+/// <summary>
+/// The differential test's result (<c>twins.json</c>): whether encryption or a code change alters any response.
+/// </summary>
 /// <param name="Baseline"><see cref="Clear"/> or <c>base</c>.</param>
 /// <param name="Candidate"><c>encrypted</c> or <c>candidate</c>.</param>
-/// <param name="Seed">Decides the requests.</param>
+/// <param name="Seed">The seed for generating requests.</param>
 internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 {
     public const string FileName = "twins.json", TextFileName = "twins.txt", Clear = "clear";
@@ -35,7 +37,10 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>Whether a difference passes unless it is shown to be wrong.</summary>
     public bool AllowsChanges { get; init; }
 
-    /// <summary>Whether a request may end both nodes. A pull request is not blamed for its base's bugs.</summary>
+    /// <summary>
+    /// Whether a request that crashes both builds is tolerated, so that a pull request does not fail for its base's
+    /// bugs.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowsSharedExits { get; init; }
 
@@ -46,12 +51,12 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
 
     public ImmutableArray<TwinDifference> Differences { get; init; } = [];
 
-    /// <summary>What keeps the comparison from passing, though it proves no difference.</summary>
+    /// <summary>The reasons why the comparison is inconclusive.</summary>
     public ImmutableArray<string> Doubts { get; init; } = [];
 
     public ImmutableArray<string> NotCompared { get; init; } = [];
 
-    /// <summary>What decides nothing, such as how many of the user's rows were sent.</summary>
+    /// <summary>Informational messages that do not affect the verdict.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
     /// <summary>For each route and section, how many of the baseline's replies were errors.</summary>
@@ -140,12 +145,15 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         return PrintableText.Of(Verdict != Verdict.Unknown ? found : first is null ? doubts : $"{found}; {doubts}");
     }
 
-    /// <summary>The last line of the command. Changes that only pass for lack of a check lead it.</summary>
+    /// <summary>
+    /// Formats the command's final line. It starts with CHANGED if unapproved changes passed only because nothing
+    /// showed them to be wrong.
+    /// </summary>
     public string FormatHeadline() => Verdict == Verdict.Valid && Differences.Any(IsOpen)
         ? $"CHANGED: {Describe()}. With --same-answers, each change fails until it is approved."
         : $"{Verdict.ToString().ToUpperInvariant()}: {Describe()}.";
 
-    /// <summary>What was compared, and each difference. Long lines and lists are cut unless it is whole.</summary>
+    /// <summary>Formats the comparison's scope and differences, abbreviated unless <c>isWhole</c> is set.</summary>
     public IEnumerable<string> ListDetails(bool isWhole = false) => Protocols.Select(protocol => protocol.Describe())
         .Concat(NotCompared.Select(what => $"Not compared: {what}"))
         .Concat(Notes)

@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Aims the admin calls and programs of a plan at their nodes, bounds their time, and records them.</summary>
+/// <summary>
+/// Runs a plan's gRPC call and program steps: resolves their target, enforces their timeout and records the result.
+/// </summary>
 internal sealed class ActionDriver(IActions actions, FaultDriver faults, PhaseLog phases)
 {
     private const int Values = 32, ValueLength = 40;

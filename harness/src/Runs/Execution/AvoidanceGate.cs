@@ -7,12 +7,10 @@ using Elastickv.Jepsen.Harness.Plans.Workarounds;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Keeps faults out of the moments that known issues ask to avoid, in random plans, scenarios and replays alike. A fault
-/// that is due in a window is postponed if that window closes by itself, and left out if not. A rollout step that opens
-/// a window waits until the faults that it selects have been healed.
+/// Enforces known issues' fault exclusion windows at run time. A fault due in a window is postponed if the window is
+/// closing, and otherwise skipped. A rollout step that opens a window waits for matching faults to heal.
 /// </summary>
-/// <param name="plan">The plan that is carried out.</param>
-/// <param name="workarounds">Those that the build refuses add windows.</param>
+/// <param name="workarounds">The workarounds, which add a window if the build rejects them.</param>
 /// <param name="settle">Does the wait that a rule asks for after its last step. Returns false if it expired.</param>
 internal sealed class AvoidanceGate(
     Plan plan, IEnumerable<WorkaroundHooks> workarounds, Func<AvoidedFault, Task<bool>> settle)
@@ -27,10 +25,10 @@ internal sealed class AvoidanceGate(
             each => new AvoidanceWindow(new Avoidance { Issue = each.Issue }, each.Fallback!) { Replaces = each }),
     ];
 
-    /// <summary>The position of the furthest step that has begun.</summary>
+    /// <summary>The position of the furthest rollout step that has started.</summary>
     private int _reached = -1;
 
-    /// <summary>The waits that go on in the background.</summary>
+    /// <summary>A task that completes when the background waits of all closing windows end.</summary>
     public Task Settling
     {
         get
@@ -43,7 +41,6 @@ internal sealed class AvoidanceGate(
     /// <summary>Waits until a fault may be injected. An admitted fault must be followed by <see cref="Leave"/>.</summary>
     /// <param name="step">The fault that is due.</param>
     /// <param name="postponed">Called if it has to wait.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     public async Task<Admission> EnterAsync(FaultBeginStep step, Action postponed, CancellationToken cancellationToken)
     {
         if (PlanCoverage.FindAvoidance(plan.Settings, step.Fault) is { } avoidance)
@@ -94,8 +91,10 @@ internal sealed class AvoidanceGate(
         }
     }
 
-    /// <summary>Notes that a rollout step is due. The result completes when no fault runs that must not overlap it.</summary>
-    /// <param name="action">The step.</param>
+    /// <summary>
+    /// Updates the exclusion windows for a due rollout step. The returned task completes once all conflicting faults
+    /// are healed.
+    /// </summary>
     /// <param name="done">Completes when the step is over.</param>
     public Task EnterStepAsync(string action, Task done)
     {
@@ -120,7 +119,9 @@ internal sealed class AvoidanceGate(
         }
     }
 
-    /// <summary>Where faults overlap, those that a rule keeps apart in time must not run together either.</summary>
+    /// <summary>
+    /// Returns the heal tasks of active faults that must not overlap this one, in plans with concurrent faults.
+    /// </summary>
     private List<Task> FindRivals(Fault fault, List<AvoidanceWindow> windows) =>
     [
         .. from running in _running.Values
@@ -141,11 +142,14 @@ internal sealed class AvoidanceGate(
         return !window.Applies || await settle(window.Rule);
     }
 
-    /// <summary>Whether no postponement helps: only a later step closes the window, or the fault would last into it.</summary>
+    /// <summary>
+    /// Checks whether a fault must be skipped instead of postponed: the window closes only at a later step, or the
+    /// fault would last into it.
+    /// </summary>
     private bool RulesOut(AvoidanceWindow window, FaultBeginStep step) =>
         window.HasOpened ? !window.IsClosing : AvoidanceForecast.LastStepBeforeHealing(plan, step) >= window.Rule.First;
 
-    /// <summary>The gate's decision.</summary>
+    /// <summary>The decision whether to inject or skip a fault.</summary>
     /// <param name="AvoidedBecause">Why the fault is left out; null if it is admitted.</param>
     internal sealed record Admission(string? AvoidedBecause)
     {

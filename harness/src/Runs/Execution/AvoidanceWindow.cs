@@ -9,18 +9,18 @@ internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
 {
     public AvoidedFault Rule => rule;
 
-    /// <summary>The workaround whose refusal it waits for; null if it applies in any case.</summary>
+    /// <summary>The workaround whose rejection activates this window; null if it always applies.</summary>
     public WorkaroundHooks? Replaces { get; init; }
 
     public bool Applies => Replaces is not { IsRefused: false };
 
-    /// <summary>Why a fault is left out, for a person.</summary>
+    /// <summary>The explanation reported when the window excludes a fault.</summary>
     public string Reason => $"{rule.DescribeWindow()}{PlanCoverage.Because(avoidance)}";
 
-    /// <summary>Whether the step with which it starts has begun.</summary>
+    /// <summary>Whether the window's first rollout step has started.</summary>
     public bool HasOpened { get; set; } = rule.From is null;
 
-    /// <summary>Whether the step with which it ends has begun.</summary>
+    /// <summary>Whether the window's last rollout step has started.</summary>
     public bool IsClosing { get; set; }
 
     /// <summary>The wait that must be over before a selected fault is injected; false if it expired.</summary>

@@ -11,20 +11,22 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Captures the disks of nodes that a fault keeps down. One that cannot be made, or not in time, is put on record as something that nobody saw; it does not end
-/// the run, and a fault is not kept up for it by more than <see cref="Grace"/>.
+/// Captures the disks of nodes that a fault keeps down. A failed or late capture is recorded without ending the run,
+/// and delays healing by at most <see cref="Grace"/>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline timeline, TimeProvider time) : IDisposable
 {
-    /// <summary>How long the end of a fault waits for a capture that goes on: on an idle machine it takes half a second, on a very busy one ten. What is given up leaves a doubt, so this is generous.</summary>
+    /// <summary>
+    /// How long healing waits for a running capture, which takes 0.5 to 10 s depending on load. It is generous because
+    /// an abandoned capture gives an inconclusive finding.
+    /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(15);
 
     private readonly ConcurrentDictionary<string, CaptureWindow> _windows = new(StringComparer.Ordinal);
 
-    /// <summary>Captures every node that the fault hurts and that is down.</summary>
-    /// <param name="step">What is to be captured.</param>
-    /// <param name="begun">Called once the end of the fault will wait for it.</param>
+    /// <summary>Captures the disks of an active fault's targets.</summary>
+    /// <param name="begun">Called once the capture has started, so that healing will wait for it.</param>
     public async Task TakeAsync(CaptureStep step, Action begun)
     {
         var nodes = cluster.Nodes.Where(node => faults.HurtNow(step.Fault).Contains(node.Id)).ToList();
@@ -41,7 +43,9 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
     }
 
-    /// <summary>Must be called before a fault is ended: a node must not be started while its disk is read.</summary>
+    /// <summary>
+    /// Finishes or cancels a fault's captures. Call this before healing, so that no node starts while its disk is read.
+    /// </summary>
     public Task CloseAsync(string fault, CancellationToken abandon) => WindowOf(fault).CloseAsync(Grace, time, abandon);
 
     public void Dispose()
@@ -52,7 +56,10 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
 
     private CaptureWindow WindowOf(string fault) => _windows.GetOrAdd(fault, _ => new CaptureWindow());
 
-    /// <summary>Pauses a running node for a capture, unless a fault controls it. Returns whether there is one.</summary>
+    /// <summary>
+    /// Pauses a running node and captures its disk, unless a fault controls its process. Returns whether the capture
+    /// succeeded.
+    /// </summary>
     internal async Task<bool> TakePausedAsync(string label, INode node, CancellationToken givenUp)
     {
         if (node.State != NodeState.Running || faults.Budget?.TryBeginCapture(node.Id) == false)
@@ -73,7 +80,7 @@ public sealed class CaptureDriver(FaultDriver faults, ICluster cluster, Timeline
         }
     }
 
-    /// <summary>A node that is cut off until it needs a snapshot is paused for the copy.</summary>
+    /// <summary>Captures one target, pausing it first if the fault only makes it lag.</summary>
     private Task<bool> TakeAsync(CaptureStep step, INode node, CancellationToken givenUp) =>
         faults.Find(step.Fault) is { StopsNodes: false, ForcesSnapshot: true }
             ? TakePausedAsync(step.Label, node, givenUp)

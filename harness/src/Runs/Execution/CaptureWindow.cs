@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>The time in which disks may be captured during one fault: from its begin until somebody wants to end it.</summary>
+/// <summary>Tracks the disk captures made between one fault's injection and its healing.</summary>
 internal sealed class CaptureWindow : IDisposable
 {
     private readonly Lock _lock = new();
@@ -8,7 +8,7 @@ internal sealed class CaptureWindow : IDisposable
     private readonly CancellationTokenSource _givenUp = new();
     private bool _closed;
 
-    /// <summary>Begins a capture, which is told when to give up; false if the window is closed.</summary>
+    /// <summary>Starts a cancellable capture. Returns false if the window is closed.</summary>
     public bool TryBegin(Func<CancellationToken, Task> capture, out Task running)
     {
         lock (_lock)
@@ -19,7 +19,10 @@ internal sealed class CaptureWindow : IDisposable
         }
     }
 
-    /// <summary>Lets no further capture begin, waits for those that go on, and after <paramref name="grace"/>, or once they are abandoned, tells them to give up. None goes on when it returns.</summary>
+    /// <summary>
+    /// Rejects new captures and waits for the running ones, cancelling them after <paramref name="grace"/> or on
+    /// <c>abandon</c>.
+    /// </summary>
     public async Task CloseAsync(TimeSpan grace, TimeProvider time, CancellationToken abandon)
     {
         Task all;

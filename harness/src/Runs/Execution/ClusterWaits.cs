@@ -6,15 +6,14 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>The waits of a plan for its nodes. Each is bounded, and returns whether what it waited for happened.</summary>
-/// <param name="scene">The cluster.</param>
+/// <summary>Bounded waits for cluster conditions. Each returns whether its condition was met.</summary>
 /// <param name="events">Watches the nodes' logs.</param>
-/// <param name="rate">The operations per second that clients aim at.</param>
+/// <param name="rate">The clients' target operations per second.</param>
 internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate)
 {
     /// <summary>
-    /// A log that grows by fewer entries within <see cref="Timeout"/> stands still. A node that refuses every write may
-    /// still log about one entry a second on its own account.
+    /// The minimum log growth within <see cref="Timeout"/> that counts as progress. A node that rejects all writes may
+    /// still log about one entry per second.
     /// </summary>
     private const int LeastProgress = 20;
 
@@ -31,10 +30,8 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     /// <summary>How many entries within <see cref="Timeout"/> count as progress.</summary>
     public ulong Progress => (ulong)Math.Min(LeastProgress, rate);
 
-    /// <summary>Waits until so many more entries are committed, for as long as the log keeps growing.</summary>
-    /// <param name="count">How many.</param>
+    /// <summary>Waits until <c>count</c> more entries are committed. Returns false if the log stops growing.</summary>
     /// <param name="report">Called with the number of entries so far.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     public async Task<bool> ForEntriesAsync(int count, Action<ulong> report, CancellationToken cancellationToken)
     {
         if (await FirstCommittedAsync(cancellationToken) is not { } first)
@@ -57,7 +54,9 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         }
     }
 
-    /// <summary>The same, but adds writes of its own for as long as the clients are too slow.</summary>
+    /// <summary>
+    /// Waits until <c>count</c> more entries are committed, adding probe writes while the clients are too slow.
+    /// </summary>
     public async Task<bool> FillLogAsync(int count, Action<ulong> report, CancellationToken cancellationToken)
     {
         const int EntriesPerSecond = 140;
@@ -80,7 +79,7 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         return await wait;
     }
 
-    /// <summary>Waits until a running node leads and has committed something since.</summary>
+    /// <summary>Waits until a running node is leader and a new entry is committed.</summary>
     public async Task<bool> ForLeaderAsync(CancellationToken cancellationToken) =>
         await UntilAsync(HasLeaderAsync, cancellationToken) && await ForEntriesAsync(1, _ => { }, cancellationToken);
 
@@ -122,7 +121,9 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
         }
     }
 
-    /// <summary>Does the wait that an avoided fault asks for after its last step. Returns false when cancelled.</summary>
+    /// <summary>
+    /// Waits for the conditions that end a fault exclusion window. Returns false on timeout or cancellation.
+    /// </summary>
     public async Task<bool> ForSettlingAsync(AvoidedFault rule, CancellationToken cancellationToken)
     {
         try
@@ -146,7 +147,10 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     public async Task<ulong?> CommittedAsync(CancellationToken cancellationToken) =>
         (await PositionsAsync(cancellationToken)).Max(position => position?.Committed);
 
-    /// <summary>Waits for as long as the log keeps growing, unless snapshots are too rare to wait for.</summary>
+    /// <summary>
+    /// Waits until every node has a snapshot from after the Raft cutover. Gives up if the log stalls or grows by 1,000
+    /// entries.
+    /// </summary>
     private async Task<bool> ForSnapshotAfterCutoverAsync(CancellationToken cancellationToken)
     {
         const int MaxEntries = 1_000;

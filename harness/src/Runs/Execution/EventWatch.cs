@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Waits for what nodes do: triggers of a plan that no clock can give, because a busy machine does the same things later.</summary>
+/// <summary>
+/// Waits for log growth, leaders and log lines. Unlike fixed delays, these triggers adapt to a busy machine.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class EventWatch(ICluster cluster, IClusterControl control, TimeProvider time)
 {
@@ -21,14 +23,14 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
         await UntilAsync(CommittedAsync, committed => committed >= before + (ulong)count, cancellationToken);
     }
 
-    /// <summary>Waits until one of the nodes that run leads and has committed something since.</summary>
+    /// <summary>Waits until a running node is leader and a new entry is committed.</summary>
     public async Task ForLeaderAsync(CancellationToken cancellationToken)
     {
         await UntilAsync(stop => control.FindLeaderAsync(AskLimit, stop), leader => leader is not null, cancellationToken);
         await ForEntriesAsync(1, cancellationToken);
     }
 
-    /// <summary>Waits until any node logs a line that holds <paramref name="text"/>; lines that are there already do not count.</summary>
+    /// <summary>Waits until any node logs a new line that contains <paramref name="text"/>.</summary>
     public async Task ForLineAsync(string text, CancellationToken cancellationToken)
     {
         var known = await LinesAsync(text, cancellationToken);
@@ -48,7 +50,7 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
     private Task<T> UntilAsync<T>(Func<CancellationToken, Task<T>> ask, Func<T, bool> willDo, CancellationToken cancellationToken) =>
         Repeat.UntilAsync(ask, willDo, PollInterval, Timeout.InfiniteTimeSpan, time, cancellationToken);
 
-    /// <summary>Null if it does not answer.</summary>
+    /// <summary>Returns a node's commit index, or null if it does not respond.</summary>
     private async Task<ulong?> AskAsync(INode node, CancellationToken cancellationToken) =>
         (await control.FindPositionAsync(node, AskLimit, cancellationToken))?.Committed;
 

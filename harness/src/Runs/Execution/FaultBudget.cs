@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Keeps overlapping faults within what a correct cluster must survive, and within what the suite can heal. Thread-safe.
+/// Limits concurrent faults to combinations that a correct cluster must survive and the suite can heal. Thread-safe.
 /// </summary>
 /// <param name="nodes">The size of the cluster.</param>
 internal sealed class FaultBudget(int nodes)
@@ -27,8 +27,8 @@ internal sealed class FaultBudget(int nodes)
     }
 
     /// <summary>
-    /// Whether a node is about to lose its disk. It must be registered under every key that it has used by then, so no
-    /// key operation may begin.
+    /// Whether a disk wipe is in progress. Key operations must wait, because the node must first be registered under
+    /// every key that it has used.
     /// </summary>
     public bool IsWiping
     {
@@ -39,9 +39,8 @@ internal sealed class FaultBudget(int nodes)
         }
     }
 
-    /// <summary>Admits a fault whose nodes are resolved, if it fits beside the active ones.</summary>
-    /// <param name="id">Its step.</param>
-    /// <param name="fault">The fault.</param>
+    /// <summary>Admits a fault with resolved targets if it is compatible with the active faults.</summary>
+    /// <param name="id">The fault's step id.</param>
     /// <param name="mayCostQuorum">Whether it may disable one node more than the cluster can spare.</param>
     public bool TryEnter(string id, Fault fault, bool mayCostQuorum)
     {
@@ -81,7 +80,7 @@ internal sealed class FaultBudget(int nodes)
         }
     }
 
-    /// <summary>Whether a fault that is being injected, kept up or healed explains the absence of a node.</summary>
+    /// <summary>Checks whether any admitted fault disables the node.</summary>
     public bool Disables(string node)
     {
         lock (_lock)
@@ -101,7 +100,10 @@ internal sealed class FaultBudget(int nodes)
             _captured.Remove(node);
     }
 
-    /// <summary>Admits no fault until <see cref="EndQuiet"/>. Refused while a fault is active that is slow to heal.</summary>
+    /// <summary>
+    /// Blocks new faults until <see cref="EndQuiet"/>. Returns false if already quiet, or if an active fault is slow to
+    /// heal.
+    /// </summary>
     public bool TryBeginQuiet()
     {
         lock (_lock)
@@ -118,7 +120,10 @@ internal sealed class FaultBudget(int nodes)
             _isQuiet = false;
     }
 
-    /// <summary>Notes the state of the key operation. While it is overdue no fault begins, so that it can complete.</summary>
+    /// <summary>
+    /// Records the state of the current key operation. While it is overdue, no fault is admitted, so that it can
+    /// complete.
+    /// </summary>
     public void SetStep(bool isRunning, bool isOverdue = false)
     {
         lock (_lock)

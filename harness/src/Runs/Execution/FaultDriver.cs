@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 {
-    /// <summary>How long a fault waits until the cluster can take it.</summary>
+    /// <summary>How long a fault waits for conflicting faults to end.</summary>
     private static readonly TimeSpan BudgetTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan BudgetPollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -27,7 +27,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     private readonly MissingNodes _missing = new();
     private int _busy;
 
-    /// <summary>The faults that have begun and not ended, for people.</summary>
+    /// <summary>The names and targets of the active faults, for display.</summary>
     public IEnumerable<string> Active => _active.Values
         .Select(check => check.Fault).Select(fault => $"{fault.Name} {string.Join(',', fault.Nodes)}").Order(StringComparer.Ordinal);
 
@@ -35,7 +35,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     internal Timeline Timeline => timeline;
 
-    /// <summary>Null unless the plan's faults overlap.</summary>
+    /// <summary>The limiter of concurrent faults; null unless the plan's faults overlap.</summary>
     internal FaultBudget? Budget { get; private set; }
 
     /// <summary>Whether a fault is being injected or healed.</summary>
@@ -43,7 +43,10 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
     internal TargetResolver Targets => new(Scene.Cluster, Scene.Control, HurtBy) { Profile = Scene.Profile };
 
-    /// <summary>Begins a fault. Calls <paramref name="begun"/> once it is clear whom it hurts, right before the harm.</summary>
+    /// <summary>
+    /// Injects a fault, or records why it was skipped. Calls <paramref name="begun"/> after resolving the targets, just
+    /// before injection.
+    /// </summary>
     public async Task BeginAsync(FaultBeginStep step, Action begun, CancellationToken cancellationToken)
     {
         var missing = step.Fault.DisablesNodes ? await WhileBusyAsync(() => _missing.FindAsync(Scene, IsHeldDown, cancellationToken)) : [];
@@ -88,22 +91,24 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         await check.ObserveAsync(WitnessMoment.Injected, cancellationToken);
     }
 
-    /// <summary>Puts on record that a fault will not be done, though it was planned.</summary>
+    /// <summary>Records that a planned fault will not be injected.</summary>
     public void Drop(FaultBeginStep step, string reason) => Skip(step, [], RunNote.FaultDropped, FaultOutcome.NotReached, reason);
 
-    /// <summary>Ends a fault, if it has begun.</summary>
+    /// <summary>Heals a fault if it is active.</summary>
     public Task EndAsync(string id, CancellationToken cancellationToken) => EndAsync(id, cancellationToken, cancellationToken);
 
-    /// <summary>The nodes that a fault hurts at this moment; empty if it has not begun, met nobody, or has ended.</summary>
+    /// <summary>Returns the nodes that a fault currently affects; empty if it is not active.</summary>
     public ImmutableArray<string> HurtNow(string id) => _active.TryGetValue(id, out var check) ? check.Fault.Nodes : [];
 
     /// <summary>Whether the fault of a step was left out.</summary>
     internal bool WasLeftOut(string id) => _skipped.ContainsKey(id) || _avoided.ContainsKey(id);
 
-    /// <summary>The fault that a step has begun, with its nodes; null if it has not.</summary>
+    /// <summary>Returns a step's fault with its resolved nodes, or null if it has not started.</summary>
     internal Fault? Find(string id) => _begun.GetValueOrDefault(id);
 
-    /// <summary>Records what a plan sets out to test, and keeps faults from sending what it avoids.</summary>
+    /// <summary>
+    /// Records the plan's faults and exclusions in the timeline, and applies its fault budget and excluded commands.
+    /// </summary>
     internal void Announce(Plan plan)
     {
         var commands = plan.Settings.Avoid.SelectMany(avoidance => avoidance.Commands);
@@ -127,8 +132,8 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     }
 
     /// <param name="id">The step that injected the fault.</param>
-    /// <param name="hurry">Ends the waits of its witnesses; the fault is healed all the same.</param>
-    /// <param name="abandon">Gives up.</param>
+    /// <param name="hurry">Stops waiting for the fault's effect; the fault is still healed.</param>
+    /// <param name="abandon">Cancels the healing.</param>
     internal async Task EndAsync(string id, CancellationToken hurry, CancellationToken abandon)
     {
         if (!_active.TryGetValue(id, out var check))
@@ -146,7 +151,9 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         Record(fault.Name, fault.Nodes, check.Finish(id));
     }
 
-    /// <summary>The nodes that the fault would hit now; null if the budget has no room for that.</summary>
+    /// <summary>
+    /// Resolves a fault's targets and requests admission. Returns null if it conflicts with active faults.
+    /// </summary>
     private async Task<ImmutableArray<string>?> TryAdmitAsync(FaultBeginStep step, CancellationToken cancellationToken)
     {
         var nodes = await ResolveAsync(step.Fault, cancellationToken);
@@ -156,7 +163,9 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     internal bool IsHeldDown(string node) =>
         Budget?.Disables(node) ?? _active.Values.Any(check => check.Fault.DisablesNodes && check.Fault.Nodes.Contains(node));
 
-    /// <summary>A fault that shares the target of an avoided one hits the nodes which that one would hit now.</summary>
+    /// <summary>
+    /// Resolves a fault's targets. A <c>same-as:</c> reference to an excluded fault resolves that fault's targets now.
+    /// </summary>
     private async Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken)
     {
         foreach (var id in fault.Targets.Select(FaultTarget.SameAsFault).OfType<string>())

@@ -11,8 +11,8 @@ internal interface IActions
     /// <summary>Sends a call once. With <see cref="CallStep.Until"/>, the caller may send it again.</summary>
     Task<(ActionEnded Result, bool IsFinal)> CallAsync(CallStep step, IPEndPoint port, CancellationToken stop);
 
-    /// <summary>Runs a program. Nothing of it is left when this returns or is cancelled.</summary>
-    /// <param name="addresses">The variables that say where the nodes are.</param>
+    /// <summary>Runs a program, and kills its remaining processes on completion or cancellation.</summary>
+    /// <param name="addresses">The environment variables with the nodes' addresses.</param>
     /// <param name="values">Fresh values for it to write.</param>
     Task<ActionEnded> RunAsync(
         ProgramStep step, ImmutableDictionary<string, string> addresses, ImmutableArray<string> values,

@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>How a person ends a run.</summary>
-/// <param name="Stop">Nothing is begun any more; the cluster is healed, read back and captured, and what there is is judged.</param>
-/// <param name="Abandon">That is given up, too: only what was made is removed.</param>
+/// <summary>The cancellation tokens with which a user stops or aborts a run.</summary>
+/// <param name="Stop">Starts no further steps, but still heals, reads, captures and checks the cluster.</param>
+/// <param name="Abandon">Skips everything except cleanup.</param>
 public sealed record Interruption(CancellationToken Stop, CancellationToken Abandon)
 {
     public static readonly Interruption None = new(CancellationToken.None, CancellationToken.None);

@@ -18,8 +18,8 @@ internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver cap
     private int _operations;
 
     /// <summary>
-    /// To be called when a step is done. The first of its kind is captured on every node that no fault disables. A
-    /// later one is captured on one node, because every checker reads each capture.
+    /// Captures disks after a completed key operation: all available nodes the first time, and one node for repeats,
+    /// since every checker reads each capture.
     /// </summary>
     public async Task TakeAsync(RolloutStep step, CancellationToken stop)
     {
@@ -34,7 +34,7 @@ internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver cap
         {
             var node = nodes[(_operations + turn) % nodes.Count];
 
-            // A snapshot from before a rewrite brings old rows back, so the node must vouch for it on both sides.
+            // An older snapshot can bring old rows back, so confirm the rewrite both before and after the capture.
             if (!faults.IsHeldDown(node.Id) && await HasAppliedAsync(node, committed, stop)
                 && await VouchesAsync(node, promise, stop)
                 && await captures.TakePausedAsync(label, node, stop)

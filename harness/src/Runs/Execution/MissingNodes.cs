@@ -4,12 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Finds the nodes that are not back from an earlier fault or crash, so that no second one is taken down.</summary>
+/// <summary>
+/// Finds nodes that have not recovered from an earlier fault or crash, so that no further node is taken down.
+/// </summary>
 internal sealed class MissingNodes
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>For a node that was waited for in vain before.</summary>
+    /// <summary>The shorter timeout for a node that has already failed to recover.</summary>
     private static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(2);
@@ -17,7 +19,9 @@ internal sealed class MissingNodes
 
     private ImmutableHashSet<string> _known = [];
 
-    /// <summary>Keeps trying to bring them back during a rollout step, which may need every member.</summary>
+    /// <summary>
+    /// Keeps trying to recover missing nodes until a rollout step completes, since it may need every member.
+    /// </summary>
     public static async Task RecoverUntilAsync(Task step, FaultScene scene, CancellationToken cancellationToken)
     {
         try
@@ -34,10 +38,8 @@ internal sealed class MissingNodes
         }
     }
 
-    /// <summary>Gives them some time to come back, and returns those that did not. Does not wait if all are there.</summary>
-    /// <param name="scene">The cluster.</param>
-    /// <param name="isHeldDown">Whether a fault that still goes on explains a node's absence.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <summary>Tries for a limited time to recover missing nodes, and returns those still missing.</summary>
+    /// <param name="isHeldDown">Whether an active fault disables a node.</param>
     public async Task<ImmutableArray<string>> FindAsync(
         FaultScene scene, Func<string, bool> isHeldDown, CancellationToken cancellationToken)
     {

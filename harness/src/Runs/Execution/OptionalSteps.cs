@@ -9,15 +9,13 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// What a swarm plan leaves out when it falls behind: the rest of a slow stream of faults, and the key operations that it
-/// adds after the rollout. That leaves time for its ending.
+/// Decides which stream faults and post-rollout key operations a delayed swarm plan skips, to leave time for its final
+/// steps.
 /// </summary>
-/// <param name="plan">The plan.</param>
-/// <param name="faults">Knows which faults were left out.</param>
 /// <param name="elapsed">For how long the plan has run.</param>
 internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan> elapsed)
 {
-    /// <summary>Key operations go on until this multiple of the time limit.</summary>
+    /// <summary>The multiple of the time limit after which key operations are skipped.</summary>
     private const double KeyTimeFactor = 2;
 
     private readonly ConcurrentDictionary<string, bool> _dropped = new(StringComparer.Ordinal);
@@ -25,7 +23,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
 
     private TimeSpan Length => faults.Scene.Profile.SwarmLength(plan.Settings.TimeLimit);
 
-    /// <summary>Whether a step was to follow a fault or a key operation that was left out.</summary>
+    /// <summary>Checks whether a step depends on a fault or key operation that was skipped.</summary>
     public bool LacksCause(Step step) =>
         plan.Policy.DropsLateSteps && FindCause(step) is { } cause
         && (_dropped.ContainsKey(cause)
@@ -34,13 +32,15 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     public string ExplainNotDue(Step step) =>
         LacksCause(step) ? "the step that it was to follow was left out" : "the time limit was reached";
 
-    /// <summary>Whether the fault of a stream comes too late. It has longer while key operations go on.</summary>
+    /// <summary>
+    /// Checks whether an optional fault has missed its deadline, which is extended while key operations remain.
+    /// </summary>
     public bool IsLate(FaultBeginStep step, bool areKeyStepsDone) =>
         plan.Policy.DropsLateSteps && step.When.At is not null
         && elapsed() > Length * (areKeyStepsDone ? 1 : KeyTimeFactor)
         && !step.Fault.UpgradesNode && !plan.Policy.RequiredFaults.Contains(step.Fault.Name);
 
-    /// <summary>Returns whether a step is left out, and records why.</summary>
+    /// <summary>Skips an optional step if necessary, recording the reason. Returns whether it was skipped.</summary>
     public bool TryDrop(RolloutStep step)
     {
         if (FindReason(step) is not { } reason)
@@ -51,7 +51,7 @@ internal sealed class OptionalSteps(Plan plan, FaultDriver faults, Func<TimeSpan
     }
 
     /// <summary>
-    /// The same for a step that a lagging node would miss. Later operations may need its key, and go too.
+    /// Skips an optional step that a lagging node would miss, and all later key operations, which may need its key.
     /// </summary>
     public bool TryDropRest(RolloutStep step)
     {

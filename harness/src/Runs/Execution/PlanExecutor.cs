@@ -15,20 +15,26 @@ using Elastickv.Jepsen.Harness.Runs.Workarounds;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Does what a plan says. Every step waits for its trigger on its own. When the time is up no fault begins any more, those
-/// that go on end at once, and the rollout steps that are left are taken one after the other. When the cluster is stuck,
-/// those are left out, too.
+/// Executes a plan's steps concurrently, each on its own trigger. At the time limit, heals active faults, injects no
+/// more, and runs the remaining rollout steps in sequence, unless the cluster is stuck.
 /// </summary>
+/// <remarks>
+/// Faults pass <see cref="AvoidanceGate"/> and then go to <see cref="FaultDriver"/>, which injects them and verifies
+/// their effect. Rollout steps go to <c>RolloutDriver</c>. <see cref="StallWatch"/> ends the plan early if the log
+/// stops growing.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver captures, RolloutDriver rollout, EventWatch events, TimeProvider time)
 {
-    /// <summary>How long a step of the rollout is tried.</summary>
+    /// <summary>How long a rollout step is retried.</summary>
     private static readonly TimeSpan RolloutLimit = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same after a step that failed, or while a node is lost: the step probably needs both.</summary>
+    /// <summary>
+    /// The shorter retry time used after a failed step or while a node is lost, when success is unlikely.
+    /// </summary>
     private static readonly TimeSpan RolloutLimitAfterFailure = TimeSpan.FromSeconds(5);
 
-    /// <summary>Where faults overlap, none begins once a step has been tried for this long.</summary>
+    /// <summary>How long a rollout step may run before new concurrent faults are held back.</summary>
     private static readonly TimeSpan StepOverdue = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
@@ -41,13 +47,13 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private readonly long _start = time.GetTimestamp();
     private volatile bool _hasStepFailed;
 
-    /// <summary>What the plan is waiting for from the cluster now, for people.</summary>
+    /// <summary>Descriptions of the cluster conditions that steps are waiting for.</summary>
     public ImmutableArray<string> Awaited => [.. _awaited.Values.Order(StringComparer.Ordinal)];
 
-    /// <summary>Those of the whole run; by default the executor makes its own.</summary>
+    /// <summary>The run's shared workarounds; null to let the executor create its own.</summary>
     internal RunWorkarounds? Workarounds { get; init; }
 
-    /// <summary>Null if admin calls and programs are left out.</summary>
+    /// <summary>The driver for gRPC call and program steps; null to skip them.</summary>
     internal ActionDriver? Actions { get; init; }
 
     private NodeReadiness Readiness => new(faults.Scene, faults.IsHeldDown);
@@ -58,7 +64,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     private bool AreKeyStepsDone => plan.Steps.OfType<RolloutStep>().All(step => _progress[step.Id].Done.IsCompleted);
 
     /// <summary>Runs until every step is over.</summary>
-    /// <param name="interruption">A person wants the run to end: nothing is begun any more, not even a rollout step.</param>
+    /// <param name="interruption">Prevents any further step from starting, including rollout steps.</param>
     /// <param name="timeUp">The time limit has passed.</param>
     public async Task RunAsync(Interruption interruption, CancellationToken timeUp)
     {
@@ -166,7 +172,10 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>A cluster that does not recover is left as it is, for the checks at the end of the run.</summary>
+    /// <summary>
+    /// Runs a fault-free recovery period. If the cluster does not recover, ends the plan and leaves it for the final
+    /// checks.
+    /// </summary>
     private async Task BeQuietAsync(Step step, Context run)
     {
         _awaited[step.Id] = "the cluster to recover in a quiet period";
@@ -210,7 +219,9 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>Null if the time was up before the fault could be admitted.</summary>
+    /// <summary>
+    /// Waits for the decision to inject or skip a fault. Returns null if the time limit passes first.
+    /// </summary>
     private async Task<AvoidanceGate.Admission?> AdmitAsync(FaultBeginStep step, Context run)
     {
         try
@@ -301,11 +312,13 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>A fault may be as short as its plan wants: a capture that was to begin with it comes first all the same.</summary>
+    /// <summary>
+    /// Waits until a fault's immediate captures have started, so that even a very short fault is not healed first.
+    /// </summary>
     private Task CapturesBegunAsync(string fault) => Task.WhenAll(
         plan.Steps.OfType<CaptureStep>().Where(capture => capture.Fault == fault && capture.When.IsAtOnceAfter(fault)).Select(capture => _progress[capture.Id].Begun));
 
-    /// <summary>Whether the step became due before the time was up.</summary>
+    /// <summary>Waits for a step's trigger. Returns false if time ran out or the step is to be skipped.</summary>
     private async Task<bool> WaitAsync(Step step, Context run)
     {
         var (trigger, timeUp) = (step.When, run.TimeUp);
@@ -340,7 +353,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         }
     }
 
-    /// <summary>What the steps of one run share.</summary>
+    /// <summary>The state shared by all steps of one plan execution.</summary>
     private sealed record Context(
         AvoidanceGate Gate,
         StallWatch Stall,

@@ -8,19 +8,22 @@ using Elastickv.Jepsen.Harness.Runs.Recovery;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>
-/// Gives the cluster a moment without faults, in which it must recover. A stuck leader or follower is often cured by the
-/// next election or restart, so a check at the end of the run alone would miss it.
+/// A fault-free period in which the cluster must recover. It detects stuck nodes that the next election or restart
+/// would fix before the final checks.
 /// </summary>
 internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits waits)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Longer than a replica may stand still, and shorter than the log may.</summary>
+    /// <summary>
+    /// The maximum time for which clients are paused: longer than the replica stall limit, and shorter than the log
+    /// stall limit.
+    /// </summary>
     private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(16);
 
     /// <summary>
-    /// Returns false if the cluster did not recover. If faults or lost nodes leave no such moment, the period is
-    /// recorded as skipped.
+    /// Waits for faults to heal and the cluster to recover. Returns false if it does not recover. Records a skip if
+    /// faults or lost nodes prevent the period.
     /// </summary>
     public async Task<bool> PassAsync(CancellationToken cancellationToken)
     {
@@ -47,7 +50,7 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
         }
     }
 
-    /// <summary>Records that the period does not take place.</summary>
+    /// <summary>Records that the quiet period was skipped.</summary>
     public void Skip(string reason) => faults.Timeline.RecordData(
         RunEventKind.Note, QuietPeriodSkipped.Name, [], new QuietPeriodSkipped(step, reason));
 
@@ -55,7 +58,9 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
         (faults.Budget?.IsEmpty ?? (!faults.IsBusy && !faults.Active.Any()))
         && faults.Scene.Cluster.Nodes.All(node => node.State == NodeState.Running);
 
-    /// <summary>Whether a node that a fault removed from the group has not been let back in.</summary>
+    /// <summary>
+    /// Checks whether any node is missing from the leader's membership. Also true if the query fails.
+    /// </summary>
     private async Task<bool> IsAnyOutsideAsync(CancellationToken cancellationToken)
     {
         var (nodes, control) = (faults.Scene.Cluster.Nodes, faults.Scene.Control);
@@ -76,7 +81,10 @@ internal sealed class QuietPeriod(string step, FaultDriver faults, ClusterWaits 
         await waits.ForEntriesAsync((int)waits.Progress, _ => { }, cancellationToken)
         && await CatchUpAsync(cancellationToken);
 
-    /// <summary>Clients wait meanwhile: their writes would cause a snapshot, which cures a stuck follower.</summary>
+    /// <summary>
+    /// Waits for replicas to catch up, with clients paused, since their writes could trigger a snapshot that masks a
+    /// stuck follower.
+    /// </summary>
     private async Task<bool> CatchUpAsync(CancellationToken cancellationToken)
     {
         var scene = faults.Scene;

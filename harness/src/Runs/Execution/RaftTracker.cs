@@ -4,21 +4,25 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
 /// <summary>Turns samples of the nodes' status into elections and snapshot transfers. Not thread-safe.</summary>
-/// <param name="retained">How many entries a leader keeps behind its snapshot, at most.</param>
+/// <param name="retained">The maximum number of log entries retained before a snapshot.</param>
 internal sealed class RaftTracker(ulong retained)
 {
     private readonly Dictionary<string, LogPosition?> _now = new(StringComparer.Ordinal);
 
-    /// <summary>The end of each node's log when it last answered.</summary>
+    /// <summary>Each node's most recently reported last log index.</summary>
     private readonly Dictionary<string, ulong> _logged = new(StringComparer.Ordinal);
 
-    /// <summary>For each node that needs a snapshot: the least index of one, and whether its transfer was reported.</summary>
+    /// <summary>
+    /// For each node that needs a snapshot, the minimum snapshot index and whether the transfer was reported.
+    /// </summary>
     private readonly Dictionary<string, (ulong Needed, bool IsReported)> _behind = new(StringComparer.Ordinal);
 
     private (string Node, ulong Term)? _leader;
     private bool _isLeaderLost;
 
-    /// <summary>Takes a sample, which is null if the node gave none, and returns what it shows.</summary>
+    /// <summary>
+    /// Processes a status sample, which is null if the node did not respond, and returns the changes detected.
+    /// </summary>
     public List<(string Node, RaftObserved Seen)> Add(string node, LogPosition? position)
     {
         _now[node] = position;

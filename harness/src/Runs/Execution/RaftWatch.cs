@@ -8,15 +8,16 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Polls the nodes' status, records what changes, and lets steps wait for such moments.</summary>
-/// <param name="scene">The cluster.</param>
-/// <param name="timeline">Takes the changes, and tells of those of the membership.</param>
-/// <param name="retained">How many entries a node keeps behind a snapshot, at most.</param>
+/// <summary>
+/// Polls the nodes' Raft status, records elections and snapshot transfers, and lets steps wait for them.
+/// </summary>
+/// <param name="timeline">Receives the changes, and supplies membership events.</param>
+/// <param name="retained">The maximum number of log entries retained before a snapshot.</param>
 internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retained)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(150);
 
-    /// <summary>While a step is aimed at a moment.</summary>
+    /// <summary>The polling interval while a step is waiting for an event.</summary>
     private static readonly TimeSpan FastPollInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MomentTimeout = TimeSpan.FromSeconds(8);
@@ -29,7 +30,9 @@ internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retai
     public Task WatchAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(scene.Cluster.Nodes.Select(node => WatchAsync(node, cancellationToken)).ToList());
 
-    /// <summary>Waits for the next such moment, and returns the node at which it was seen; null if none came in time.</summary>
+    /// <summary>
+    /// Waits for the next event of this kind. Returns the node where it was seen, or null on timeout.
+    /// </summary>
     public async Task<string?> WaitAsync(Moment moment, CancellationToken cancellationToken)
     {
         var seen = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -56,7 +59,10 @@ internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retai
         }
     }
 
-    /// <summary>A small snapshot may be installed between two polls. Right after that is the nearest moment.</summary>
+    /// <summary>
+    /// Maps a timeline event to a trigger. A completed install counts as a snapshot transfer, since a small one can
+    /// finish between polls.
+    /// </summary>
     private static Moment? MomentOf(EventData? data) => data switch
     {
         RaftObserved { Change: RaftChange.LeaderLost } => Moment.Election,

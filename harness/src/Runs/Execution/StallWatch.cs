@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Notices a cluster that is stuck for good, so that the rest of the plan need not be waited for.</summary>
+/// <summary>Detects a cluster whose log has stopped growing, so that the plan can end early.</summary>
 /// <param name="waits">Reads the commit index.</param>
 /// <param name="isProgressDue">Whether the log should grow now: no fault explains that it does not.</param>
-/// <param name="time">The run's clock.</param>
 internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, TimeProvider time)
 {
-    /// <summary>Longer than one wait, whose expiry may heal the fault that stopped the log.</summary>
+    /// <summary>
+    /// The stall timeout as a multiple of the wait timeout. It exceeds 1 because an expired wait may heal the blocking
+    /// fault.
+    /// </summary>
     private const double Waits = 1.75;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
@@ -15,7 +17,7 @@ internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, T
 
     public TimeSpan Timeout => waits.Timeout * Waits;
 
-    /// <summary>Notes that the cluster did something that the plan waited for.</summary>
+    /// <summary>Resets the stall timer because an awaited condition was met.</summary>
     public void NoteProgress() => Interlocked.Increment(ref _milestones);
 
     /// <summary>Completes once the cluster is stuck.</summary>

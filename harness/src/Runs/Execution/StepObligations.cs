@@ -7,10 +7,15 @@ using Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Tells from what a plan has done so far what the cluster owes its operator.</summary>
+/// <summary>
+/// Determines from the completed steps whether the cluster must accept a key operation, and whether old cleartext must
+/// be gone.
+/// </summary>
 internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWaits waits)
 {
-    /// <summary>A node keeps three snapshots, and the log back to the oldest of them.</summary>
+    /// <summary>
+    /// The number of new snapshots that flushes out old data. A node keeps three, and the log back to the oldest.
+    /// </summary>
     private const int SnapshotsToForget = 4;
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
@@ -28,7 +33,9 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
             _done.Add(step);
     }
 
-    /// <summary>Whether a step is legal now, and the cluster is healthy. Then it must not be refused.</summary>
+    /// <summary>
+    /// Checks whether a step is legal and the cluster healthy, so that a refusal would be a violation.
+    /// </summary>
     public async Task<bool> IsOwedAsync(RolloutStep step, CancellationToken stop) =>
         IsLegal(step) && IsCalm
         && (step.RetiredKey is null || await ReplaceSnapshotsAsync(stop))
@@ -36,8 +43,8 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
         && await AreKeysReadyAsync(step, stop) && IsCalm;
 
     /// <summary>
-    /// Whether no file may hold old cleartext after the last step. The rows must be rewritten, and the end of the
-    /// first raft key shows that the logs from before the cutover are gone.
+    /// Checks whether the last step completed the removal of old cleartext: rows are rewritten, the first Raft key is
+    /// retired, and old snapshots are replaced.
     /// </summary>
     public async Task<bool> EndsCleartextAsync(CancellationToken stop)
     {
@@ -50,7 +57,10 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
             && await ReplaceSnapshotsAsync(stop);
     }
 
-    /// <summary>A retirement that names its key rewrites by itself.</summary>
+    /// <summary>
+    /// Checks whether a step's prerequisites have succeeded. A retirement with an explicit key performs its own
+    /// rewrite.
+    /// </summary>
     private bool IsLegal(RolloutStep step) =>
         !_hasFailed
         && RolloutAction.InOrder.TakeWhile(action => action != step.Action).All(IsDone)
@@ -58,7 +68,10 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
 
     private bool IsDone(string action) => _done.Exists(step => step.Action == action);
 
-    /// <summary>Only the default group is watched, and another one may be idle.</summary>
+    /// <summary>
+    /// Waits until all retained snapshots are replaced. Returns false with several Raft groups, since only the default
+    /// one is watched.
+    /// </summary>
     private async Task<bool> ReplaceSnapshotsAsync(CancellationToken stop)
     {
         var isReplaced = plan.Settings.GroupCount == 1;
@@ -71,7 +84,10 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
         return isReplaced;
     }
 
-    /// <summary>Other checkers report a node that lacks keys. A rewrap needs the next KEK on every node.</summary>
+    /// <summary>
+    /// Checks that all nodes have the same active keys and, for a rewrap, the next KEK. Other checkers report missing
+    /// keys.
+    /// </summary>
     private async Task<bool> AreKeysReadyAsync(RolloutStep step, CancellationToken stop)
     {
         var (nodes, control) = (faults.Scene.Cluster.Nodes, faults.Scene.Control);

@@ -1,15 +1,15 @@
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>How far one step of a plan is: what other steps wait for.</summary>
+/// <summary>A step's start and completion signals, on which other steps wait.</summary>
 internal sealed class StepProgress
 {
     private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>The step was begun, or will never be.</summary>
+    /// <summary>A task that completes when the step starts or is skipped.</summary>
     public Task Begun => _begun.Task;
 
-    /// <summary>The step is over, or will never be begun.</summary>
+    /// <summary>A task that completes when the step finishes or is skipped.</summary>
     public Task Done => _done.Task;
 
     public void Begin() => _begun.TrySetResult();

@@ -6,16 +6,16 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Finds out whom the targets of a fault stand for, at the moment at which it begins.</summary>
+/// <summary>Resolves fault targets, such as <c>leader</c>, to node ids at injection time.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TargetResolver(ICluster cluster, IClusterControl control, Func<string, ImmutableArray<string>> hurtBy)
 {
-    /// <summary>An election takes up to 4 s, and a second one may be needed.</summary>
+    /// <summary>How long to wait for a leader: two elections of up to 4 s each.</summary>
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(8);
 
     internal NodeProfile Profile { get; init; } = NodeProfile.Assumed;
 
-    /// <summary>The ids; empty if there is no leader and one is needed.</summary>
+    /// <summary>Returns the ids of a fault's targets; empty if a required leader is not found.</summary>
     public Task<ImmutableArray<string>> ResolveAsync(Fault fault, CancellationToken cancellationToken) =>
         ResolveAsync(fault.Targets, cancellationToken);
 

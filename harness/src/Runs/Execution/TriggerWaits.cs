@@ -6,15 +6,18 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Waits for what the trigger of a step asks of the cluster.</summary>
+/// <summary>Waits for the cluster conditions in a step's trigger.</summary>
 internal sealed class TriggerWaits(Plan plan, FaultDriver faults, ClusterWaits waits, RaftWatch raft)
 {
     private readonly ConcurrentDictionary<string, string> _observed = new(StringComparer.Ordinal);
 
-    /// <summary>The node at which the step's moment was seen, or else the leader.</summary>
+    /// <summary>Returns the node where the step's trigger event was seen, or else the <c>leader</c> target.</summary>
     public string FindObserved(Step step) => _observed.GetValueOrDefault(step.Id, FaultTarget.Leader);
 
-    /// <summary>A wait that expires is recorded, and its step goes ahead: it may heal what kept the cluster waiting.</summary>
+    /// <summary>
+    /// Waits for a trigger's conditions. On timeout, records it and returns false; the step still runs, since it may
+    /// heal the cause.
+    /// </summary>
     public async Task<bool> WaitAsync(Step step, Action<string> announce, CancellationToken timeUp)
     {
         var (trigger, awaited) = (step.When, "");
@@ -33,7 +36,7 @@ internal sealed class TriggerWaits(Plan plan, FaultDriver faults, ClusterWaits w
             faults.Timeline.RecordData(PlanBegan.Kind, WaitExpired.Name, [], new WaitExpired(step.Id, awaited));
         return happened;
 
-        // A random plan only hopes for its moments, and its coverage tells which of them it reached.
+        // A missed event is no failure for a random plan. Its coverage shows which ones occurred.
         async Task<bool> ForMomentAsync() => await raft.WaitAsync(trigger.On!.Value, timeUp) is { } node
             ? _observed.TryAdd(step.Id, node)
             : !plan.Policy.RequiresEveryStep;

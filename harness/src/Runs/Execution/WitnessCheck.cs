@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Execution;
 
-/// <summary>Asks the witnesses of one fault, each at its moment. Created right before the fault is injected.</summary>
+/// <summary>Verifies that one fault had its intended effects. Create it immediately before injection.</summary>
 internal sealed class WitnessCheck
 {
     private readonly Timeline _timeline;
@@ -24,7 +24,7 @@ internal sealed class WitnessCheck
 
     public Fault Fault => _trace.Fault;
 
-    /// <summary>What the fault itself reported if it found nothing to work on.</summary>
+    /// <summary>The event with which the fault reported having no effect; null if there is none.</summary>
     private FaultSkipped? Skipped => _trace.Events
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultWithoutEffect })
         .Where(happened => happened.Nodes.Any(Fault.Nodes.Contains))
@@ -33,7 +33,9 @@ internal sealed class WitnessCheck
 
     private Observation? Miss => _observations.Find(observation => observation.Outcome != FaultOutcome.Witnessed);
 
-    /// <summary>Asks the witnesses of one moment, unless the fault has already failed to count.</summary>
+    /// <summary>
+    /// Runs the effect checks for one stage, unless the fault was skipped or an earlier check failed.
+    /// </summary>
     public async Task ObserveAsync(WitnessMoment moment, CancellationToken hurry)
     {
         foreach (var witness in _witnesses.Where(witness => witness.Moment == moment))
@@ -51,7 +53,7 @@ internal sealed class WitnessCheck
         }
     }
 
-    /// <summary>Stops listening, and says whether the fault counts.</summary>
+    /// <summary>Unsubscribes from the timeline and returns whether the fault counts as tested.</summary>
     public FaultWitnessed Finish(string step)
     {
         _timeline.Recorded -= _trace.Add;

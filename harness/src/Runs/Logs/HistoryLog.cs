@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
 /// <summary>
-/// The history, written to <c>history.jsonl</c> as it happens: an invocation stands there before its operation is sent. May be used from
-/// many threads; the workload's generator runs inside its lock, so that an operation knows its index.
+/// Records operations to <c>history.jsonl</c>, each invocation before it is sent. Thread-safe. The generator runs under
+/// the lock, so that it knows the operation's index.
 /// </summary>
 public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload workload, Action<Operation> write)
 {
@@ -18,7 +18,9 @@ public sealed class HistoryLog(RunClock clock, PhaseLog phases, IWorkload worklo
     /// <summary>Completed operations so far.</summary>
     public OperationCounts Counts => new(Interlocked.Read(ref _ok), Interlocked.Read(ref _fail), Interlocked.Read(ref _info));
 
-    /// <summary>Lets <paramref name="choose"/> say what the process does next, and records it.</summary>
+    /// <summary>
+    /// Generates a process's next operation with <paramref name="choose"/> and records its invocation.
+    /// </summary>
     public Invocation Invoke(int process, string node, Func<OperationSlot, Invocation> choose)
     {
         lock (_lock)

@@ -5,20 +5,19 @@ using Elastickv.Jepsen.Checker.Evidence;
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
 /// <summary>
-/// Notices that somebody has set the clock of this machine, as a time server does, or whoever moved or copied a virtual machine. Nodes on it take that for time that has passed: what they
-/// keep for a while ends early or late, and they are not to blame.
+/// Detects jumps of the host's wall clock, as from NTP or a VM migration. They make TTLs expire early or late through
+/// no fault of the nodes.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MachineClock(Timeline timeline, TimeProvider time)
 {
-    /// <summary>Less than the clocks of nodes may be apart.</summary>
+    /// <summary>The smallest jump that is recorded, below the tolerated clock skew between nodes.</summary>
     private static readonly TimeSpan Least = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Who was kept from running between two looks at clocks knows nothing.</summary>
+    /// <summary>The longest that a clock reading may take. A slower one was preempted and is discarded.</summary>
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Watches until cancelled.</summary>
     public async Task WatchAsync(CancellationToken cancellationToken)
     {
         TimeSpan? known = null;
@@ -35,7 +34,10 @@ public sealed class MachineClock(Timeline timeline, TimeProvider time)
         }
     }
 
-    /// <summary>The time of day less the time that has passed: always the same, unless somebody sets the clock.</summary>
+    /// <summary>
+    /// Returns wall time minus monotonic time, which changes only when the clock is set. Null if the reading was too
+    /// slow.
+    /// </summary>
     private TimeSpan? Ahead()
     {
         var start = time.GetTimestamp();

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-/// <summary>What a run is waiting for, for the progress display. Thread-safe.</summary>
+/// <summary>Tracks a run's current waits for the progress display. Thread-safe.</summary>
 internal sealed class PendingWaits
 {
     private readonly ConcurrentDictionary<Wait, string> _pending = new();

@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-/// <summary>Which phase of the rollout is the last that was confirmed. A write belongs to the phase that stood here before it was invoked.</summary>
+/// <summary>
+/// Tracks the latest confirmed rollout phase. A write belongs to the phase that was current at its invocation.
+/// </summary>
 public sealed class PhaseLog(Timeline timeline)
 {
     private volatile int _current = -1;
@@ -13,7 +15,10 @@ public sealed class PhaseLog(Timeline timeline)
 
     public string Name => _current < 0 ? "" : RolloutPhase.InOrder[_current];
 
-    /// <summary>A phase is confirmed; nothing happens if it or a later one was before. One that has no number is no phase of writes. The timeline says so before the first write can belong to it.</summary>
+    /// <summary>
+    /// Records a phase in the timeline, then makes it current. Ignores phases already passed. A phase without a number
+    /// is only recorded.
+    /// </summary>
     public void Reach(string phase)
     {
         var number = RolloutPhase.InOrder.IndexOf(phase);

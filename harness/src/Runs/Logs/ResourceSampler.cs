@@ -9,10 +9,12 @@ namespace Elastickv.Jepsen.Harness.Runs.Logs;
 /// <param name="folder">The run's folder; null to sample nothing.</param>
 internal sealed class ResourceSampler(ICluster cluster, RunClock clock, string? folder)
 {
-    /// <summary>A reading is followed by a pause this many times as long, which bounds what sampling costs.</summary>
+    /// <summary>The pause after a reading as a multiple of its duration, which bounds the sampling overhead.</summary>
     private const int PauseFactor = 300;
 
-    /// <summary>A reading may also be slow because its node was paused, so the pause is limited.</summary>
+    /// <summary>
+    /// The maximum pause in sampling intervals, since a reading may be slow only because its node was paused.
+    /// </summary>
     private const int MaxIntervals = 6;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -20,7 +22,6 @@ internal sealed class ResourceSampler(ICluster cluster, RunClock clock, string? 
 
     private readonly Lock _lock = new();
 
-    /// <summary>Samples until it is cancelled.</summary>
     public Task WatchAsync(CancellationToken cancellationToken)
     {
         var nodes = cluster.Nodes.Where(node => node.Meter is not null).ToList();
@@ -64,7 +65,9 @@ internal sealed class ResourceSampler(ICluster cluster, RunClock clock, string? 
         }
     }
 
-    /// <summary>Null on a kernel without pressure stall information.</summary>
+    /// <summary>
+    /// Returns a resource's cumulative stall time in seconds, or null if the kernel lacks pressure stall information.
+    /// </summary>
     private static double? ReadPressure(string resource)
     {
         try

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-/// <summary>The one clock of a run: history and timeline count from the same moment.</summary>
+/// <summary>The monotonic clock shared by a run's history and timeline.</summary>
 public sealed class RunClock(TimeProvider time)
 {
     private readonly long _start = time.GetTimestamp();

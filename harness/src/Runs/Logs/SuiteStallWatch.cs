@@ -8,10 +8,12 @@ internal sealed class SuiteStallWatch(Timeline timeline, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Well below the request timeout, because one request can be delayed several times.</summary>
+    /// <summary>
+    /// The smallest timer delay that is recorded. It is well below the request timeout, because one request can be
+    /// delayed several times.
+    /// </summary>
     private static readonly TimeSpan MinStall = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Watches until it is cancelled.</summary>
     public async Task WatchAsync(CancellationToken cancellationToken)
     {
         var last = time.GetTimestamp();

@@ -4,15 +4,15 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Runs.Logs;
 
-/// <summary>What happens in a run besides client operations, written to <c>timeline.jsonl</c> as it happens. May be used from many threads.</summary>
+/// <summary>Records a run's events, other than client operations, to <c>timeline.jsonl</c>. Thread-safe.</summary>
 public sealed class Timeline(RunClock clock, Action<RunEvent> write)
 {
     private readonly Lock _lock = new();
 
-    /// <summary>Called with every event, in order. Must not call back.</summary>
+    /// <summary>Raised for every event, in order. Handlers must not record events.</summary>
     public event Action<RunEvent>? Recorded;
 
-    /// <summary>What has not happened yet and is being waited for. It is shown, not stored.</summary>
+    /// <summary>The run's current waits, which are displayed but not stored.</summary>
     internal PendingWaits Waits { get; } = new();
 
     public void Record(string kind, string name, ImmutableArray<string> nodes, string? detail = null) =>

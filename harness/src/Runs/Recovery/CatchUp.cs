@@ -10,28 +10,30 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Waits until every running node has applied what its leader has committed, so that disks at rest can be compared. A follower that was cut off may hear of its
-/// leader seconds after the cut is healed: TCP waits twice as long after each lost packet. One that does not come up in time, or that follows its leader and applies nothing, is put on
-/// record, and its disk tells the rest.
+/// Waits until every running node has applied the leader's commit index, so that disks can be compared. TCP backoff can
+/// delay this well after a partition heals. Nodes that time out or stall are recorded.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
-    /// <summary>The longest pause of TCP after a partition of a minute, and time to send a snapshot.</summary>
+    /// <summary>
+    /// The catch-up timeout, which covers TCP backoff after a one-minute partition plus a snapshot transfer.
+    /// </summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long a node that hears of its leader may apply nothing: time to send a snapshot on a busy machine.</summary>
+    /// <summary>
+    /// How long a connected follower may apply nothing, which allows for a snapshot transfer on a busy machine.
+    /// </summary>
     private static readonly TimeSpan StandstillLimit = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The Raft group that the control speaks for; null if there is only one.</summary>
+    /// <summary>The Raft group being checked; null in a single-group cluster.</summary>
     internal int? Group { get; init; }
 
-    /// <param name="isOutside">Whether a node is no member of the group: then it is put on record, and not waited for.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>The nodes that run and did not come up.</returns>
+    /// <param name="isOutside">Whether a node is not a member, and so is not waited for.</param>
+    /// <returns>The running nodes that did not catch up.</returns>
     public async Task<ImmutableArray<string>> WaitAsync(Func<INode, bool> isOutside, CancellationToken cancellationToken)
     {
         // A node counts as settled only if its position is recorded, so one slow answer must not end the wait.
@@ -101,7 +103,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         }
     }
 
-    /// <summary>What the leader has committed by now; null if nobody leads, which other checks tell.</summary>
+    /// <summary>Returns the leader's commit index, or null if no leader responds.</summary>
     private async Task<ulong?> CommittedAsync(CancellationToken cancellationToken) =>
         await control.FindLeaderAsync(LeaderLimit, cancellationToken) is { } leader ? (await control.FindPositionAsync(leader, AskLimit, cancellationToken))?.Committed : null;
 }

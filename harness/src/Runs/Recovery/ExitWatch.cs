@@ -4,11 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Notices nodes that end by themselves, puts that on record, and brings them back as a supervisor would, a few times.</summary>
-/// <param name="cluster">The nodes.</param>
-/// <param name="keeper">Brings them back.</param>
-/// <param name="timeline">Takes their exits.</param>
-/// <param name="time">The run's clock.</param>
+/// <summary>Detects and records unexpected node exits, and restarts each node a limited number of times.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ExitWatch(ICluster cluster, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {

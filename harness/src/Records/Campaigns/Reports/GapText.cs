@@ -4,13 +4,16 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Describes what a campaign does not test.</summary>
+/// <summary>Formats a campaign's coverage gaps for reports.</summary>
 public static class GapText
 {
     public static string Describe(CampaignGap gap) =>
         $"{gap.Item.Name}: {Explain(gap)}: {ShortText.Of(gap.Item.Why)}";
 
-    /// <summary>The option that waives the open gaps of a complete campaign; null if there are none.</summary>
+    /// <summary>
+    /// Returns advice with the <c>--allow-skip</c> option that waives a complete campaign's remaining gaps, or null if
+    /// there are none.
+    /// </summary>
     public static string? Remedy(Campaign campaign, IEnumerable<CampaignGap> gaps)
     {
         var open = gaps.Where(gap => !gap.IsWaived).Select(gap => gap.Item.Name).ToList();
@@ -21,7 +24,7 @@ public static class GapText
             + $"\"allow-skip\" in the project file, or add --allow-skip {names}";
     }
 
-    /// <summary>What to do about missing runs; null if the verdict needs none.</summary>
+    /// <summary>Returns advice on completing required runs, or null if none applies.</summary>
     internal static string? MissingRuns(CampaignResult result) => result.LacksRuns && !result.IsFailure
         ? "This campaign cannot be valid without all its runs. Run it again to resume, or give a larger --budget."
         : null;
@@ -39,7 +42,9 @@ public static class GapText
         UntestedSection.Word(gap.Item.Reason)
         + (gap is { IsWaived: true, Item.Reason: not UntestedReason.Avoided } ? ", which is allowed" : "");
 
-    /// <summary>Part of a JUnit case's name, by which CI servers follow its history.</summary>
+    /// <summary>
+    /// Returns the reason's label in JUnit case names. Keep it stable, since CI servers track history by name.
+    /// </summary>
     internal static string Reason(UntestedReason reason) => reason switch
     {
         UntestedReason.NotReached => "not reached",

@@ -5,13 +5,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
-/// <summary>Why a run has the verdict that it has, in one line.</summary>
+/// <summary>Formats one-line explanations of run outcomes.</summary>
 public static class OutcomeText
 {
-    /// <summary>More known causes than this are only counted.</summary>
+    /// <summary>The maximum number of known causes to name before showing only a count.</summary>
     private const int MaxKnown = 2;
 
-    /// <summary>Empty for a valid run.</summary>
+    /// <summary>Explains a run's outcome in one line. Empty if the run found no violation.</summary>
     public static string Reason(CampaignOutcome outcome)
     {
         var decided = outcome.Outcome;
@@ -53,7 +53,7 @@ public static class OutcomeText
 
     internal static string Describe(CampaignOutcome outcome) => $"{outcome.Run.Id}: {Reason(outcome)}";
 
-    /// <summary>Where a run is, in any copy of its store.</summary>
+    /// <summary>Formats a run's store-relative folder and its shard.</summary>
     internal static string Place(CampaignOutcome outcome) =>
         (outcome.Entry.Folder is { } folder ? new RunFolder(folder).Label : "not stored")
         + (outcome.Shard is { } shard ? $" in shard {shard}" : "");

@@ -6,12 +6,15 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>The admin calls around the moment at which a node went down.</summary>
+/// <summary>Adds the admin calls around a node's failure to a bug report.</summary>
 internal static class AdminCallExcerpt
 {
     private const long Before = 10_000_000_000;
 
-    /// <summary>A call is recorded with its reply, which may come after the halt that it caused.</summary>
+    /// <summary>
+    /// The window after the failure, in nanoseconds. Calls are timestamped at their response, which may follow the halt
+    /// that they caused.
+    /// </summary>
     private const long After = 2_000_000_000;
 
     private const int MaxOnEachSide = 3;
@@ -42,7 +45,9 @@ internal static class AdminCallExcerpt
             Markdown.Text(TextLayout.Shorten(RunPaths.Strip(cell ?? "", run.Folder), MaxWidth));
     }
 
-    /// <summary>The admin faults record the calls that may be accepted in a note with their own name.</summary>
+    /// <summary>
+    /// Checks whether an event records an admin call, including the notes that admin faults write for permitted calls.
+    /// </summary>
     private static bool IsCall(RunEvent entry) =>
         entry.Kind is RunEventKind.ForbiddenCall or RunEventKind.RolloutAttempt
         || (entry.Kind == RunEventKind.Note && entry.Name.StartsWith("admin-", StringComparison.Ordinal));

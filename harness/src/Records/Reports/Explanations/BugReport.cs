@@ -7,19 +7,18 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 /// <summary>
-/// A run as a bug report in Markdown that can be filed as it stands: the build, then for each cause what was expected,
-/// what was observed and the proof, then the steps to reproduce it.
+/// Formats a run as a ready-to-file Markdown bug report: the build, each cause's expected and observed behaviour with
+/// evidence, and reproduction steps.
 /// </summary>
 public static class BugReport
 {
-    /// <summary>GitHub takes 65,536 characters in an issue.</summary>
+    /// <summary>The maximum report length, below GitHub's limit of 65,536 characters per issue.</summary>
     internal const int MaxLength = 60_000;
 
     private const int MaxTitle = 200;
     private const int MaxListed = 20;
 
-    /// <param name="run">The run.</param>
-    /// <param name="verdict">Its judgement, with at least one cause.</param>
+    /// <param name="verdict">The run's verdict, with at least one cause.</param>
     public static string Of(StoredRun run, RunVerdict verdict)
     {
         var causes = verdict.Causes.OrderBy(CauseSection.IsCovered).ToList();

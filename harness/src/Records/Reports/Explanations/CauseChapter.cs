@@ -6,10 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>One cause: what was expected, what was observed, and the proof.</summary>
-/// <param name="text">The report so far.</param>
-/// <param name="run">The run.</param>
-/// <param name="cause">The cause.</param>
+/// <summary>Writes one cause's Expected, Observed and Proof sections of a bug report.</summary>
 /// <param name="heading">The Markdown that begins its headings.</param>
 internal sealed class CauseChapter(StringBuilder text, StoredRun run, Cause cause, string heading)
 {

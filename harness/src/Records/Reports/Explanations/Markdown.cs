@@ -2,10 +2,12 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>Puts a node's or a user's text into Markdown so that it stays text. Control characters become escapes.</summary>
+/// <summary>Escapes untrusted text for Markdown, including control characters.</summary>
 internal static class Markdown
 {
-    /// <summary>For running text and table cells. An invisible space after an at sign keeps it from mentioning a user.</summary>
+    /// <summary>
+    /// Escapes text for prose or table cells. A zero-width space after <c>@</c> prevents user mentions.
+    /// </summary>
     public static string Text(string? text) => string.Concat(OneLine(text).Select(letter => letter switch
     {
         '<' => "&lt;",
@@ -16,7 +18,7 @@ internal static class Markdown
         _ => letter.ToString(),
     }));
 
-    /// <summary>A code span. It must not stand in a table, where a bar would end its cell.</summary>
+    /// <summary>Formats a code span. Not safe in tables, where <c>|</c> would end the cell.</summary>
     public static string Code(string? text)
     {
         var line = OneLine(text);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>What the nodes that show a cause wrote to their logs around its first evidence.</summary>
+/// <summary>Adds the affected nodes' log lines around a cause's first evidence to a bug report.</summary>
 internal static class NodeLogExcerpt
 {
     private const int LinesAfter = 2;
@@ -13,7 +13,9 @@ internal static class NodeLogExcerpt
     private const int MaxNodes = 3;
     private const int MaxWidth = 300;
 
-    /// <summary>Where the details of a wrapped error begin in a quoted field. They would crowd out its message.</summary>
+    /// <summary>
+    /// The marker that starts a wrapped Go error's inline stack, which is cut to keep the message visible.
+    /// </summary>
     private const string InlineStack = @"\n(1) ";
 
     public static void Append(StringBuilder text, StoredRun run, Cause cause)
@@ -29,13 +31,17 @@ internal static class NodeLogExcerpt
         }
     }
 
-    /// <summary>The cause shows the frames that matter. The rest of a Go stack would push the panic out of the excerpt.</summary>
+    /// <summary>
+    /// Checks whether a log line is a Go stack frame. Excerpts omit those, so that the panic message stays visible.
+    /// </summary>
     private static bool IsStackFrame(string line) =>
         line.StartsWith('\t')
             || line.StartsWith("created by ", StringComparison.Ordinal)
             || (line.EndsWith(')') && !line.Split('(')[0].Contains(' ', StringComparison.Ordinal));
 
-    /// <summary>The lines up to the proof. Without one, those around the time of the cause.</summary>
+    /// <summary>
+    /// Returns the log lines leading up to the one that shows the cause, or else those around the cause's time.
+    /// </summary>
     private static List<string> Lines(StoredLog log, Cause cause)
     {
         var (index, isProof) = log.Locate([cause])[0];

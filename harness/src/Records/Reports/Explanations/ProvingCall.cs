@@ -4,9 +4,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>An operation from its invocation to what its client learnt.</summary>
-/// <param name="Invocation">What the client sent.</param>
-/// <param name="Completion">What it got; null if the history ends before that.</param>
+/// <summary>An invocation and its completion, cited as evidence for a finding.</summary>
+/// <param name="Completion">Null if the history ends first.</param>
 internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
 {
     private const int MaxText = 300;
@@ -15,15 +14,15 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
 
     public bool IsOk => Completion?.Type == OperationType.Ok;
 
-    /// <summary>What it wrote or read.</summary>
+    /// <summary>The value read or written.</summary>
     public OperationValue Value => IsOk ? Completion!.Value : Invocation.Value;
 
-    /// <summary>The call on one line of a terminal.</summary>
+    /// <summary>A one-line description of the call.</summary>
     public string Line => string.Create(
         CultureInfo.InvariantCulture,
         $"{Indices} at {Invocation.Time / 1e9:0.000} s on {Node}: {Request} -> {Outcome}");
 
-    /// <summary>Findings name a call by either of its two lines in the history.</summary>
+    /// <summary>The history indexes of the invocation and completion, since findings may cite either.</summary>
     private string Indices => Completion is null ? $"#{Invocation.Index}" : $"#{Invocation.Index}/{Completion.Index}";
 
     private string Request => TextLayout.Shorten($"{Invocation.Function} {Invocation.Key} {Value}", MaxText);
@@ -40,7 +39,9 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
             .OrderBy(call => call.Invocation.Time),
     ];
 
-    /// <summary>The calls to list if not all fit: the wrong one, and those that completed last.</summary>
+    /// <summary>
+    /// Selects up to <c>count</c> of a finding's calls: the anomalous one, then the last to complete.
+    /// </summary>
     public static IEnumerable<ProvingCall> Choose(History history, Finding finding, int count)
     {
         var calls = All(history, finding).OrderByDescending(call => (call.Completion ?? call.Invocation).Time).ToList();
@@ -48,7 +49,7 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
         return calls.OrderBy(call => call != wrong).Take(count).OrderBy(call => call.Invocation.Time);
     }
 
-    /// <summary>Whether it succeeded before the other began.</summary>
+    /// <summary>Checks whether this call succeeded before the other was invoked.</summary>
     public bool Precedes(ProvingCall other) => IsOk && Completion!.Index < other.Invocation.Index;
 
     /// <summary>The call as a row of a Markdown table.</summary>
@@ -61,7 +62,6 @@ internal sealed record ProvingCall(Operation Invocation, Operation? Completion)
             $"| `{Indices}` | {Invocation.Time / 1e9:0.000} s | {end} | {Invocation.Process} | {Node} | {escape(Request)} | {escape(Outcome)} |");
     }
 
-    /// <param name="history">The history.</param>
     /// <param name="index">The index of its invocation or of its completion.</param>
     /// <returns>Null if there is no such operation.</returns>
     private static ProvingCall? Of(History history, long index)

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
-/// <summary>The steps that led to a cause, in words and as a plan that the suite replays.</summary>
+/// <summary>Writes a bug report's reproduction steps, replay command and plan.</summary>
 internal static class ReproductionChapter
 {
     private const int MaxFaultSteps = 20;
@@ -46,7 +46,7 @@ internal static class ReproductionChapter
             Environment.CurrentDirectory);
     }
 
-    /// <summary>The plan with one line for each step.</summary>
+    /// <summary>Reads the plan's JSON and reformats it with one step per line.</summary>
     private static List<string> ReadPlan(StoredRun run)
     {
         var options = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
@@ -59,7 +59,9 @@ internal static class ReproductionChapter
             : JsonSerializer.Serialize(value);
     }
 
-    /// <summary>Every rollout step before the cause, and the last faults.</summary>
+    /// <summary>
+    /// Lists the reproduction steps: the setup, then all rollout steps and the most recent faults before the cause.
+    /// </summary>
     private static IEnumerable<string> ListSteps(StoredRun run, Cause cause)
     {
         var settings = run.Plan.Settings;
@@ -85,7 +87,10 @@ internal static class ReproductionChapter
         }
     }
 
-    /// <summary>A node that is down when a value is written stores it only after its next start.</summary>
+    /// <summary>
+    /// Returns the time up to which steps are listed. For a disk finding, extends it until the node's active faults are
+    /// healed, since a down node stores the value only afterwards.
+    /// </summary>
     private static long? FindEnd(StoredRun run, Cause cause)
     {
         if (cause is not { Time: { } time, First: { Capture: not null, Time: null, Node: { } node } })

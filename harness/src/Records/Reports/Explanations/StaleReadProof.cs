@@ -5,16 +5,18 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 
 /// <summary>
-/// A stale read of a register as a sentence with nodes and times. The finding keeps its own message, which the patterns
-/// of known issues match.
+/// Describes a stale register read in one sentence with nodes and times. Kept apart from the finding's message, which
+/// known-issue patterns match.
 /// </summary>
-/// <param name="Read">The stale read.</param>
 /// <param name="Newer">A call that wrote or read another value, and completed before the read began.</param>
 internal sealed record StaleReadProof(ProvingCall Read, ProvingCall Newer)
 {
     private const int MaxValue = 200;
 
-    /// <summary>Null for another kind of finding, and where no single read can be blamed.</summary>
+    /// <summary>
+    /// Identifies a finding's stale read and the newer value that it missed. Returns null for other kinds of finding,
+    /// or if no single read is at fault.
+    /// </summary>
     public static StaleReadProof? Find(History history, Finding finding)
     {
         if (finding.Kind != HistoryKinds.StaleRead)

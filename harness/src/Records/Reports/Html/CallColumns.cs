@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// The operations of a report, one <see cref="PackedColumn"/> for each thing there is to know of them, in the order of <see cref="Write"/>. Times are whole microseconds; the
-/// script <c>calls.js</c> reads them.
+/// The HTML report's operations in columnar form, one <see cref="PackedColumn"/> per field, for <c>calls.js</c> to
+/// read. Times are in microseconds.
 /// </summary>
 internal sealed class CallColumns
 {

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Which data key sealed what, and when: keys come with the bootstrap and with rotations, and seal from the cutover of their purpose on.</summary>
+/// <summary>Derives each data key's active period from the timeline's bootstrap, rotations and cutovers.</summary>
 internal static class DataKeyLives
 {
     public static IEnumerable<DataKeyLife> Of(ImmutableArray<RunEvent> timeline, RunVerdict verdict) =>

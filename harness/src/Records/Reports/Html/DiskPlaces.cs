@@ -4,14 +4,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Looks up what stands at the places on disks that findings name.</summary>
+/// <summary>Reads the bytes around the disk offsets that findings cite.</summary>
 internal sealed class DiskPlaces(ImmutableArray<DiskImage> disks)
 {
     private const int Line = 8;
     private const int LinesBefore = 3;
     private const int Length = 18 * Line;
 
-    /// <summary>The lines of 8 bytes around a finding's offset; null if it names none, or it cannot be read any more.</summary>
+    /// <summary>
+    /// Reads an 8-byte-aligned excerpt around a finding's offset. Returns null if it has none or the file is
+    /// unreadable.
+    /// </summary>
     public DiskPlace? Around(Finding finding)
     {
         if (finding is not { File: { } path, Offset: { } offset })

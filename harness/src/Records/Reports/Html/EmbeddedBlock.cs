@@ -2,10 +2,13 @@ using System.IO.Compression;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Bytes within a page: <c>&lt;script type="text/plain" id="…"&gt;</c> with the base64 of a raw deflate stream (RFC 1951), which browsers unpack by themselves.</summary>
+/// <summary>
+/// Embeds binary data in an HTML <c>script</c> element as base64-encoded raw deflate (RFC 1951), which browsers can
+/// decompress natively.
+/// </summary>
 internal static class EmbeddedBlock
 {
-    /// <summary>A multiple of 3, so that pieces of base64 can stand one after the other.</summary>
+    /// <summary>The encoding chunk size, a multiple of 3 so that base64 chunks can be concatenated.</summary>
     private const int Piece = 3 * 65536;
 
     public static void Write(TextWriter page, string id, Action<Stream> write)

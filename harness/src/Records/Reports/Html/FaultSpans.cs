@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>When each node was down, paused, hindered or halted, as the timeline tells.</summary>
+/// <summary>Derives from the timeline the intervals in which each node was down, paused, impaired or halted.</summary>
 internal static class FaultSpans
 {
     public static IEnumerable<NodeSpan> Of(ImmutableArray<RunEvent> timeline, Plan plan, IReadOnlyList<Finding> violations)
@@ -32,7 +32,10 @@ internal static class FaultSpans
         }
     }
 
-    /// <summary>A node that was started before the fault was over had been down; one that went on without a start had been paused.</summary>
+    /// <summary>
+    /// Creates the interval for a fault that stops a node: paused if the fault was healed without a restart, and
+    /// otherwise down.
+    /// </summary>
     private static NodeSpan Stopped(ImmutableArray<RunEvent> timeline, RunEvent begin, RunEvent? end, string node)
     {
         var start = NextStart(timeline, begin, node);
@@ -44,7 +47,10 @@ internal static class FaultSpans
     private static RunEvent? NextStart(ImmutableArray<RunEvent> timeline, RunEvent after, string node) =>
         timeline.SkipWhile(happened => happened != after).Skip(1).FirstOrDefault(happened => happened.Kind == RunEventKind.NodeStart && happened.Nodes.Contains(node));
 
-    /// <summary>A node that keeps refusing may be reported only once, at any stop since it last ran.</summary>
+    /// <summary>
+    /// Checks whether this stop, or any since the node last ran, was reported as a violation. Repeated refusals may be
+    /// reported only once.
+    /// </summary>
     private static bool IsViolation(
         ImmutableArray<RunEvent> timeline, RunEvent halt, string node, IReadOnlyList<Finding> violations) =>
         timeline.Where(earlier => earlier.Time <= halt.Time && earlier.Nodes.Contains(node))

@@ -8,16 +8,18 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// <c>report.html</c>: a run as one page that needs no network. What it shows is embedded in four blocks of deflated bytes in base64: <c>content</c>
-/// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>), <c>logs</c> (<see cref="PageLog"/>)
-/// and <c>values</c> (the texts that clients wrote and read).
+/// Writes a run's self-contained <c>report.html</c>. The data is embedded in four compressed blocks: <c>content</c>
+/// (<see cref="PageContent"/>), <c>calls</c> (<see cref="CallColumns"/>), <c>logs</c> (<see cref="PageLog"/>) and
+/// <c>values</c>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HtmlReport
 {
     private const string DataMark = "<!--data-->";
 
-    /// <summary>The page shows itself before these are read.</summary>
+    /// <summary>
+    /// The template placeholder for the <c>values</c> block, which loads after the page first renders.
+    /// </summary>
     private const string ValuesMark = "<!--values-->";
 
     /// <exception cref="IOException">The stream cannot be written.</exception>

@@ -7,16 +7,21 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>When each node thought that it led, as its log says; logs tell time to the second only. A node that is killed leads until then.</summary>
+/// <summary>
+/// Derives each node's leadership intervals from its log, to one-second precision, or from the timeline if there are
+/// several Raft groups. An interval ends when the node stops.
+/// </summary>
 internal static partial class LeaderSpans
 {
     private const string LogName = "node.log";
     private const int MostSpans = 2000;
 
-    /// <summary>A line may have megabytes; one that tells of a leader is short.</summary>
+    /// <summary>
+    /// The number of characters searched in each log line. Lines can be megabytes long, but leadership messages are
+    /// short.
+    /// </summary>
     private const int LongestLine = 400;
 
-    /// <param name="run">The run.</param>
     /// <param name="troubles">When its nodes were down.</param>
     public static IEnumerable<NodeSpan> Of(StoredRun run, IReadOnlyCollection<NodeSpan> troubles) =>
         (run.Plan.Settings.GroupCount > 1 ? OfGroups(run) : OfLogs(run))
@@ -26,7 +31,9 @@ internal static partial class LeaderSpans
     private static IEnumerable<NodeSpan> OfLogs(StoredRun run) =>
         NodeIds.All(run.Plan.Settings.Nodes).SelectMany(node => Leads(run, node));
 
-    /// <summary>A node's log does not say of which group it speaks, so these come from what the suite saw.</summary>
+    /// <summary>
+    /// Derives per-group leadership intervals from the timeline, since node logs do not name the group.
+    /// </summary>
     private static IEnumerable<NodeSpan> OfGroups(StoredRun run) =>
         from happened in run.Timeline
         let seen = happened.Data as GroupLeaderSeen
@@ -70,7 +77,7 @@ internal static partial class LeaderSpans
     private static NodeSpan Span(string node, double from, double? to, string term) =>
         new(node, NodeSpanState.Leader, from, to, string.Create(CultureInfo.InvariantCulture, $"leader of term {term}"));
 
-    /// <summary>The words of etcd's raft library, and those of the reference node.</summary>
+    /// <summary>Matches the leadership change messages of etcd's raft library and the reference node.</summary>
     [GeneratedRegex(@"(?<won>became leader at|raft: leads) term (?<term>\d+)|became (follower|candidate|pre-candidate) at term|raft: lost the lead", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Change();
 }

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// The findings of a report. The proof of every cause is among them, even if it comes from a node's log or from the
-/// check that follows the explanations of known issues.
+/// The findings shown in an HTML report. Always includes each cause's first finding, even one from a node's log or the
+/// known-issue recheck.
 /// </summary>
 internal sealed class ListedFindings
 {
@@ -39,7 +39,10 @@ internal sealed class ListedFindings
 
     public int IndexOf(Finding finding) => All.FindIndex(listed => Identify(listed.Finding) == Identify(finding));
 
-    /// <summary>Beside a new cause, a finding is known only if nothing like it remains for its file or key.</summary>
+    /// <summary>
+    /// Checks whether known issues account for a finding. If the run also has new causes, no finding of that kind may
+    /// remain for its file or key.
+    /// </summary>
     public bool IsKnown(string checker, Finding finding) => !finding.IsDoubt && !_outcome.KnownCauses.IsEmpty
         && _outcome.NewCauses.All(cause => Identify(cause.First) != Identify(finding)
             && !_remaining.Contains((checker, finding.Kind, finding.File ?? finding.Key)));

@@ -1,23 +1,23 @@
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>What a node was, for a time.</summary>
+/// <summary>The node states drawn on the HTML report's timeline.</summary>
 internal static class NodeSpanState
 {
     /// <summary>Stopped by a fault.</summary>
     public const string Down = "down";
 
-    /// <summary>Alive, but kept from doing anything.</summary>
+    /// <summary>The node's process was suspended.</summary>
     public const string Paused = "paused";
 
-    /// <summary>At work under a fault that does not stop it: of its links, its clock, its keys.</summary>
+    /// <summary>The node kept running under a fault, such as one of its links, clock or keys.</summary>
     public const string Hindered = "hindered";
 
-    /// <summary>It ended by itself, or refused to start.</summary>
+    /// <summary>The node halted, exited or refused to start, and that was a violation.</summary>
     public const string Halted = "halted";
 
-    /// <summary>The same where that is no violation, as with a damaged sidecar.</summary>
+    /// <summary>The node exited or refused to start legitimately, as with a damaged sidecar.</summary>
     public const string Refused = "refused";
 
-    /// <summary>It thought that it led.</summary>
+    /// <summary>The node considered itself leader.</summary>
     public const string Leader = "leader";
 }

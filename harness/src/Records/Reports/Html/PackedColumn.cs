@@ -3,8 +3,8 @@ using System.Numerics;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// A column of numbers as its lowest bytes, then its second lowest, and so on, after one byte that says how many of the four are not all zero. So deflate finds what repeats, and a
-/// browser reads a million numbers within milliseconds.
+/// Writes integers as byte planes, least significant first, after a byte with the plane count. This layout compresses
+/// well and decodes quickly in a browser.
 /// </summary>
 internal static class PackedColumn
 {

@@ -4,28 +4,27 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>What stands behind findings, as a report has it.</summary>
-/// <param name="What">What went wrong.</param>
-/// <param name="Expected">What a sound database does instead.</param>
+/// <summary>A failure cause as serialized for the HTML report.</summary>
+/// <param name="Expected">The correct behaviour.</param>
 /// <param name="At">Seconds since the start of the run until it showed, where that is known.</param>
-/// <param name="After">What was done to the cluster at that moment, or last before it.</param>
+/// <param name="After">The fault or step that preceded the cause.</param>
 /// <param name="Violations">How many violations it explains.</param>
-/// <param name="First">The number of the finding that shows it first, from 0.</param>
-/// <param name="Message">What that finding says.</param>
+/// <param name="First">The index of the cause's first finding.</param>
+/// <param name="Message">That finding's message.</param>
 internal sealed record PageCause(
     string What, string? Expected, double? At, string? After, int Violations, int First, string Message)
 {
-    /// <summary>In old verdicts, its mechanism.</summary>
+    /// <summary>The cause's signature, or its failure mode in old verdicts.</summary>
     public string? Signature { get; init; }
 
     public IssueReference? Issue { get; init; }
 
-    /// <summary>What the known issue excused; null if it matched by its symptom alone.</summary>
+    /// <summary>The evidence that the known issue explained; null if it matched by symptom only.</summary>
     public string? Explained { get; init; }
 
     public ImmutableArray<string> NotAccepted { get; init; } = [];
 
-    /// <summary>The lines of its Go stacks.</summary>
+    /// <summary>The formatted lines of the related Go stack traces.</summary>
     public IEnumerable<string> Stacks { get; init; } = [];
 
     public static PageCause Of(Cause cause, ListedFindings findings, ImmutableArray<KnownIssue> issues) => new(

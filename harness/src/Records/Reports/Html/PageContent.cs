@@ -8,10 +8,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Everything that a report shows besides operations and their values. Its times are seconds since the start of the run.</summary>
+/// <summary>
+/// The HTML report's data, other than operations, values and logs. Times are in seconds since the start of the run.
+/// </summary>
 internal sealed record PageContent
 {
-    /// <summary>More than that of a timeline is in <c>timeline.jsonl</c> only.</summary>
+    /// <summary>The maximum number of timeline events in the report.</summary>
     private const int MostEvents = 20_000;
 
     public static JsonSerializerOptions Json { get; } = new()
@@ -22,26 +24,26 @@ internal sealed record PageContent
 
     public required string Verdict { get; init; }
 
-    /// <summary>The run's name and time, as its folder is called.</summary>
+    /// <summary>The run's folder, as <c>NAME/TIME</c>.</summary>
     public required string Run { get; init; }
 
-    /// <summary>What stands beside the verdict: the build, and a warning if it may be the wrong one.</summary>
+    /// <summary>The description of the tested build, shown beside the verdict.</summary>
     public string? Build { get; init; }
 
     public string? Warning { get; init; }
 
-    /// <summary>What kind of run it was, in the lines of the summary.</summary>
+    /// <summary>The summary lines that describe the run's settings.</summary>
     public required IEnumerable<string> About { get; init; }
 
     public required IEnumerable<string> Replay { get; init; }
 
-    /// <summary>See <see cref="ReadableSection.Rows"/>.</summary>
+    /// <summary>The table of user data readable on a stolen disk.</summary>
     public IEnumerable<IEnumerable<string>> Readable { get; init; } = [];
 
-    /// <summary>See <see cref="RequestSection.Rows"/>.</summary>
+    /// <summary>The table of failed and slow requests.</summary>
     public IEnumerable<IEnumerable<string>> Requests { get; init; } = [];
 
-    /// <summary>See <see cref="ShareSection.Rows"/>.</summary>
+    /// <summary>The table of checked requests per workload.</summary>
     public IEnumerable<IEnumerable<string>> Shares { get; init; } = [];
 
     public required ImmutableArray<string> Nodes { get; init; }
@@ -49,7 +51,7 @@ internal sealed record PageContent
     /// <summary>The number of operations in the block <c>calls</c>.</summary>
     public required int Calls { get; init; }
 
-    /// <summary>The number of operations that are not there, because there are too many.</summary>
+    /// <summary>The number of operations left out because of the size limit.</summary>
     public required int Omitted { get; init; }
 
     public required IEnumerable<string?> KeyNames { get; init; }
@@ -72,7 +74,7 @@ internal sealed record PageContent
 
     public required IEnumerable<PageChecker> Checkers { get; init; }
 
-    /// <summary>Empty for a random plan.</summary>
+    /// <summary>The scenario's expectations and their results; empty for a random plan.</summary>
     public required IEnumerable<PageStatement> Expectations { get; init; }
 
     public required IEnumerable<PageStatement> NotTested { get; init; }
@@ -133,6 +135,6 @@ internal sealed record PageContent
 
     public void Write(Stream stream) => JsonSerializer.Serialize(stream, this, Json);
 
-    /// <summary>Seconds since the start of the run.</summary>
+    /// <summary>Converts nanoseconds to seconds, rounded to microseconds.</summary>
     public static double Seconds(long nanoseconds) => Math.Round(nanoseconds / 1e9, 6);
 }

@@ -4,12 +4,9 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>An event of the timeline, as a report has it.</summary>
+/// <summary>A timeline event as serialized for the HTML report.</summary>
 /// <param name="At">Seconds since the start of the run.</param>
 /// <param name="Kind">One of <see cref="RunEventKind"/>.</param>
-/// <param name="Name">What it is about.</param>
-/// <param name="Nodes">The nodes concerned.</param>
-/// <param name="Detail">What more there is to tell.</param>
 internal sealed record PageEvent(double At, string Kind, string Name, ImmutableArray<string> Nodes, string? Detail)
 {
     private const int LongestDetail = 600;

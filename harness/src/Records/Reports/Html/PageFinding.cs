@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>A finding, as a report has it.</summary>
+/// <summary>A finding as serialized for the HTML report.</summary>
 internal sealed record PageFinding
 {
-    /// <summary>verdict.json has all.</summary>
+    /// <summary>The maximum number of findings shown per checker. <c>verdict.json</c> has them all.</summary>
     public const int MostPerChecker = 1000;
 
     public required string Checker { get; init; }
@@ -19,7 +19,7 @@ internal sealed record PageFinding
 
     public required bool Doubt { get; init; }
 
-    /// <summary>Whether known issues account for it.</summary>
+    /// <summary>Whether known issues account for the finding.</summary>
     public bool Known { get; init; }
 
     public string? Key { get; init; }
@@ -35,10 +35,10 @@ internal sealed record PageFinding
     /// <summary>Seconds since the start of the run, if its checker gave a time.</summary>
     public double? At { get; init; }
 
-    /// <summary>The places, from 0, of the operations that prove it.</summary>
+    /// <summary>The indexes, in the report's operation list, of the supporting operations.</summary>
     public required IReadOnlyList<int> Calls { get; init; }
 
-    /// <summary>What stands at its place on the disk.</summary>
+    /// <summary>The bytes around the finding's disk offset.</summary>
     public DiskPlace? Bytes { get; init; }
 
     public static PageFinding Of(string checker, Finding finding, ReportedCalls calls, DiskPlaces places) => new()

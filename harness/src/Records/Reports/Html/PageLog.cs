@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Harness.Records.Reports.Logs;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>A node's log in a report. A long one keeps the start, the end and the lines around each cause.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="File">Its path on the node's disk, as findings name it.</param>
 /// <param name="Location">Where the whole log is in the run's folder.</param>
 /// <param name="IsCut">Whether lines are missing.</param>

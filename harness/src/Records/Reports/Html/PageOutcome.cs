@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>What <c>causes.js</c> shows of a run, in its report and in the panel of <c>serve</c>.</summary>
+/// <summary>A run's outcome as serialized for <c>causes.js</c>, used by the HTML report and by <c>serve</c>.</summary>
 internal sealed class PageOutcome(RunOverview overview, Func<Cause, PageCause> describe)
 {
-    /// <summary>The verdict of the exit code.</summary>
+    /// <summary>The final verdict, which determines the exit code.</summary>
     public string Verdict => VerdictName.Of(overview.Outcome.Verdict);
 
     public int ExitCode => overview.Outcome.ExitCode;

@@ -41,7 +41,7 @@ internal sealed record PageSeries(string Name, string Node, IReadOnlyList<double
             select new PageSeries(line.Key.Name, line.Key.Node, [.. line.Key.Name == Cpu ? ToRates(line) : line]);
     }
 
-    /// <summary>The total falls at a restart, and that interval is left out.</summary>
+    /// <summary>Converts cumulative totals to rates, skipping intervals in which a restart reset the total.</summary>
     private static IEnumerable<double[]> ToRates(IEnumerable<double[]> totals) =>
         from pair in totals.Zip(totals.Skip(1))
         let rate = (pair.Second[1] - pair.First[1]) / (pair.Second[0] - pair.First[0])

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>An expectation with its outcome, or something that was not tested, as a report has it.</summary>
+/// <summary>An HTML report row for an expectation, a workaround or an untested item.</summary>
 /// <param name="Status">Such as <c>held</c> or <c>not tested</c>.</param>
 /// <param name="Subject">The expectation, or the name of what was not tested.</param>
 /// <param name="Why">The reason; empty for none.</param>

@@ -2,10 +2,12 @@ using System.Reflection;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>The page without its data: <c>page.html</c> with the styles and scripts of the folder <c>Page</c> in their places.</summary>
+/// <summary>
+/// Builds the HTML report's template by inlining the embedded styles and scripts into <c>page.html</c>.
+/// </summary>
 internal static class PageTemplate
 {
-    /// <summary>The module that the others hang on.</summary>
+    /// <summary>The entry-point JavaScript module.</summary>
     private const string Entry = "main.js";
 
     private static readonly Assembly Home = typeof(PageTemplate).Assembly;
@@ -14,13 +16,13 @@ internal static class PageTemplate
         .Replace("/*style*/", string.Concat(Names(".css").Select(Part)), StringComparison.Ordinal)
         .Replace("/*script*/", ScriptJoin.Of(Entry, Part), StringComparison.Ordinal);
 
-    /// <summary>The parts whose names end so, in the order of their names.</summary>
+    /// <summary>Lists the embedded page resources with the given suffix, sorted by name.</summary>
     public static IEnumerable<string> Names(string ending) => Home.GetManifestResourceNames()
         .Where(name => name.StartsWith(Prefix, StringComparison.Ordinal) && name.EndsWith(ending, StringComparison.Ordinal))
         .Select(name => name[Prefix.Length..])
         .Order(StringComparer.Ordinal);
 
-    /// <summary>The text of a part.</summary>
+    /// <summary>Reads an embedded page resource.</summary>
     /// <param name="name">Its path in the folder <c>Page</c>.</param>
     public static string Part(string name)
     {

@@ -3,12 +3,12 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// The operations that a report shows, in the order of their invocations: the first <see cref="Most"/>, and those beyond that findings name. A history that breaks the
-/// rule of one operation at a time for each process cannot be shown, and has none.
+/// The operations shown in a report, in invocation order: the first <see cref="Most"/>, plus any later ones that
+/// findings cite. Empty for a malformed history.
 /// </summary>
 internal sealed class ReportedCalls
 {
-    /// <summary>The most that a browser moves without a stutter.</summary>
+    /// <summary>The maximum number of operations that a browser displays smoothly.</summary>
     public const int Most = 1_000_000;
 
     private readonly Dictionary<long, int> _named;
@@ -43,7 +43,6 @@ internal sealed class ReportedCalls
 
     public IEnumerable<Call> All => _shown.Select(row => _table[row]);
 
-    /// <param name="history">What clients saw.</param>
     /// <param name="named">Indices in the history that findings name.</param>
     /// <param name="most">How many operations are shown, besides those that are named.</param>
     public static ReportedCalls Of(History history, IEnumerable<long> named, int most = Most)
@@ -58,7 +57,9 @@ internal sealed class ReportedCalls
         }
     }
 
-    /// <summary>The place, from 0, of the operation whose invocation or completion was named so; null if the history has none.</summary>
+    /// <summary>
+    /// Maps a history index cited by a finding to its position in the report. Returns null if it is not found.
+    /// </summary>
     public int? PlaceOf(long index) => _named.TryGetValue(index, out var place) && place >= 0 ? place : null;
 
     private void Found(long index)

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>A time in which no client sent a request, in seconds since the start of the run.</summary>
 /// <param name="Title">Whether clients waited for the nodes or for the suite.</param>
-/// <param name="Text">What the timeline has for that time.</param>
+/// <param name="Text">The faults and waits that may explain the gap.</param>
 internal sealed record RequestGap(double From, double To, string Title, string Text)
 {
     private const long Second = 1_000_000_000;
@@ -37,7 +37,10 @@ internal sealed record RequestGap(double From, double To, string Title, string T
         }
     }
 
-    /// <summary>A wait is recorded when it is over, which may be just after the clients go on.</summary>
+    /// <summary>
+    /// Lists the timeline events that may explain a gap. Looks a second past its end, since waits are recorded when
+    /// they finish.
+    /// </summary>
     private static IEnumerable<string> FindReasons(ImmutableArray<RunEvent> timeline, long from, long to) =>
         timeline.Where(entry => entry.Time <= to + Second).Select(entry => entry switch
         {

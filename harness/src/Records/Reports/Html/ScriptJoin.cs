@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// Joins ECMAScript modules to one script, since a page that is opened from disk may not load any. Each becomes a function that is called once, after those that it imports, and returns what it
-/// exports. Known are <c>import { … } from "./name.js";</c> and <c>export</c> before a function, a class or a constant.
+/// Bundles ECMAScript modules into one script, since a page opened from disk cannot load modules. Supports only named
+/// imports from <c>./name.js</c>, and exported functions, classes and constants.
 /// </summary>
 internal static partial class ScriptJoin
 {

@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>From when on a node only seemed to live: its process went on, so that the timeline tells nothing, but its log said that it gave up.</summary>
+/// <summary>
+/// Derives the intervals in which a node's process kept running after it logged a halt, which the timeline does not
+/// show.
+/// </summary>
 internal static class SilentHalts
 {
     public static IEnumerable<NodeSpan> Of(ImmutableArray<RunEvent> timeline, ImmutableArray<Cause> causes)

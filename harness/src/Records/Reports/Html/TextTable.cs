@@ -2,7 +2,10 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
-/// <summary>Texts by number. Number 0 is none; one that is too long is cut off, and one that comes when the table is full gets the number of "…".</summary>
+/// <summary>
+/// Interns strings as numbers, with 0 for null. Long strings are truncated, and once the table is full, new ones map to
+/// "…".
+/// </summary>
 /// <param name="most">How many texts there may be.</param>
 /// <param name="longest">How many characters one may have.</param>
 internal sealed class TextTable(int most, int longest)

@@ -8,10 +8,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports.Logs;
 
-/// <summary>The log of one node of a stored run, for a reader.</summary>
+/// <summary>Reads one node's log from a stored run for reports.</summary>
 internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
 {
-    /// <summary>Logs tell only the second, and older runs tie them to the timeline only by a node's first start.</summary>
+    /// <summary>
+    /// The tolerance, in nanoseconds, for matching log lines to the timeline. Logs have one-second precision, and older
+    /// runs align them only by the first start.
+    /// </summary>
     public const long TimeTolerance = 3_000_000_000;
 
     private const long Second = 1_000_000_000;
@@ -20,7 +23,7 @@ internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
 
     public DiskFile File => file;
 
-    /// <summary>Its path in the run's folder.</summary>
+    /// <summary>The log's path relative to the run folder.</summary>
     public string Location =>
         $"{(disk.Label == CaptureLabel.LeftBehind ? "nodes" : $"captures/{disk.Label}")}/{Node}/{file.Path}";
 
@@ -42,7 +45,9 @@ internal sealed class StoredLog(StoredRun run, DiskImage disk, DiskFile file)
         where Places.Of(file.Path) == Place.NodeLog
         select new StoredLog(run, disk, file);
 
-    /// <summary>Every line has a time within the run, and none goes back, even if the node's clock was set.</summary>
+    /// <summary>
+    /// Reads the log with timestamps made monotonic and clamped to the run, even if the node's clock was skewed.
+    /// </summary>
     public IEnumerable<LogLine> Read()
     {
         // Times are late by up to a second or, without the wall clock, the length of the first start. Take the middle.
