@@ -49,7 +49,7 @@ internal sealed record SnapshotRestore : Fault
     public override Obstacle? ObstacleWith(PlanSettings settings) =>
         settings.GroupCount > 1 ? new Obstacle("it restores one Raft group", "leave out --groups") : null;
 
-    /// <summary>It writes until the leader takes a snapshot.</summary>
+    /// <summary>Requires frequent snapshots, because the fault writes until the leader takes one.</summary>
     public override bool IsUsualWith(PlanSettings settings) => settings.SnapshotCount <= 500;
 
     public override Episode PlanEpisode(Chance chance) =>

@@ -7,15 +7,15 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.DynamoModel;
 
 /// <summary>
-/// Draws the requests of one operation on a partition of a table with an index. The key of the index is <c>g</c>, the
-/// name of the partition, and <c>r</c>, a canary. The canary in <c>v</c> is no key.
+/// Generates random DynamoDB requests on one partition of an indexed table. The index key is <c>g</c> (the partition
+/// name) and <c>r</c> (a canary); <c>v</c> holds a non-key canary.
 /// </summary>
 internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, string table, string partition)
 {
-    /// <summary>The model knows the keys of an index by such a name.</summary>
+    /// <summary>The secondary index's name, from which the model derives its key attributes.</summary>
     private const string Index = "g-r-index";
 
-    /// <summary>As texts they have another order.</summary>
+    /// <summary>The items' sort keys, chosen so that numeric and string order differ.</summary>
     private static readonly int[] SortKeys = [1, 2, 10];
 
     private int _canaries;
@@ -64,7 +64,9 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         _ => Batch(SortKeys.Except([tools.Random.Pick(SortKeys)]), mayDelete: true),
     };
 
-    /// <summary>The whole life of a table that no other operation uses, and of another one with its name.</summary>
+    /// <summary>
+    /// Generates requests that create, use and delete a private table, sometimes recreating it under the same name.
+    /// </summary>
     public List<Request> UseOwnTable()
     {
         var create = Create(table, tools.Random.NextBoolean() ? "ALL" : "KEYS_ONLY");
@@ -88,7 +90,9 @@ internal sealed class TableRequests(WorkloadTools tools, OperationSlot slot, str
         Query(),
     ];
 
-    /// <summary>Items share keys of the index here, so that a page can end between equal ones.</summary>
+    /// <summary>
+    /// Generates paginated reads over items with duplicate index keys, so that a page can end between equal keys.
+    /// </summary>
     private IEnumerable<Request> ReadInPages()
     {
         foreach (var item in SortKeys.Select(Item))

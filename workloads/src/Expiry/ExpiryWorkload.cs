@@ -9,13 +9,13 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Expiry;
 
-/// <summary>Values that end by themselves after some seconds, read while they live and after.</summary>
+/// <summary>Writes keys with TTLs of a few seconds, and reads them before and after they expire.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("expiry", 'e', "Keys with a TTL (SET PX), read before and after they expire (GET).", tools => new ExpiryWorkload(tools));
 
-    /// <summary>Keys from so far back are read: of the newest most values live, of the others most have ended.</summary>
+    /// <summary>The number of most recent keys that are read as probably unexpired.</summary>
     private const int NewKeys = 10;
     private const int OldKeys = 300;
 

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Hashes;
 
 /// <summary>
-/// Hashes of which one command writes or reads several fields at once. In the history each field is a register, and each command a transaction: whoever reads
-/// sees all fields that one HSET wrote, or none. The field <c>h13</c> stands in the hash <c>h3.fields</c>.
+/// Tests the atomicity of multi-field HSET and HMGET, modelling each field as a register and each command as a
+/// transaction. Field <c>h13</c> belongs to hash <c>h3.fields</c>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
@@ -63,7 +63,7 @@ public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 
     private static Invocation Transaction(IEnumerable<OperationValue> steps) => new(FunctionName.Txn, Key: null, OperationValue.Of([.. steps]));
 
-    /// <summary>The steps with what they read.</summary>
+    /// <summary>Fills a transaction's reads from an HMGET reply. Returns null if the reply is malformed.</summary>
     private static OperationValue? Results(ImmutableArray<OperationValue> steps, RespReply reply)
     {
         if (reply.Kind != RespKind.Array || reply.Items.Length != steps.Length)
@@ -79,7 +79,7 @@ public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
         return OperationValue.Of(results);
     }
 
-    /// <summary>One to all fields of a hash.</summary>
+    /// <summary>Picks a random non-empty subset of a hash's fields.</summary>
     private IEnumerable<int> Some(int hash)
     {
         var first = tools.Random.Next(Fields);

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Elastickv.Jepsen.Workloads.KeyParts;
 
 /// <summary>A kind of user data that a node keeps in row keys.</summary>
-/// <param name="Name">As the report calls it, in the plural.</param>
+/// <param name="Name">The plural name used in reports.</param>
 /// <param name="Command">What writes it.</param>
 internal sealed record KeyPart(string Name, string Command)
 {

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Workloads.Services;
 
 namespace Elastickv.Jepsen.Workloads.KeyParts;
 
-/// <summary>Writes a marker as one <see cref="KeyPart"/>, with a value that tells nothing.</summary>
+/// <summary>Writes a unique marker into a row key (see <see cref="KeyPart"/>), with a constant value.</summary>
 /// <param name="queueUrl">The queue's URL, once it is known.</param>
 internal sealed class KeyPartClient(INode node, TimeSpan limit, string? queueUrl) : IClient
 {

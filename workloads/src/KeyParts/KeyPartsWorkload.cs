@@ -23,7 +23,7 @@ public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
         NeedsPlainKeys = true,
     };
 
-    /// <summary>Keeps the collections small.</summary>
+    /// <summary>The number of writes before moving to a new key, which keeps collections small.</summary>
     private const int WritesPerKey = 200;
 
     private int _writes;
@@ -45,7 +45,7 @@ public sealed class KeyPartsWorkload(WorkloadTools tools) : SeparateWorkload
 
     public override ImmutableArray<Invocation> ReadEverything() => [];
 
-    /// <summary>Markers are no values: the search for cleartext must not report them.</summary>
+    /// <summary>Returns nothing, so that the cleartext scan does not report markers in keys as leaked values.</summary>
     public override IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) => [];
 
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken)

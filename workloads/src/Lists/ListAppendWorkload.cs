@@ -11,8 +11,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Lists;
 
 /// <summary>
-/// Elle's list-append: transactions that append unique items to lists and read whole lists. One step is sent as it is, several stand in MULTI and EXEC. Whatever a
-/// list shows, it shows the order of the transactions before it.
+/// Elle's list-append workload on Redis lists. Transactions of more than one operation use MULTI and EXEC.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
@@ -34,7 +33,9 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
 
     private const int MostSteps = 4;
 
-    /// <summary>Lists are read as a whole, so they stay short.</summary>
+    /// <summary>
+    /// The maximum operations per key. Lists are kept short because each read returns the whole list.
+    /// </summary>
     private const int UsesOfKey = 60, UsesOfLongKey = 500;
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
@@ -114,7 +115,8 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
     private static Invocation Transaction(params ReadOnlySpan<OperationValue> steps) => new(FunctionName.Txn, Key: null, OperationValue.Of(steps));
 
     /// <summary>
-    /// The values of an operation differ by their keys, so a second one for a key needs another number.
+    /// Creates an append with a unique value. A second append to the same key in a transaction needs a distinct
+    /// <c>number</c>.
     /// </summary>
     private OperationValue Append(OperationSlot slot, int key, int? number = null) => OperationValue.Of(
         OperationValue.Of("append"),
@@ -126,7 +128,7 @@ public sealed class ListAppendWorkload(WorkloadTools tools) : RedisWorkload
     private static RespCommand Command(OperationValue step) =>
         ReadingCalls.IsRead(step) ? RespCommand.Of("LRANGE", step[1].Text!, "0", "-1") : RespCommand.Of("RPUSH", step[1].Text!, step[2].Text!);
 
-    /// <summary>The steps with what they read.</summary>
+    /// <summary>Fills a transaction's reads from its replies. Returns null if a reply has the wrong type.</summary>
     private static OperationValue? Results(ImmutableArray<OperationValue> steps, ImmutableArray<RespReply> replies)
     {
         var results = new OperationValue[steps.Length];

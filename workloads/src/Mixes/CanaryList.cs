@@ -6,9 +6,8 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>Finds every canary that a history says was written.</summary>
-/// <param name="codec">Reads the run's canaries.</param>
-/// <param name="owner">The workload that an operation is of; null for none of the run's.</param>
+/// <summary>Extracts the canary values written in a history, with their acknowledgements.</summary>
+/// <param name="owner">Maps an operation to its workload, or null.</param>
 internal sealed class CanaryList(CanaryCodec codec, Func<Operation, MixPart?> owner)
 {
     private readonly Dictionary<int, List<int>> _open = [];

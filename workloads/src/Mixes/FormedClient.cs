@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>Puts values of a form in the place of canaries on their way to a node, and canaries in their place on the way back.</summary>
-/// <param name="client">The connection.</param>
-/// <param name="form">How values look.</param>
+/// <summary>
+/// A Redis client decorator that pads canaries in commands to full values, and strips the padding from replies.
+/// </summary>
 internal sealed class FormedClient(IRedisClient client, ValueForm form) : IRedisClient
 {
     public bool IsLost => client.IsLost;

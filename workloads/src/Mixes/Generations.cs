@@ -5,19 +5,17 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// The groups of shared keys of a model-based workload. The search for a linearization is exponential in the writes of
-/// a group that are in flight or have an unknown outcome, so a group retires as soon as it has a few of them. The
-/// operations of a group have its name as their key; a name with a dot is that of private keys. Not thread-safe.
+/// Rotates the shared key groups of a model-based workload. A group is retired once it has a few pending or
+/// indeterminate writes, since the linearizability search is exponential in those. Names with a dot denote private
+/// keys. Not thread-safe.
 /// </summary>
-/// <param name="keys">Names the groups.</param>
-/// <param name="random">A source of its own.</param>
 internal sealed class Generations(KeySpace keys, SeededRandom random)
 {
     private const int Width = 4;
     private const int MaxUses = 70;
     private const double RacingWrites = 0.2;
 
-    /// <summary>One read in so many goes to any group that was ever in use.</summary>
+    /// <summary>The average number of reads per read that may target a retired key group.</summary>
     private const int LookBack = 8;
 
     private readonly Generation[] _hot =
@@ -36,7 +34,10 @@ internal sealed class Generations(KeySpace keys, SeededRandom random)
 
     public string NextToRead() => random.Next(LookBack) == 0 ? keys.Name(random.Next(_count)) : Next();
 
-    /// <summary>Only a write of a group in use races, and only while no other write of it is undecided.</summary>
+    /// <summary>
+    /// Returns the probability of racing an operation against a copy of itself: zero unless it writes an active group
+    /// with no pending write.
+    /// </summary>
     public double RaceShare(Invocation invocation) =>
         invocation.Function != FunctionName.Read
         && Array.Exists(_hot, hot => hot.Name == invocation.Key && hot.Undecided == 0)

@@ -3,9 +3,8 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// Which keys are in use: few at a time, so that clients of different nodes meet on them and a stale read shows, and many over time, so that no
-/// key's history grows beyond what a checker can search. A key retires when it was used often, or when too many of its operations have an unknown end.
-/// Not for several threads at once.
+/// Chooses keys from a small rotating set, so that clients contend but each key's history stays short enough to check.
+/// A key is retired after many uses or indeterminate operations. Not thread-safe.
 /// </summary>
 internal sealed class HotKeys(SeededRandom random)
 {
@@ -15,10 +14,10 @@ internal sealed class HotKeys(SeededRandom random)
 
     private readonly Use[] _hot = [.. Enumerable.Range(0, Width).Select(number => new Use { Key = number })];
 
-    /// <summary>How often a key is used before it retires.</summary>
+    /// <summary>The number of operations on a key before it is replaced by a new one.</summary>
     public int MaxUses { get; init; } = 120;
 
-    /// <summary>How many keys were ever in use: numbers from 0 on.</summary>
+    /// <summary>The number of keys used so far. Keys are numbered from 0.</summary>
     public int Count { get; private set; } = Width;
 
     public int Next()
@@ -30,10 +29,13 @@ internal sealed class HotKeys(SeededRandom random)
         return key;
     }
 
-    /// <summary>The key to read next. One in <see cref="LookBack"/> is any that was ever in use: what was written long ago must be there in the midst of trouble, too, not only at the end.</summary>
+    /// <summary>
+    /// Picks a key to read. One read in <see cref="LookBack"/> chooses among all keys ever used, so that old data is
+    /// also checked during faults.
+    /// </summary>
     public int NextToRead() => random.Next(LookBack) == 0 ? random.Next(Count) : Next();
 
-    /// <summary>An operation on the key may still be going on, or may never have happened.</summary>
+    /// <summary>Counts an indeterminate operation on a key, and retires the key if it has too many.</summary>
     public void AddUnknown(int key)
     {
         var place = Array.FindIndex(_hot, use => use.Key == key);

@@ -3,18 +3,19 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>The keys of one workload: a letter that no other workload has, and a number. What follows a dot names a part of what the key holds.</summary>
-/// <param name="Letter">The letter.</param>
+/// <summary>
+/// Names a workload's keys as its unique letter plus a number, optionally followed by a dot and a suffix.
+/// </summary>
 public readonly record struct KeySpace(char Letter)
 {
     private const int AwkwardOneIn = 5;
 
-    /// <summary>Awkward names, of which every fifth key gets one after a dot.</summary>
+    /// <summary>Edge-case name suffixes, one of which is appended to every fifth key.</summary>
     internal ImmutableArray<string> Endings { get; init; }
 
     public string Name(int number) => string.Create(CultureInfo.InvariantCulture, $"{Letter}{number}{EndingOf(number)}");
 
-    /// <summary>The number of a key of this workload.</summary>
+    /// <summary>Parses the number from a key name, such as 13 from <c>h13.fields</c>.</summary>
     public static int Number(string name)
     {
         var digits = name.AsSpan(1);

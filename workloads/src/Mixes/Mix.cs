@@ -16,18 +16,24 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>One workload or several at once: they share the clients and the rate, each has keys of its own, and each is judged by itself.</summary>
+/// <summary>
+/// Runs one or more workloads together. They share the clients and request rate, but have separate keys and checkers.
+/// </summary>
+/// <remarks>
+/// Each operation comes from <see cref="WitnessHunt"/> (required coverage), <c>Collider</c> (racing pairs) or
+/// <see cref="OperationChooser"/> (weighted random choice). A key's first letter identifies its workload.
+/// </remarks>
 public sealed class Mix : IWorkload
 {
     /// <summary>
-    /// How long a client waits for an answer. Different for each client, so that after every election some client tries again soon: a new leader must have
-    /// written before an old one notices that it is none.
+    /// The minimum client timeout. Timeouts are staggered, so that some client writes to a new leader before the old
+    /// one notices that it was deposed.
     /// </summary>
     private static readonly TimeSpan ShortestLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LimitStep = TimeSpan.FromMilliseconds(90);
     private const int LimitSteps = 12;
 
-    /// <summary>In a dense run, a client that may not write takes one of so many turns.</summary>
+    /// <summary>In a maximum-rate run, a client that may not write acts on only one turn in this many.</summary>
     private const int IdleTurns = 10;
 
     private readonly CanaryCodec _codec;
@@ -44,9 +50,8 @@ public sealed class Mix : IWorkload
     private int _clients;
 
     /// <param name="kinds">The workloads, at least one.</param>
-    /// <param name="seed">The run's seed.</param>
     /// <param name="connect">Makes the connection of one process; it connects when it is first used.</param>
-    /// <param name="form">How values look; null for nothing but canaries.</param>
+    /// <param name="form">The value padding, or null for bare canaries.</param>
     public Mix(ImmutableArray<WorkloadKind> kinds, ulong seed, Func<INode, IRedisClient> connect, ValueForm? form = null)
         : this(kinds, seed, connect, form, settings: null, keepsKeys: false)
     {
@@ -164,8 +169,8 @@ public sealed class Mix : IWorkload
     public IClient Open(INode node, double timeoutFactor) =>
         CreateClient(_connect(node), (workload, limit) => workload.Open(node, limit), timeoutFactor);
 
-    /// <summary>A client of one process.</summary>
-    /// <param name="connection">Its connection, which is its own from then on.</param>
+    /// <summary>Creates a process's client on an existing Redis connection.</summary>
+    /// <param name="connection">The connection, which the client then owns.</param>
     /// <param name="open">Makes its client for a workload that does not go over Redis.</param>
     public IClient Over(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open) =>
         CreateClient(connection, open, timeoutFactor: 1);
@@ -198,8 +203,8 @@ public sealed class Mix : IWorkload
     }
 
     /// <summary>
-    /// Workers keep their distance, so on a fast node two writes of a key hardly ever meet. Some therefore get a rival:
-    /// the same request with values of its own.
+    /// Picks a random operation, sometimes with a concurrent copy that has its own values. Otherwise writes of a key
+    /// would rarely overlap on a fast node.
     /// </summary>
     private Invocation? Draw(OperationSlot slot, Func<RequestKind, bool> admits)
     {

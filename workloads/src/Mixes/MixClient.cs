@@ -3,10 +3,12 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>A process that does operations of several workloads: on one connection all that go over Redis, and for each other one by a client of its own.</summary>
-/// <param name="client">The connection.</param>
-/// <param name="limit">How long it waits for an answer.</param>
-/// <param name="owner">The workload that an operation is of.</param>
+/// <summary>
+/// One process's client for several workloads. Redis workloads share a connection, and each other workload gets its own
+/// client.
+/// </summary>
+/// <param name="limit">The request timeout.</param>
+/// <param name="owner">Maps an operation to its workload.</param>
 /// <param name="open">Makes the client of a workload that does not go over Redis.</param>
 internal sealed class MixClient(IRedisClient client, TimeSpan limit, Func<Invocation, MixedWorkload> owner, Func<SeparateWorkload, TimeSpan, IClient> open) : IClient
 {

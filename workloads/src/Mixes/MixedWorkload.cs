@@ -8,63 +8,71 @@ using Elastickv.Jepsen.Workloads.Mixes.Collisions;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// One kind of things that clients do, to keys of its own, and who judges it. What it does is asked one call at a time; its operations are carried out by many
-/// processes at once, over Redis (<see cref="RedisWorkload"/>) or by clients of its own (<see cref="SeparateWorkload"/>).
+/// Base class for a workload in a <see cref="Mix"/>: an operation generator with its own keys and checkers. Generator
+/// calls are serialized, while operations run concurrently. Derive from <see cref="RedisWorkload"/> or
+/// <see cref="SeparateWorkload"/>.
 /// </summary>
 public abstract class MixedWorkload
 {
-    /// <summary>The checkers that judge its operations. They see no others, and are named after the workload.</summary>
+    /// <summary>The workload's checkers, which see only its own operations.</summary>
     public abstract ImmutableArray<IChecker> Checkers { get; }
 
-    /// <summary>What a history must hold for the workload to count as tested: at least one for each kind of operation.</summary>
+    /// <summary>The successful operations that a history must contain for the workload to count as tested.</summary>
     public virtual ImmutableArray<Witness> Witnesses => [];
 
-    /// <summary>The commands without which it cannot run.</summary>
+    /// <summary>The commands without which the workload cannot run.</summary>
     public virtual ImmutableArray<string> RequiredCommands =>
         [.. Witnesses.Where(witness => !witness.IsOptional).SelectMany(witness => witness.Commands).Distinct()];
 
     /// <summary>Every command or API call that an operation sends, the main one first.</summary>
     public virtual ImmutableArray<string> CommandsOf(Invocation invocation) => [invocation.Function];
 
-    /// <summary>Told before the first operation that an optional command is avoided or unsupported.</summary>
+    /// <summary>Called before the first operation for each optional command that is avoided or unsupported.</summary>
     public virtual void Omit(string command)
     {
     }
 
-    /// <summary>Told that an operation is sent. Not everything that <see cref="Next"/> returns is.</summary>
+    /// <summary>Called when an operation is actually sent. Some results of <see cref="Next"/> are discarded.</summary>
     public virtual void Invoked(Invocation invocation, OperationSlot slot)
     {
     }
 
-    /// <summary>The next operation while the cluster is under load.</summary>
+    /// <summary>Generates a random operation for the run's load phase.</summary>
     public abstract Invocation Next(OperationSlot slot);
 
-    /// <summary>A write that shows whether the cluster serves again.</summary>
+    /// <summary>Generates a write for checking that the cluster is available again.</summary>
     public abstract Invocation Probe(OperationSlot slot);
 
-    /// <summary>Told how an operation went, so that the generator can react.</summary>
+    /// <summary>Called with each operation's outcome, so that the generator can adapt.</summary>
     public virtual void Completed(Invocation invocation, Completion completion)
     {
     }
 
-    /// <summary>Operations that show, together, what is left under each key that was ever used.</summary>
+    /// <summary>Returns the final reads, which check the workload's keys at the end of a run.</summary>
     public abstract ImmutableArray<Invocation> ReadEverything();
 
     /// <summary>Whether an operation is a read that a leader can answer from its own store. What stands between MULTI and EXEC goes through the log.</summary>
     public virtual bool IsPlainRead(Invocation invocation) => OnlyReads(invocation);
 
-    /// <summary>What an invocation writes, by key: the canaries among these texts are searched for on disks.</summary>
+    /// <summary>
+    /// Returns the keys and values that an invocation writes. Canaries among them are searched for on disk.
+    /// </summary>
     public virtual IEnumerable<(string? Key, OperationValue Value)> Written(string? key, string function, OperationValue value) => function == FunctionName.Txn
         ? Enumerable.Range(0, Math.Max(0, value.Count)).Select(step => value[step]).Where(step => step.Count > 2 && !ReadingCalls.IsRead(step)).Select(step => (step[1].Text, step[2]))
         : [(key, value)];
 
-    /// <summary>The different requests that it releases against each other; null for none.</summary>
+    /// <summary>The table of requests that this workload races in pairs, or null.</summary>
     internal virtual CollisionTable? Collisions => null;
 
-    /// <summary>How often such an operation gets a <see cref="Invocation.Rival"/>.</summary>
+    /// <summary>
+    /// Returns the probability that an operation is raced against a copy of itself (<see cref="Invocation.Rival"/>).
+    /// </summary>
     internal virtual double RaceShare(Invocation invocation) => 0;
 
-    /// <summary>Followers of the real node do not forward scripts.</summary>
+    /// <summary>
+    /// Classifies a request by its commands. Scripts need the leader, because elastickv's followers do not forward
+    /// them.
+    /// </summary>
     internal static RequestKind KindOf(ImmutableArray<string> commands, bool writes) =>
         new(commands) { Writes = writes, NeedsLeader = commands[0] is "EVAL" or "EVALSHA" };
 
@@ -82,15 +90,16 @@ public abstract class MixedWorkload
     /// <inheritdoc cref="RequestKind.IsLarge"/>
     private protected virtual bool IsLarge(Invocation invocation) => false;
 
-    /// <summary>The reply to any other write depends on the key's state, which a repeat changes.</summary>
+    /// <summary>
+    /// Checks whether an operation is a blind write of a canary, whose reply is the same if it is executed twice.
+    /// </summary>
     private bool CarriesCanary(Invocation invocation) =>
         invocation.Function is FunctionName.Write or FunctionName.Put or FunctionName.Send
         && Written(invocation.Key, invocation.Function, invocation.Value)
             .Any(written => written.Value.Text?.StartsWith(CanaryCodec.Prefix, StringComparison.Ordinal) == true);
 
-    /// <summary>For operations that the workload does not have.</summary>
+    /// <summary>Creates the exception for an operation that the workload does not support.</summary>
     protected static ArgumentException Unknown(Invocation invocation) => new($"the workload has no operation {invocation.Function}", nameof(invocation));
 
-    /// <summary>Whether an operation changed nothing, whatever became of it.</summary>
     protected static bool OnlyReads(Invocation invocation) => ReadingCalls.OnlyReads(invocation.Function, invocation.Value);
 }

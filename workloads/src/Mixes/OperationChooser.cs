@@ -6,16 +6,18 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// Draws the next operation from the workloads by their weights. Of three clients of a node one does everything, one
-/// only reads and one only writes. At a leader that is cut off, reads or writes hang; a client that does both soon
-/// hangs too, and none would be left to see how the other kind is served.
+/// Picks operations from the workloads by weight. Of every three clients, one only reads and one only writes, so that
+/// both kinds still reach a partitioned leader when one kind hangs.
 /// </summary>
 internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom random)
 {
     internal const int Lanes = 3;
     private const int MaxDraws = 50;
 
-    /// <summary>A draw counts as a use of its key, so a client that is refused often skips its turn.</summary>
+    /// <summary>
+    /// The number of disallowed operations generated before a client gives up its turn, since each counts as a use of
+    /// its key.
+    /// </summary>
     private const int MaxRefusals = 3;
 
     private static readonly RequestKind AnyWrite = new([FunctionName.Write]) { Writes = true, CarriesCanary = true };
@@ -26,10 +28,13 @@ internal sealed class OperationChooser(IEnumerable<MixPart> parts, SeededRandom 
     private readonly ImmutableArray<MixedWorkload> _turns =
         [.. parts.SelectMany(part => Enumerable.Repeat(part.Workload, part.Kind.Weight))];
 
-    /// <summary>Once none was found, none is looked for again.</summary>
+    /// <summary>Whether the workloads can generate non-transactional reads. Cleared after one failed search.</summary>
     private bool _hasPlainReads = true;
 
-    /// <summary>An admitted operation, of the lane's sort if one is found; null if no admitted one is.</summary>
+    /// <summary>
+    /// Generates an allowed operation, preferring the client's read-only or write-only role. Returns null if none is
+    /// allowed.
+    /// </summary>
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
         var wantsRead = _hasPlainReads && (slot.Lane % Lanes == 1 || !admits(AnyWrite));

@@ -5,8 +5,9 @@ namespace Elastickv.Jepsen.Workloads.Mixes;
 /// <summary>Takes the operations of one workload out of the history of several.</summary>
 internal static class OwnHistory
 {
-    /// <param name="history">All operations.</param>
-    /// <param name="letter">What the workload's keys begin with. A completion is of the workload that its invocation is of, for it need not name a key.</param>
+    /// <param name="letter">
+    /// The first letter of the workload's keys. Completions are matched by process, since they may lack a key.
+    /// </param>
     public static History Of(History history, char letter)
     {
         var own = new List<Operation>();

@@ -7,8 +7,10 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>Shows a checker the operations of one workload only, and never lets it pass a workload that was not tested.</summary>
-/// <param name="part">The workload.</param>
+/// <summary>
+/// Runs a checker on one workload's operations, and reports the workload as untested if it was skipped or lacks
+/// required coverage.
+/// </summary>
 /// <param name="checker">One of its checkers. The first one also reports missing witnesses.</param>
 /// <param name="isRequested">Whether the workload was asked for by name or by a scenario.</param>
 internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequested) : IChecker
@@ -41,7 +43,10 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
         };
     }
 
-    /// <summary>Early runs recorded that a workload was skipped, but not whether it was unsupported or had failed.</summary>
+    /// <summary>
+    /// Derives the setup result of a run recorded by an early version, which did not distinguish unsupported from
+    /// failed.
+    /// </summary>
     private SetupResult FindEarlySetup(List<EventData?> events) =>
         events.OfType<WorkloadSkipped>().FirstOrDefault(skipped => skipped.Workload == Workload) is { } found
             ? new SetupResult(isRequested ? SetupStatus.Failed : SetupStatus.Unsupported, found.Reason)

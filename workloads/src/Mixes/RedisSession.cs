@@ -5,21 +5,21 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>The connection of one process as workloads use it: commands in, completions out.</summary>
-/// <param name="client">The connection.</param>
-/// <param name="limit">How long it waits for an answer.</param>
+/// <summary>Sends a process's Redis commands and converts the replies to history completions.</summary>
+/// <param name="limit">The request timeout.</param>
 public sealed class RedisSession(IRedisClient client, TimeSpan limit)
 {
     private static readonly TimeSpan FirstBusyPause = TimeSpan.FromMilliseconds(10);
 
     internal static RespCommand Exec { get; } = RespCommand.Of("EXEC");
 
-    /// <summary>Sends one command. A reply without an error is for <paramref name="result"/> to understand; one that it does not leaves open what happened.</summary>
-    /// <param name="invocation">What the process is doing.</param>
+    /// <summary>
+    /// Sends one command and converts its reply with <paramref name="result"/>. An unexpected reply makes the operation
+    /// indeterminate.
+    /// </summary>
     /// <param name="access">Whether the command can change anything.</param>
-    /// <param name="command">The command.</param>
-    /// <param name="result">The operation's value by the reply, null if it is none that the command can have.</param>
-    /// <param name="cancellationToken">Ends the wait, and not what was sent.</param>
+    /// <param name="result">Converts the reply to a history value, or returns null if it is invalid.</param>
+    /// <param name="cancellationToken">Stops waiting; the command may still take effect.</param>
     public async Task<Completion> SendAsync(Invocation invocation, RedisAccess access, RespCommand command, Func<RespReply, OperationValue?> result, CancellationToken cancellationToken) =>
         Complete(
             invocation,
@@ -28,7 +28,7 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
             command,
             result);
 
-    /// <summary>The same for several commands between MULTI and EXEC, whose reply is an array.</summary>
+    /// <summary>Sends commands in a MULTI/EXEC transaction and converts the array reply with <c>result</c>.</summary>
     public async Task<Completion> TransactAsync(
         Invocation invocation, RedisAccess access, IReadOnlyList<RespCommand> commands, Func<RespReply, OperationValue?> result, CancellationToken cancellationToken)
     {
@@ -51,7 +51,10 @@ public sealed class RedisSession(IRedisClient client, TimeSpan limit)
         IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
         RetryWhileBusyAsync(timeout => client.TransactAsync(commands, timeout, cancellationToken), cancellationToken);
 
-    /// <summary>A node that sheds load has not executed the command. The last attempt still has half the timeout.</summary>
+    /// <summary>
+    /// Retries with backoff after BUSY replies, which mean that nothing was executed, while at least half the timeout
+    /// remains.
+    /// </summary>
     private async Task<RespExchange> RetryWhileBusyAsync(Func<TimeSpan, Task<RespExchange>> send, CancellationToken cancellationToken)
     {
         var start = Stopwatch.GetTimestamp();

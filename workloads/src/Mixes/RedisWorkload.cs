@@ -4,15 +4,19 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>A workload over the Redis connection that a process has.</summary>
+/// <summary>Base class for workloads that use each process's shared Redis connection.</summary>
 public abstract class RedisWorkload : MixedWorkload
 {
-    /// <summary>Commands without effect that a node answers with <c>ERR unsupported command</c> if it does not speak what the workload needs.</summary>
+    /// <summary>
+    /// Side-effect-free commands sent during setup. If the node does not support one, the workload is skipped.
+    /// </summary>
     public virtual ImmutableArray<RespCommand> Needs => [];
 
-    /// <summary>Commands that it uses only if the node has them. Setup sends each without arguments to find out.</summary>
+    /// <summary>
+    /// Commands that the workload uses only if supported. Setup tests each by sending it without arguments.
+    /// </summary>
     public virtual ImmutableArray<string> OptionalCommands => [];
 
-    /// <summary>Does one operation and says what is known about it; see <see cref="IClient.InvokeAsync"/>.</summary>
+    /// <summary>Executes one operation and returns its outcome. See <see cref="IClient.InvokeAsync"/>.</summary>
     public abstract Task<Completion> InvokeAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken);
 }

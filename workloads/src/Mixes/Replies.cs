@@ -3,10 +3,10 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>What replies say as values of a history; null for a reply of another kind than the command has.</summary>
+/// <summary>Converts Redis replies to history values, returning null for an unexpected reply type.</summary>
 internal static class Replies
 {
-    /// <summary>A bulk string, or nil.</summary>
+    /// <summary>Converts a bulk string or nil reply. Returns null for other types.</summary>
     public static OperationValue? Text(RespReply reply)
     {
         if (reply.Kind != RespKind.Bulk)
@@ -14,7 +14,7 @@ internal static class Replies
         return reply.Text is { } text ? OperationValue.Of(text) : OperationValue.Nil;
     }
 
-    /// <summary>An array of bulk strings.</summary>
+    /// <summary>Converts an array of bulk strings. Returns null for other replies.</summary>
     public static OperationValue? Texts(RespReply reply)
     {
         if (reply.Kind != RespKind.Array || reply.IsNil)

@@ -3,30 +3,30 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>A workload over another protocol than Redis: a process has a client for it besides its connection.</summary>
+/// <summary>Base class for workloads that need their own client instead of the shared Redis connection.</summary>
 public abstract class SeparateWorkload : MixedWorkload
 {
-    /// <summary>How long a node may take to make what the workload needs, and how long to wait before it is asked again.</summary>
+    /// <summary>The timeout of each setup request.</summary>
     protected static readonly TimeSpan PrepareLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PreparePause = TimeSpan.FromMilliseconds(100);
     private const int Attempts = 10;
 
-    /// <summary>The node's answer that it lacks the protocol; null if it gave no such answer.</summary>
+    /// <summary>Returns the node's error if it reports the protocol as unsupported, otherwise null.</summary>
     internal virtual Task<string?> FindUnsupportedAsync(INode node, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);
 
-    /// <summary>Makes what the workload needs on a node that serves. The mix calls it again until its setup times out.</summary>
+    /// <summary>
+    /// Creates the workload's resources, such as tables. Retried until it succeeds or setup times out.
+    /// </summary>
     /// <returns>The error, which does not show that the node lacks the protocol; null on success.</returns>
     public abstract Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken);
 
-    /// <summary>A client of one process. It connects when it is first used.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="limit">How long it waits for an answer.</param>
+    /// <summary>Creates a client for one process, which connects on first use.</summary>
+    /// <param name="limit">The request timeout.</param>
     public abstract IClient Open(INode node, TimeSpan limit);
 
-    /// <summary>Prepares until it succeeds, a few times.</summary>
-    /// <param name="prepare">One attempt: null, or what went wrong.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Tries a setup step up to ten times, and returns the last error or null.</summary>
+    /// <param name="prepare">One attempt, returning an error or null.</param>
     protected static Task<string?> RepeatAsync(Func<Task<string?>> prepare, CancellationToken cancellationToken)
     {
         var asked = 0;

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// Plain reads and writes whose order is not checked. They stand in where no workload of the run can act: as the
-/// liveness probe of a node that takes none of their writes, and as the load when none of them is ready.
+/// A fallback workload of unchecked GETs and SETs, used for liveness probes and for load when no other workload can
+/// run.
 /// </summary>
 internal sealed class SpareWorkload(WorkloadTools tools) : RedisWorkload
 {

@@ -5,46 +5,50 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>A successful operation that a history must hold for its workload to count as tested.</summary>
-/// <param name="Absence">What it means that it is missing, such as "no bucket listing succeeded".</param>
+/// <param name="Absence">The message to show if it is missing, such as "no bucket listing succeeded".</param>
 /// <param name="Commands">The commands that the operation sends.</param>
 public sealed record Witness(string Absence, ImmutableArray<string> Commands)
 {
-    /// <summary>Timers may fire a little early.</summary>
+    /// <summary>The fraction of its timeout that a blocking read must last, since timers may fire early.</summary>
     private const double WaitTolerance = 0.9;
 
-    /// <summary>Which of the operations with these commands qualify.</summary>
+    /// <summary>Selects which invocations of the commands satisfy this coverage requirement.</summary>
     public Func<Invocation, bool> Applies { get; init; } = _ => true;
 
-    /// <summary>What the successful completion must show.</summary>
+    /// <summary>The condition that the operation's successful completion must meet.</summary>
     public Func<Completion, bool> Holds { get; init; } = _ => true;
 
-    /// <summary>Makes an operation that ordinary draws do not yield; its result is null if it cannot yet.</summary>
+    /// <summary>
+    /// Creates a qualifying operation that the normal generator would not produce, or returns null if that is not yet
+    /// possible.
+    /// </summary>
     public Func<OperationSlot, Invocation?>? Generate { get; init; }
 
     /// <summary>Whether the workload can do without these commands if they are avoided or unsupported.</summary>
     public bool IsOptional { get; init; }
 
-    /// <summary>Whether another witness tests the same feature, so that a node without these commands lacks nothing.</summary>
+    /// <summary>Whether other commands cover the same feature, so that lacking these is not a coverage gap.</summary>
     public bool HasAlternative { get; init; }
 
-    /// <summary>Whether only the final reads reach it.</summary>
+    /// <summary>Whether only the final reads can satisfy this coverage requirement.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>Whether early versions of the suite never did this, so that their stored runs need not show it.</summary>
+    /// <summary>Whether runs stored by early versions of the suite are exempt from this requirement.</summary>
     public bool IsAbsentFromEarlyRuns { get; init; }
 
     /// <summary>
-    /// Whether only a run that tried it must show it. It is for an operation that was added to a released workload.
+    /// Whether the operation must succeed only in runs that attempted it. Used for operations added after a workload's
+    /// release.
     /// </summary>
     internal bool IsDueOnceTried { get; init; }
 
-    /// <summary>An operation with these commands succeeded.</summary>
+    /// <summary>Requires at least one successful operation with these commands.</summary>
     public static Witness Succeeded(params ImmutableArray<string> commands) => new($"no {commands[0]} succeeded", commands);
 
-    /// <summary>The same for commands that the workload can do without.</summary>
+    /// <summary>Requires a successful operation with these commands, unless they are avoided or unsupported.</summary>
     public static Witness Optional(params ImmutableArray<string> commands) => Succeeded(commands) with { IsOptional = true };
 
-    /// <summary>A blocking read found nothing, and the node held its reply for the whole timeout.</summary>
+    /// <summary>Requires a blocking read that returned nothing after waiting for its full timeout.</summary>
     /// <param name="commands">The commands, the blocking one first.</param>
     /// <param name="wait">The timeout of the command.</param>
     /// <param name="idleRead">A blocking read of a key that is never written.</param>

@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
 /// <summary>
-/// Generates the operations whose witnesses a run still lacks: each at once, then at growing intervals, and often
-/// again during the cool-down. Only <see cref="Missing"/> may be used from several threads.
+/// Generates operations for a run's unmet coverage requirements, with exponential backoff and more often during the
+/// cool-down. Only <see cref="Missing"/> is thread-safe.
 /// </summary>
 internal sealed class WitnessHunt
 {
-    /// <summary>Intervals between two attempts at one witness, in events of the history.</summary>
+    /// <summary>The intervals between attempts to meet one coverage requirement, in history events.</summary>
     private const int FirstInterval = 60, MaxInterval = 2_000, CoolDownInterval = 20;
     private const int MaxDraws = 30;
 
@@ -23,7 +23,7 @@ internal sealed class WitnessHunt
 
     public ImmutableArray<RequestKind> Missing { get; private set; }
 
-    /// <summary>An operation for a witness that is due, if there is one.</summary>
+    /// <summary>Returns an operation for an unmet coverage requirement that is due for a retry, or null.</summary>
     public Invocation? TryNext(OperationSlot slot, Func<RequestKind, bool> admits)
     {
         foreach (var target in _targets)

@@ -4,32 +4,37 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>What is known of a workload before there is one; stands in the workload's own file, and in the catalogue.</summary>
-/// <param name="Name">As plans spell it.</param>
-/// <param name="Letter">What the names of its keys begin with. No other workload has it.</param>
-/// <param name="Summary">One line for those who choose.</param>
-/// <param name="Create">Makes it, for the run itself and each time that the run is judged.</param>
+/// <summary>A workload's metadata and factory.</summary>
+/// <param name="Name">The name used in plans.</param>
+/// <param name="Letter">The unique first letter of its keys.</param>
+/// <param name="Summary">A one-line description for users.</param>
+/// <param name="Create">Creates an instance, for a run or for checking one.</param>
 public sealed record WorkloadKind(string Name, char Letter, string Summary, Func<WorkloadTools, MixedWorkload> Create)
 {
-    /// <summary>What its values are in the store; see <see cref="CanaryType"/>.</summary>
+    /// <summary>The <see cref="CanaryType"/> that describes how the workload's values are stored.</summary>
     public string Stores { get; init; } = CanaryType.Text;
 
-    /// <summary>How often it has its turn in a mix, beside others.</summary>
+    /// <summary>The workload's relative share of the operations in a mix.</summary>
     public int Weight { get; init; } = 1;
 
-    /// <summary>Whether it is in the mix of a run for which none is asked.</summary>
+    /// <summary>Whether the workload is part of the default mix.</summary>
     public bool IsUsual { get; init; } = true;
 
-    /// <summary>The protocol that a node may lack for it; null if every node has what it needs.</summary>
+    /// <summary>The optional protocol that the workload requires, or null if every node supports it.</summary>
     public string? Protocol { get; init; }
 
-    /// <summary>Whether a wrong clock stalls it, as when a message stays invisible for the hour of the error.</summary>
+    /// <summary>
+    /// Whether clock skew can stall the workload, for example by keeping an SQS message invisible for an hour.
+    /// </summary>
     public bool NeedsRightClocks { get; init; }
 
-    /// <summary>Whether its keys get no awkward endings: its protocol forbids them, or its checks derive the names.</summary>
+    /// <summary>
+    /// Whether keys must not get edge-case suffixes, because the protocol forbids them or the checker derives key
+    /// names.
+    /// </summary>
     internal bool NeedsPlainKeys { get; init; }
 
-    /// <summary>The ordered pairs of the commands that it must be seen to send.</summary>
+    /// <summary>Counts the ordered pairs of the commands in the workload's coverage requirements.</summary>
     public int CountCommandPairs()
     {
         var commands = ListCommands().Count;

@@ -33,7 +33,9 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
         return result with { AvoidedCommands = avoided };
     }
 
-    /// <summary>Redis needs no setup. If a probe gets no reply, the workload runs and its witnesses decide.</summary>
+    /// <summary>
+    /// Checks which of a Redis workload's commands the node supports. An unanswered probe counts as supported.
+    /// </summary>
     private async Task<SetupResult> ProbeAsync(RedisWorkload workload, CancellationToken cancellationToken)
     {
         foreach (var command in workload.Needs)
@@ -52,7 +54,7 @@ internal sealed class WorkloadSetup(SetupContext context, Func<INode, IRedisClie
         return SetupResult.Ready with { MissingCommands = missing.DrainToImmutable() };
     }
 
-    /// <summary>The reply in which the node says that it has no such command, if it does.</summary>
+    /// <summary>Sends a command and returns the node's unknown-command error, or null.</summary>
     private async Task<string?> FindUnsupportedAsync(RespCommand command, CancellationToken cancellationToken)
     {
         for (var attempt = 0; attempt < ProbeAttempts && !context.AvoidedCommands.Contains(command.Name); attempt++)

@@ -6,23 +6,23 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes;
 
-/// <summary>What a workload is made with. Not for several threads at once.</summary>
-/// <param name="kind">The workload.</param>
-/// <param name="random">A source of its own.</param>
-/// <param name="codec">Makes the run's canaries.</param>
+/// <summary>The random source, key names and unique values that a workload's generator uses. Not thread-safe.</summary>
 public sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, CanaryCodec codec)
 {
     public SeededRandom Random => random;
 
-    /// <summary>Whether to stay with the same keys, so that a correct node has no reason to hold more.</summary>
+    /// <summary>Whether to reuse a fixed set of keys, so that a correct node's resource use stays constant.</summary>
     internal bool KeepsKeys { get; init; }
 
     public KeySpace Keys { get; internal init; } = new(kind.Letter);
 
-    /// <summary>How long every third value is that need not be found on a disk: shorter than an envelope's header and tag. None if all are to be found.</summary>
+    /// <summary>The lengths of the short non-canary values that <c>ShortValue</c> generates; empty for none.</summary>
     public ImmutableArray<int> ShortLengths { get; init; } = [];
 
-    /// <summary>Now and then a short value, which begins as an envelope does and is unique where it has room for that; else null.</summary>
+    /// <summary>
+    /// Returns, one time in three, a short value that starts like an envelope and is unique if long enough. Otherwise
+    /// returns null.
+    /// </summary>
     public string? ShortValue(OperationSlot slot)
     {
         if (ShortLengths.IsEmpty || random.Next(3) != 0)
@@ -31,7 +31,7 @@ public sealed class WorkloadTools(WorkloadKind kind, SeededRandom random, Canary
         return length == 0 ? "" : $"\u0001{slot.Index.ToString(CultureInfo.InvariantCulture).PadLeft(length - 1, '0')}"[..length];
     }
 
-    /// <summary>A value that an operation writes to a key, and that no other operation and key have.</summary>
+    /// <summary>Creates a canary value that is unique to this operation and key.</summary>
     public string Value(OperationSlot slot, int key) =>
         codec.Encode(new CanaryContent(slot.Index, key, checked((byte)slot.Phase), slot.Process) { Letter = kind.Letter });
 }

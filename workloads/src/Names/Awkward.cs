@@ -6,20 +6,27 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Names;
 
-/// <summary>Names and values that stores tend to get wrong. Text protocols use those that are valid UTF-8.</summary>
+/// <summary>
+/// Edge-case names and values that stores tend to mishandle. Text protocols use those that are valid UTF-8.
+/// </summary>
 internal static class Awkward
 {
-    /// <summary>Names that begin with each other. Row keys end with a timestamp, so the longer sorts first.</summary>
+    /// <summary>
+    /// Names that are prefixes of one another. Row keys end with a timestamp, so the longer name sorts first.
+    /// </summary>
     public static ImmutableArray<byte[]> Prefixes { get; } = Encode("1", "10", "100", "2");
 
     /// <summary>
-    /// How elastickv's rows of user data begin. Its routes, locks and key registry are left out, because a client can
-    /// destroy a cluster through those.
+    /// elastickv's internal key prefixes for user data. Those of routes, locks and the registry are omitted, since
+    /// writing to them can destroy a cluster.
     /// </summary>
     public static ImmutableArray<byte[]> InternalPrefixes { get; } = Encode(
         "!redis|str|", "!redis|ttl|", "!redis|hll|", "!lst|meta|", "!hs|fld|", "!st|mem|", "!zs|scr|", "!stream|meta|");
 
-    /// <summary>For keys, fields and members: empty, separators, wildcards, and bytes that begin a timestamp.</summary>
+    /// <summary>
+    /// Edge-case key, field and member names: empty, with separators or wildcards, or with bytes that resemble a
+    /// timestamp.
+    /// </summary>
     public static ImmutableArray<byte[]> Names { get; } =
     [
         .. Prefixes,
@@ -37,7 +44,7 @@ internal static class Awkward
     /// <summary>Lengths on each side of a cipher block, a length byte and a page.</summary>
     public static ImmutableArray<int> Sizes { get; } = [.. Around(16), .. Around(128), .. Around(256), .. Around(4096)];
 
-    /// <summary>The same kinds of names as text, in sets for requests on related keys.</summary>
+    /// <summary>Triples of edge-case text names, for requests on related keys.</summary>
     public static ImmutableArray<NameSet> Sets { get; } =
     [
         new([], "f", "g", "h") { Weight = 4 },
@@ -51,7 +58,9 @@ internal static class Awkward
         new([NameSet.Internal], Text(InternalPrefixes[0]), Text(InternalPrefixes[4]), Text(InternalPrefixes[5])),
     ];
 
-    /// <summary>The values and sizes that are text. Numbers are left out, since stores differ on <c>007</c>.</summary>
+    /// <summary>
+    /// The edge-case values that are valid text. Integers are omitted, since stores treat <c>007</c> differently.
+    /// </summary>
     public static ImmutableArray<string> Texts { get; } =
     [
         .. Values.Where(value => Utf8.IsValid(value)).Select(Text)
@@ -59,11 +68,14 @@ internal static class Awkward
         .. Sizes.Where(size => size < 1024).Select(size => Fill(size, isCompressible: false)),
     ];
 
-    /// <summary>The sets that have none of these kinds.</summary>
+    /// <summary>Returns the name triples that are in none of the avoided categories.</summary>
     public static IEnumerable<NameSet> ListSets(IEnumerable<string> avoided) =>
         Sets.Where(set => !set.Kinds.Any(avoided.Contains));
 
-    /// <summary>For the keys of histories. Reports print those and match them with rows, so they are short ASCII.</summary>
+    /// <summary>
+    /// Returns edge-case suffixes for workload keys. They are short ASCII, because reports print them and match them
+    /// with rows.
+    /// </summary>
     public static ImmutableArray<string> ListEndings(IEnumerable<string> avoided) =>
     [
         .. ListSets(avoided).Where(set => set.Kinds is [NameSet.Separators])
@@ -72,7 +84,7 @@ internal static class Awkward
 
     public static IEnumerable<int> Around(int limit) => [limit - 1, limit, limit + 1];
 
-    /// <summary>Letters and digits that depend only on the length.</summary>
+    /// <summary>Generates deterministic alphanumeric text of the given length.</summary>
     public static string Fill(int length, bool isCompressible)
     {
         const string Letters = "abcdefghijklmnopqrsuvxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Queues;
 
 /// <summary>
-/// Queues: what goes in at one end comes out at the other, once, and in order. In the end each is emptied. Every other one runs the other way round, and there whoever finds nothing waits
-/// a little, if the node has BLPOP. Others are sorted sets, on which the real node can block; see <see cref="SortedQueue"/>.
+/// Checks exactly-once FIFO delivery on Redis queues, which are drained at the end. Lists alternate between LPUSH/RPOP
+/// and RPUSH/BLPOP; other queues use <see cref="SortedQueue"/>, on which elastickv can block.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
@@ -33,7 +33,7 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
     /// <summary>A queue that is never written. The number is odd, so that its pops block.</summary>
     private const int IdleQueue = 1_000_001;
 
-    /// <summary>Far less than a client's timeout.</summary>
+    /// <summary>The timeout of a blocking pop, well below the client's request timeout.</summary>
     private static readonly TimeSpan Wait = TimeSpan.FromSeconds(0.2);
     private static readonly string WaitSeconds = Wait.TotalSeconds.ToString(CultureInfo.InvariantCulture);
     private static readonly ImmutableArray<string> DrainCommands = ["EXEC", "MULTI", "LRANGE", "DEL"];
@@ -125,7 +125,9 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
         _ => throw Unknown(invocation),
     };
 
-    /// <summary>Whether the oldest item is the head of the list, and not its last.</summary>
+    /// <summary>
+    /// Checks whether a queue is pushed at the tail and popped at the head, as odd-numbered ones are.
+    /// </summary>
     private static bool IsTurned(Invocation invocation) => KeySpace.Number(invocation.Key!) % 2 == 1;
 
     private static OperationValue? Drained(RespReply replies, bool isTurned)
@@ -135,7 +137,7 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
         return isTurned ? list : OperationValue.Of([.. list.Items!.Value.Reverse()]);
     }
 
-    /// <summary>The list's name and what it gave, or nothing.</summary>
+    /// <summary>Extracts the item from a BLPOP reply: nil on timeout, or null if malformed.</summary>
     private static OperationValue? Popped(RespReply reply) => reply switch
     {
         { IsNil: true } => OperationValue.Nil,

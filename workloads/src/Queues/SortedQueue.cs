@@ -15,7 +15,7 @@ internal static class SortedQueue
 {
     public const string Suffix = ".z";
 
-    /// <summary>More than a queue ever holds.</summary>
+    /// <summary>The ZPOPMIN count that drains any queue.</summary>
     private const string AllItems = "1000";
 
     public static ImmutableArray<string> Commands { get; } = ["BZPOPMIN", "ZADD", "ZPOPMIN"];
@@ -44,7 +44,7 @@ internal static class SortedQueue
             invocation, RedisAccess.Write, RespCommand.Of([CommandOf(invocation), key, .. arguments]), result, cancellationToken);
     }
 
-    /// <summary>The key, the member and its score, or nothing.</summary>
+    /// <summary>Extracts the member from a BZPOPMIN reply: nil on timeout, or null if malformed.</summary>
     private static OperationValue? Popped(RespReply reply) => reply switch
     {
         { IsNil: true } => OperationValue.Nil,
@@ -52,12 +52,14 @@ internal static class SortedQueue
         _ => null,
     };
 
-    /// <summary>Members and scores in turn.</summary>
+    /// <summary>Extracts the members from a ZPOPMIN reply of alternating members and scores.</summary>
     private static OperationValue? Drained(RespReply reply) => Replies.Texts(reply) is { } texts && texts.Count % 2 == 0
         ? OperationValue.Of([.. Enumerable.Range(0, texts.Count / 2).Select(pair => ParseItem(texts[2 * pair].Text!))])
         : null;
 
-    /// <summary>What is no number stays a text, which no queue can hold.</summary>
+    /// <summary>
+    /// Parses a member as a number. Other text is returned unchanged, so that the checker rejects it.
+    /// </summary>
     private static OperationValue ParseItem(string member) =>
         long.TryParse(member, NumberStyles.None, CultureInfo.InvariantCulture, out var item)
             ? OperationValue.Of(item)

@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.RawKv;
 
-/// <summary>Registers over the gRPC service RawKV, whose writes a follower forwards on a path of their own.</summary>
+/// <summary>
+/// A register workload over the RawKV gRPC service, whose writes followers forward differently from Redis commands.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RawKvWorkload(WorkloadTools tools) : SeparateWorkload
 {

@@ -1,12 +1,15 @@
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>
-/// The Redis connection of one logical process: one exchange at a time, within a limit that holds for connecting, too. Network trouble is a result here, not
-/// an exception, and so is a cancellation: what was sent cannot be called back.
+/// One process's Redis connection, with one request at a time. Timeouts include connecting. Network errors and
+/// cancellation are returned as results, since a sent command may still execute.
 /// </summary>
 public interface IRedisClient : IAsyncDisposable
 {
-    /// <summary>The connection was there and is gone. Every further exchange is <see cref="RespExchange.NotSent"/>.</summary>
+    /// <summary>
+    /// Whether an established connection was lost, after which every request returns
+    /// <see cref="RespExchange.NotSent"/>.
+    /// </summary>
     bool IsLost { get; }
 
     /// <summary>Sends one command and waits for its reply.</summary>

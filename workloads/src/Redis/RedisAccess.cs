@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>Whether a command can change anything. A read that was answered with an error changed nothing and showed nothing.</summary>
+/// <summary>
+/// Distinguishes reads from writes when classifying errors. An error reply to a read is always a definite failure.
+/// </summary>
 public enum RedisAccess
 {
     Read,

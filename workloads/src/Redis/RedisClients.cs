@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>Makes the client of one process. It connects when it is first used.</summary>
+/// <summary>Creates Redis clients, which connect on first use.</summary>
 public static class RedisClients
 {
     public static IRedisClient Create(ClientKind kind, IPEndPoint server, TimeProvider time) => kind switch

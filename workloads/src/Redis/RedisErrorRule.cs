@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>One row of the outcome table.</summary>
-/// <param name="Text">What the error reply holds.</param>
+/// <summary>A rule that classifies a Redis error reply as a definite failure or an indeterminate outcome.</summary>
+/// <param name="Text">The text to match.</param>
 /// <param name="AtStart">Whether it must begin with <paramref name="Text"/>.</param>
 /// <param name="Write">What the error means for a write.</param>
 /// <param name="Read">What it means for a read.</param>
@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 public sealed record RedisErrorRule(string Text, bool AtStart, OperationType Write, OperationType Read)
 {
     /// <summary>
-    /// Whether the refusal depends on the moment. A follower retries what it forwards and reports only the last attempt,
-    /// so such an error proves nothing about earlier ones.
+    /// Whether the error is transient and so rules out only the last attempt. A forwarding follower may have made
+    /// earlier ones that succeeded.
     /// </summary>
     public bool CoversOneAttempt { get; init; }
 

@@ -5,18 +5,20 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>
-/// What an error reply says about the command (spec §13.4). The first rule that matches decides. A write is only called
-/// failed where the node certainly never proposed it; whatever the table does not know is indeterminate.
+/// Classifies Redis error replies by the first matching rule (spec §13.4). A write counts as failed only if it was
+/// certainly never proposed; unknown errors are indeterminate.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RedisErrorTable
 {
-    /// <summary>The node sheds load, and has not executed the command.</summary>
+    /// <summary>
+    /// The rule for BUSY replies, with which an overloaded node rejects a command without executing it.
+    /// </summary>
     internal static RedisErrorRule Busy { get; } = Transient("BUSY ", atStart: true);
 
     public static ImmutableArray<RedisErrorRule> Rules { get; } =
     [
-        // Only the last of several attempts is told; an earlier one may have gone through. Must stand before the definite rows.
+        // An earlier forwarding attempt may have succeeded. This rule must precede the definite ones.
         Indeterminate("leader forward failed after"),
 
         // A sealed row could not be read. Never to be taken for a missing value.
@@ -45,13 +47,13 @@ public static class RedisErrorTable
         Indeterminate("connection refused"),
         Indeterminate("connection reset"),
 
-        // Refused for now.
+        // Temporary rejections.
         Busy,
         Transient("ERR max connections per client exceeded", atStart: true),
         Transient("redis txn retry limit exceeded"),
         Transient("ERR leader redis address unknown for", atStart: true),
 
-        // Refused for what it is. The code ERR alone proves nothing: nodes also use it after an ambiguous dispatch.
+        // Invalid commands. The code ERR alone proves nothing: nodes also use it after an ambiguous dispatch.
         Definite("EXECABORT", atStart: true),
         Definite("WRONGTYPE", atStart: true),
         Definite("NOPROTO", atStart: true),
@@ -66,12 +68,12 @@ public static class RedisErrorTable
         Transient("ERR EXEC read fence spans multiple shard leaders", atStart: true),
     ];
 
-    /// <summary>What a text that no rule knows means.</summary>
+    /// <summary>The fallback rule for unrecognized errors: writes are indeterminate and reads fail.</summary>
     public static RedisErrorRule Unknown { get; } = Indeterminate("");
 
     public static RedisErrorRule Find(string error) => Rules.FirstOrDefault(rule => rule.Matches(error)) ?? Unknown;
 
-    /// <summary>Whether a node says that it has no such command: in its own words, or in those of Redis.</summary>
+    /// <summary>Checks whether an error is elastickv's or Redis's unknown-command reply.</summary>
     public static bool IsUnknownCommand(string error) =>
         error.StartsWith("ERR unsupported command", StringComparison.Ordinal) || error.StartsWith("ERR unknown command", StringComparison.Ordinal);
 

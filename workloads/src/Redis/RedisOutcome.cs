@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>What an exchange says about the operation: ok, fail or info, and why.</summary>
+/// <summary>
+/// The Jepsen outcome (<c>ok</c>, <c>fail</c> or <c>info</c>) of a Redis request, with its error text.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RedisOutcome(OperationType Type, string? Error)
 {
@@ -13,12 +15,12 @@ public sealed record RedisOutcome(OperationType Type, string? Error)
     /// <summary>Whether a failed write may have been executed after all if the node forwarded it.</summary>
     public bool FailsOnlyAtLeader { get; init; }
 
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     /// <summary>
-    /// Ok means that the last command was answered without an error; whether the reply is the expected one is for the caller to say. A lost
-    /// connection or a timeout after sending is info for reads, too: the process retires either way.
+    /// Classifies an exchange. Any non-error final reply is <c>ok</c>, and the caller must validate it. No reply after
+    /// sending is <c>info</c>, even for reads.
     /// </summary>
     public static RedisOutcome Of(RespExchange exchange, RedisAccess access) => exchange switch
     {

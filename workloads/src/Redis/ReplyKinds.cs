@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>The kinds of replies that commands have, in the forms in which workloads send them.</summary>
+/// <summary>The expected RESP reply type of each command that the workloads send.</summary>
 internal static class ReplyKinds
 {
     private static readonly FrozenSet<string> Integers = Names(

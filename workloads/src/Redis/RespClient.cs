@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Workloads.Redis;
 
 /// <summary>
-/// A client without a library between it and the node: one TCP connection, no retries, and any bytes that a test wants to send. A connection that is lost, times
-/// out or gets out of step stays lost (<see cref="IsLost"/>); the process opens a new client.
+/// A minimal RESP client on one socket, without retries. After a disconnect, timeout or protocol error it stays
+/// unusable (<see cref="IsLost"/>).
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisClient
@@ -23,7 +23,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
 
     public bool IsLost { get; private set; }
 
-    /// <summary>Where it connects instead of <see cref="Server"/>.</summary>
+    /// <summary>A Unix socket to connect to instead of <see cref="Server"/>, or null.</summary>
     internal UnixDomainSocketEndPoint? UnixSocket { get; init; }
 
     public Task<RespExchange> ExchangeAsync(RespCommand command, TimeSpan limit, CancellationToken cancellationToken) =>
@@ -33,8 +33,8 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         ExchangeAsync([RespCommand.Of("MULTI"), .. commands, RespCommand.Of("EXEC")], limit, cancellationToken);
 
     /// <summary>
-    /// Sends the commands in one piece and reads as many replies, connecting first if need be, all within <paramref name="limit"/>. Cancelling does
-    /// not throw: it ends the exchange as a timeout does, because what was sent cannot be called back.
+    /// Pipelines the commands and reads their replies within <paramref name="limit"/>, connecting first if necessary.
+    /// Cancellation is treated as a timeout and does not throw.
     /// </summary>
     public async Task<RespExchange> ExchangeAsync(IReadOnlyList<RespCommand> commands, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -80,7 +80,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         }
     }
 
-    /// <summary>Null if connected, else why not.</summary>
+    /// <summary>Connects if necessary. Returns an error message, or null on success.</summary>
     private async Task<string?> ConnectAsync(CancellationToken cancellationToken)
     {
         if (IsLost)
@@ -112,8 +112,8 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
     }
 
     /// <summary>
-    /// The first send says for certain whether a byte has left: an error here means that none did. A server that hung up while the connection
-    /// was idle is noticed before anything is sent.
+    /// Sends the first bytes synchronously, after checking that the server has not closed the connection. Returns a
+    /// failure only if nothing was sent.
     /// </summary>
     private RespExchange.NotSent? TrySendFirst(out int sent)
     {

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Redis;
 /// <summary>A Redis command: its name and arguments, binary safe.</summary>
 public sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
 {
-    /// <summary>The first argument: <c>GET</c>.</summary>
+    /// <summary>The command name, such as <c>GET</c>.</summary>
     public string Name => Encoding.UTF8.GetString(Arguments[0].Span);
 
     public static RespCommand Of(params ReadOnlySpan<string> arguments)
@@ -19,10 +19,10 @@ public sealed record RespCommand(ImmutableArray<ReadOnlyMemory<byte>> Arguments)
         return new RespCommand(encoded.MoveToImmutable());
     }
 
-    /// <summary>The same command with one more argument.</summary>
+    /// <summary>Returns a copy with an argument appended.</summary>
     public RespCommand With(ReadOnlyMemory<byte> argument) => new(Arguments.Add(argument));
 
-    /// <summary>Writes it as an array of bulk strings.</summary>
+    /// <summary>Serializes the command as a RESP array of bulk strings.</summary>
     public void WriteTo(IBufferWriter<byte> output)
     {
         WriteHeader(output, '*', Arguments.Length);

@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>The server sent something that is no RESP2 reply, or one beyond the limits of <see cref="RespReader"/>.</summary>
+/// <summary>Thrown when a reply is not valid RESP2 or exceeds the limits of <see cref="RespReader"/>.</summary>
 internal sealed class RespProtocolException(string message) : Exception(message);

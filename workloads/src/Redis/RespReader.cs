@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Workloads.Redis;
 
-/// <summary>Reads replies out of the bytes that have come so far. A reply that is not complete yet is read again from its start later.</summary>
+/// <summary>Parses RESP2 replies from a buffer, leaving an incomplete reply unconsumed.</summary>
 internal ref struct RespReader(ReadOnlySpan<byte> bytes)
 {
     public const int MaxBulk = 16 * 1024 * 1024;
@@ -75,7 +75,7 @@ internal ref struct RespReader(ReadOnlySpan<byte> bytes)
     {
         if (count < 0)
             return RespReply.Nil(RespKind.Array);
-        // The count is the server's word: room is made only as items really come.
+        // The count is untrusted, so grow only as items arrive.
         var items = ImmutableArray.CreateBuilder<RespReply>(Math.Min(count, 64));
         for (var i = 0; i < count; i++)
         {
@@ -86,7 +86,7 @@ internal ref struct RespReader(ReadOnlySpan<byte> bytes)
         return RespReply.Array(items.ToImmutable());
     }
 
-    /// <summary>-1 means nil.</summary>
+    /// <summary>Parses and range-checks a bulk string or array length, where -1 means nil.</summary>
     private static int Length(ReadOnlySpan<byte> digits, int limit)
     {
         var length = Number(digits);

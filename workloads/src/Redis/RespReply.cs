@@ -45,7 +45,7 @@ public sealed record RespReply
 
     public static RespReply Nil(RespKind kind) => new(kind) { IsNil = true };
 
-    /// <summary>Reads the first reply of what has arrived so far.</summary>
+    /// <summary>Parses the first RESP2 reply in a buffer.</summary>
     /// <returns>Whether it is complete; <paramref name="consumed"/> is then its length in bytes.</returns>
     /// <exception cref="RespProtocolException">Malformed or beyond a limit.</exception>
     public static bool TryParse(ReadOnlySpan<byte> received, [NotNullWhen(true)] out RespReply? reply, out int consumed)

@@ -5,16 +5,14 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Workloads.RedisModel;
 
 /// <summary>
-/// Draws the arguments of one command. Keys and names come from small pools. On private keys they are drawn with
-/// replacement, so that any two arguments may be the same. Shared keys get no such edge cases: a store that differs
-/// from Redis there would look inconsistent.
+/// Generates random arguments for a Redis command from small pools. Edge cases such as duplicate arguments occur only
+/// on private keys, since on shared keys an incompatibility would look like an inconsistency.
 /// </summary>
-/// <param name="random">The source of chance.</param>
 /// <param name="keys">The keys; the first is the one that the command is mainly for.</param>
 /// <param name="canary">Makes a unique value.</param>
 internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string> keys, Func<string> canary)
 {
-    /// <summary>Far less than a client's timeout.</summary>
+    /// <summary>The timeout of blocking commands, well below the client's request timeout.</summary>
     public const int BlockMilliseconds = 50;
 
     public static readonly ImmutableArray<string> Names = ["f", "g", "h"];
@@ -27,7 +25,10 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
 
     public bool IsPrivate { get; init; }
 
-    /// <summary>The scripts of elastickv have commands of their own, whose options are not known.</summary>
+    /// <summary>
+    /// Whether to generate command options. Off in scripts, for which elastickv has separate implementations with
+    /// unknown option support.
+    /// </summary>
     public bool AllowsOptions { get; init; } = true;
 
     /// <summary>If positive, the number of elements of a command that takes several.</summary>
@@ -36,19 +37,17 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
     /// <summary>A number that grows with time, for ids of stream entries.</summary>
     public long Clock { get; init; }
 
-    /// <summary>The keys that were drawn.</summary>
+    /// <summary>The distinct keys generated so far.</summary>
     public IEnumerable<string> UsedKeys => _keys.Distinct(StringComparer.Ordinal);
 
     public string Key() => Draw(_keys, _keys.Count == 0 ? [keys[0]] : keys);
 
     public string[] Keys() => random.NextBoolean() ? [Key()] : [Key(), Key()];
 
-    /// <summary>
-    /// A field or member. It becomes part of a row's key, which is never encrypted, so it is no canary.
-    /// </summary>
+    /// <summary>Picks a field or member name. Never a canary, because names go into unencrypted row keys.</summary>
     public string Name() => Size > 0 ? $"n{Integer(0, Size * 4)}" : Draw(_names, Names);
 
-    /// <summary>A value to store.</summary>
+    /// <summary>Picks a value to store: a canary, a common value, or an integer in bulk commands.</summary>
     public string Value() => Size > 0 ? Integer(0, Size) : random.NextBoolean() ? canary() : CommonValue();
 
     /// <summary>A value that is likely to be stored already.</summary>
@@ -63,7 +62,9 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
 
     public string Bound(string infinite) => random.Next(3) == 0 ? infinite : Pick("", "(") + random.Pick(Scores);
 
-    /// <summary>Private keys are not read again later, so their TTLs are long.</summary>
+    /// <summary>
+    /// Picks a TTL in the given unit. On private keys it is always long, since they are not read again later.
+    /// </summary>
     public string Ttl(int unitMilliseconds) =>
         Format((IsPrivate || random.NextBoolean() ? 1_000_000 : 1000 + random.Next(1000)) / unitMilliseconds);
 
@@ -75,13 +76,11 @@ internal sealed class ArgumentSource(SeededRandom random, ImmutableArray<string>
 
     public string Pick(params string[] words) => random.Pick(words);
 
-    /// <summary>One to three groups of words.</summary>
+    /// <summary>Generates one to three argument groups, or <c>Size</c> of them if that is set.</summary>
     public IEnumerable<string> Several(Func<string[]> group) =>
         Enumerable.Range(0, Size > 0 ? Size : 1 + random.Next(Names.Length)).SelectMany(_ => group());
 
-    /// <summary>
-    /// One of the options, or more often none. An option is one or more words with spaces between them.
-    /// </summary>
+    /// <summary>Returns the words of a random option one time in three, and otherwise none.</summary>
     public string[] Option(params string[] options) =>
         AllowsOptions && Size == 0 && random.Next(3) == 0 ? random.Pick(options).Split(' ') : [];
 

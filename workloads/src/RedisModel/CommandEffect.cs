@@ -4,9 +4,9 @@ internal enum CommandEffect
 {
     Reads,
 
-    /// <summary>It changes or deletes a key that exists.</summary>
+    /// <summary>The command modifies or deletes only existing keys.</summary>
     Changes,
 
-    /// <summary>It also creates a missing key.</summary>
+    /// <summary>The command writes its key, creating it if it is missing.</summary>
     Creates,
 }

@@ -46,7 +46,7 @@ internal static class RedisCollisions
         ?? throw new FormatException($"the redis model cannot check the command '{CallText.Shorten(name)}' in a race: "
             + "use another, or give the right replies in a file for repro");
 
-    /// <summary>A history holds text.</summary>
+    /// <summary>Decodes an argument's bytes as UTF-8, since histories can store only text.</summary>
     private static string Decode(string word) => Encoding.Latin1.GetBytes(word) is var bytes && Utf8.IsValid(bytes)
         ? Encoding.UTF8.GetString(bytes)
         : throw new FormatException("a word is not UTF-8: use text in a race");

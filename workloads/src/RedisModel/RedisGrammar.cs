@@ -5,7 +5,8 @@ using static Elastickv.Jepsen.Workloads.RedisModel.CommandEffect;
 namespace Elastickv.Jepsen.Workloads.RedisModel;
 
 /// <summary>
-/// The data commands and options that elastickv implements. Flushes would delete other workloads' keys.
+/// Generation rules for the Redis data commands and options that elastickv implements. Flushes are excluded, since they
+/// would delete other workloads' keys.
 /// </summary>
 internal static class RedisGrammar
 {
@@ -98,12 +99,12 @@ internal static class RedisGrammar
     public static ImmutableArray<string> Transactional { get; } =
         ["SET", "GET", "DEL", "EXISTS", "INCR", "HSET", "HMSET", "RPUSH", "LRANGE", "ZINCRBY", "EXPIRE", "PEXPIRE"];
 
-    /// <summary>The commands that its scripts cannot call.</summary>
+    /// <summary>The commands that elastickv's Lua scripts cannot call.</summary>
     public static ImmutableArray<string> Unscripted { get; } = ["EXPIRE", "TTL", "ZINCRBY", "BZPOPMIN", "XREAD"];
 
     public static string BlockSeconds => FormattableString.Invariant($"{ArgumentSource.BlockMilliseconds / 1000.0}");
 
-    /// <summary>The words of XREAD before its key.</summary>
+    /// <summary>The arguments of a blocking XREAD that precede its key.</summary>
     public static string[] BlockingRead =>
         ["COUNT", "2", "BLOCK", FormattableString.Invariant($"{ArgumentSource.BlockMilliseconds}"), "STREAMS"];
 
@@ -119,7 +120,7 @@ internal static class RedisGrammar
         _ => ["TYPE", key],
     };
 
-    /// <summary>The command that tells the length of a key of this type.</summary>
+    /// <summary>Returns the length command for a key of this type, or an empty array if there is none.</summary>
     public static string[] ReadLength(string key, string type) => type switch
     {
         List => ["LLEN", key],
@@ -130,7 +131,7 @@ internal static class RedisGrammar
         _ => [],
     };
 
-    /// <summary>Commands that remove all that one drawn command can have put into a key.</summary>
+    /// <summary>Returns commands that remove everything that one generated command can have added to a key.</summary>
     public static string[][] Drain(string key, string type) => type switch
     {
         List => [["LPOP", key], ["RPOP", key], ["LPOP", key]],
@@ -159,7 +160,8 @@ internal static class RedisGrammar
         [.. draw.Option("WITHSCORES"), .. draw.Option("LIMIT 0 1", "LIMIT 1 2")];
 
     /// <summary>
-    /// NX with GET is an edge case: Redis before 7.0 refuses it, and elastickv answers it differently.
+    /// Generates SET arguments. NX with GET is used only on private keys, since Redis before 7.0 rejects it and
+    /// elastickv differs.
     /// </summary>
     private static string[] SetArguments(ArgumentSource draw) =>
     [

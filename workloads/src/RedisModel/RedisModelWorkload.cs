@@ -27,7 +27,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         NeedsPlainKeys = true,
     };
 
-    /// <summary>Sizes of collections beyond a page of 128 elements, and beyond a scan of 1,024 rows.</summary>
+    /// <summary>Collection sizes that exceed a 128-element page and a 1,024-row scan.</summary>
     private const int Large = 130, Huge = 1100;
 
     private const int PrivateCommands = 6;
@@ -42,7 +42,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
 
     private readonly HashSet<string> _groupsWithSortedSets = new(StringComparer.Ordinal);
 
-    /// <summary>How often one command was drawn after another on a private key.</summary>
+    /// <summary>Counts how often each pair of consecutive commands was generated on private keys.</summary>
     private readonly Dictionary<(string Function, string First, string Second), int> _pairs = [];
 
     public override ImmutableArray<IChecker> Checkers { get; } = [new ModelChecker(Kind.Name, RedisHistory.ModelName)];
@@ -193,9 +193,8 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
     }
 
     /// <summary>Creates a key, and then runs a few commands that are mostly for its type.</summary>
-    /// <param name="slot">Its place in the history.</param>
     /// <param name="function">How the commands are sent.</param>
-    /// <param name="wanted">The only command after the first; null for drawn ones.</param>
+    /// <param name="wanted">The only command after the first, or null for random ones.</param>
     /// <param name="size">If positive, the number of elements that the key begins with.</param>
     private Invocation OnPrivateKeys(OperationSlot slot, string function, CommandRule? wanted = null, int size = 0)
     {
@@ -236,7 +235,7 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         return program.Build();
     }
 
-    /// <summary>Of two commands, the one that has followed this write less often.</summary>
+    /// <summary>Picks two random commands and returns the one that has followed this write less often.</summary>
     private CommandRule DrawAfter(CommandRule write, RedisProgram program, string function, string type)
     {
         var rule = new[] { Draw(program, function, type), Draw(program, function, type) }.MinBy(Count)!;
@@ -246,11 +245,13 @@ internal sealed class RedisModelWorkload(WorkloadTools tools) : RedisWorkload
         int Count(CommandRule next) => _pairs.GetValueOrDefault((function, write.Name, next.Name));
     }
 
-    /// <summary>Mostly the given type. Commands of another one meet WRONGTYPE, or change the type of the key.</summary>
+    /// <summary>
+    /// Returns the given key type, or one time in eight a random one, to provoke WRONGTYPE errors and type changes.
+    /// </summary>
     private string Vary(string? type) =>
         type is null || tools.Random.Next(8) == 0 ? tools.Random.Pick(RedisGrammar.Types) : type;
 
-    /// <summary>A command for keys of this type, and a preferred one if there is any.</summary>
+    /// <summary>Picks a random allowed command for a key type, from the preferred ones if there are any.</summary>
     private CommandRule Draw(RedisProgram program, string function, string type, Predicate<CommandRule>? prefers = null)
     {
         var rules = RedisGrammar.Rules

@@ -7,8 +7,6 @@ using Elastickv.Jepsen.Workloads.Mixes;
 namespace Elastickv.Jepsen.Workloads.RedisModel;
 
 /// <summary>Builds one operation of the workload, command by command.</summary>
-/// <param name="tools">Chance and canaries.</param>
-/// <param name="slot">Its place in the history.</param>
 /// <param name="function">One of the functions of <see cref="RedisHistory"/>.</param>
 /// <param name="group">The name of its keys.</param>
 internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, string function, string group)
@@ -45,10 +43,9 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     };
 
     /// <summary>
-    /// Adds a command. On private keys a write is followed by reads of its effect, so that a difference is blamed on
-    /// the right command. A transaction cannot hold these reads.
+    /// Adds a command with random arguments. On private keys outside MULTI, each write is followed by reads of its
+    /// effect, so that a mismatch is attributed to the right command.
     /// </summary>
-    /// <param name="rule">The command.</param>
     /// <param name="key">The key that it is mainly for.</param>
     /// <param name="type">The type that the key probably has.</param>
     /// <param name="size">If positive, the number of elements that it adds.</param>
@@ -93,7 +90,10 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
 
     public Invocation Build() => Of(function, group, _commands);
 
-    /// <summary>The contents come last, because reading them clears the write of suspicion.</summary>
+    /// <summary>
+    /// Adds reads of a key's type, TTL, length and contents. Contents come last, because once they match, the checker
+    /// no longer blames the preceding write.
+    /// </summary>
     private void Inspect(string key, string type)
     {
         Send(["TYPE", key]);
@@ -103,7 +103,8 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     }
 
     /// <summary>
-    /// A script of elastickv that renames a key to itself deletes it, and keeps its TTL for the next value.
+    /// Appends a command unless it is avoided. Also skips PTTL after a script renames a key to itself, since elastickv
+    /// then deletes the key but keeps its TTL.
     /// </summary>
     private void Send(string[] words)
     {

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Registers;
 
-/// <summary>Many registers, each read and written by everyone for a while. Every written value is a canary: unique, and telling where it comes from.</summary>
+/// <summary>Concurrent GET and SET on a rotating set of registers, writing unique canary values.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RegistersWorkload(WorkloadTools tools) : RedisWorkload
 {

@@ -3,13 +3,16 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>One command or API call of a model-based workload, as its history has it.</summary>
+/// <summary>One command or API call from the history of a model-based workload.</summary>
 /// <param name="Wave">Operations with the same number are sent at the same moment.</param>
 /// <param name="Operation">The invocation. A transaction, script or sequence has several requests.</param>
 /// <param name="Step">The request, followed by its reply or nil.</param>
 internal sealed record RecordedRequest(long Wave, Operation Operation, OperationValue Step)
 {
-    /// <summary>All that may have affected the keys of a finding, up to the end of its proof.</summary>
+    /// <summary>
+    /// Extracts the requests on a finding's key up to its last cited operation, excluding failed ones and grouping
+    /// concurrent ones.
+    /// </summary>
     public static List<RecordedRequest> Cut(History history, Finding finding)
     {
         var (open, calls) = (new Dictionary<int, Operation>(), new List<(Operation Begin, Operation End)>());
@@ -37,7 +40,7 @@ internal sealed record RecordedRequest(long Wave, Operation Operation, Operation
         return requests;
     }
 
-    /// <summary>The requests by wave, and then by operation.</summary>
+    /// <summary>Groups requests into concurrent batches, and those by operation.</summary>
     public static IEnumerable<List<List<RecordedRequest>>> Group(IEnumerable<RecordedRequest> requests) =>
         from request in requests
         group request by request.Wave into wave

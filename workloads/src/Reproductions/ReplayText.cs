@@ -38,7 +38,10 @@ internal static class ReplayText
         return lines;
     }
 
-    /// <summary>The rows have <c>${ns}</c> in place of the run's names, and refer to their own receipts.</summary>
+    /// <summary>
+    /// Formats recorded requests as lines of a <c>repro</c> file, with placeholders for the run's names and SQS receipt
+    /// handles.
+    /// </summary>
     public static List<string> ListRows(string protocol, MixedWorkload workload, List<RecordedRequest> requests)
     {
         var setup = (workload as ServiceWorkload)?.FindSetup(ServiceSteps.Parse(requests[0].Step));
@@ -82,8 +85,8 @@ internal static class ReplayText
         };
     }
 
-    /// <summary>Fills in what a history abbreviates.</summary>
-    /// <param name="nameReceipt">Null if the reader pastes receipts and queues.</param>
+    /// <summary>Expands a recorded AWS request to its full form, including the bucket, body and queue URL.</summary>
+    /// <param name="nameReceipt">Replaces a receipt handle; null to emit placeholders for manual pasting.</param>
     private static Request Convert(string protocol, Request request, MatchEvaluator? nameReceipt = null)
     {
         var body = request.ParseJson();

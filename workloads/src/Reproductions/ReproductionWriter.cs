@@ -11,7 +11,9 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
 {
     private const int Rounds = 20, MinLongValue = 32;
 
-    /// <summary>A sequence whose request at one place must get the right side's reply.</summary>
+    /// <summary>
+    /// Formats a sequence up to request <c>at</c> as a <c>repro</c> file that expects the correct node's reply to it.
+    /// </summary>
     public string Format(RequestSequence sequence, int at, List<Reply> right, List<Reply> wrong)
     {
         var (table, rows, start) = (sequence.Table, new List<string>(), 0);
@@ -32,7 +34,9 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
         return Format(table, sequence.Route, isRepeatable ? Rounds : 1, rows);
     }
 
-    /// <summary>Puts the settings, and the masks that the rows need, above the rows.</summary>
+    /// <summary>
+    /// Builds a <c>repro</c> file from request lines, preceded by the node settings and reply masks that they need.
+    /// </summary>
     public string Format(RequestTable table, Route route, int rounds, List<string> rows)
     {
         var options = (settings?.Tuning.ExtraVariables.AsEnumerable() ?? [])
@@ -60,7 +64,9 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
         return string.Join('\n', head.OfType<string>().Concat(masks).Concat(rows).Append(""));
     }
 
-    /// <summary>A reply as a pattern: with <c>${ns}</c>, and with nothing else that reads as a placeholder.</summary>
+    /// <summary>
+    /// Converts a reply to a pattern, replacing the namespace with <c>${ns}</c> and escaping other <c>${</c> sequences.
+    /// </summary>
     private static string Generalize(string json) => json
         .Replace("${", @"\u0024{", StringComparison.Ordinal)
         .Replace(Placeholders.ShownNamespace, "${ns}", StringComparison.Ordinal);
@@ -79,7 +85,7 @@ internal sealed class ReproductionWriter(PlanSettings? settings = null)
             Generalize(ReplyJson.Format(new RowReply(form, [side]).Json));
     }
 
-    /// <summary>Writes the long values in a reply as the requests do.</summary>
+    /// <summary>Replaces long generated values with the placeholders that produced them.</summary>
     private static string Abbreviate(string text, RequestSequence sequence)
     {
         var values =

@@ -4,12 +4,12 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>Sends recorded requests again, on names that the node has not seen.</summary>
+/// <summary>Replays recorded requests against a node, using fresh key names each time.</summary>
 internal sealed partial class RequestReplay(Func<IClient> connect, TimeProvider time) : IAsyncDisposable
 {
     private readonly List<IClient> _clients = [];
 
-    /// <summary>Above every number of a run, and changed for each replay but the first.</summary>
+    /// <summary>The counter for fresh key names, starting above any number that a run uses.</summary>
     private int _number = 900_000_000;
 
     private bool _isUsed;
@@ -17,15 +17,15 @@ internal sealed partial class RequestReplay(Func<IClient> connect, TimeProvider 
     [GeneratedRegex("(?<=\"ReceiptHandle\":\")[^\"]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     public static partial Regex Receipt { get; }
 
-    /// <summary>A workload's letter and a number, with which the names of a group of keys begin.</summary>
+    /// <summary>Matches the start of a key group's name: a workload letter and a number.</summary>
     [GeneratedRegex("(?<![A-Za-z0-9])[a-z][0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     public static partial Regex Stem { get; }
 
-    /// <summary>The receipts that an SQS request got.</summary>
+    /// <summary>Extracts the receipt handles from an SQS request's reply.</summary>
     public static IEnumerable<string> ListReceipts(OperationValue step) =>
         Receipt.Matches(step[step.Count - 1].Text ?? "").Select(match => match.Value);
 
-    /// <summary>Returns the history, in which each operation has a process of its own.</summary>
+    /// <summary>Replays the requests and returns the resulting history, with one process per operation.</summary>
     public async Task<History> SendAsync(List<RecordedRequest> requests, CancellationToken stop)
     {
         var stem = Stem.Match(requests[0].Operation.Key!).Value;

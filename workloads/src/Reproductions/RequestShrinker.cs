@@ -6,8 +6,10 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>Finds a few requests that get a wrong answer from a new node, without any fault.</summary>
-/// <param name="model">The name of the model that decides.</param>
+/// <summary>
+/// Shrinks recorded requests to a small set that reproduces a violation on a fresh node without faults.
+/// </summary>
+/// <param name="model">The name of the model to check against.</param>
 /// <param name="sought">The violation that a run showed.</param>
 /// <param name="startNode">Replaces the node by an empty one, and returns how to connect to it.</param>
 internal sealed class RequestShrinker(
@@ -15,8 +17,10 @@ internal sealed class RequestShrinker(
 {
     private const int RaceTries = 40;
 
-    /// <summary>Returns the requests, and what they showed on a second node; null if they showed nothing.</summary>
-    /// <param name="budget">When it is spent, no further request is removed.</param>
+    /// <summary>
+    /// Shrinks the requests and confirms the violation on a second fresh node. Returns null if it does not reproduce.
+    /// </summary>
+    /// <param name="budget">The time limit for shrinking.</param>
     public async Task<(List<RecordedRequest> Requests, Finding Proof)?> RunAsync(
         List<RecordedRequest> requests, TimeSpan budget, CancellationToken stop)
     {
@@ -57,7 +61,10 @@ internal sealed class RequestShrinker(
         return null;
     }
 
-    /// <summary>A failed search for a linearization does not name the difference.</summary>
+    /// <summary>
+    /// Checks whether a finding matches the original violation's kind and variant. Linearizability failures match by
+    /// kind alone.
+    /// </summary>
     private bool IsSought(Finding found) => !found.IsDoubt && found.Kind == sought.Kind
         && (found.Kind == HistoryKinds.NotLinearizable || found.Variant == sought.Variant);
 }

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
 /// <summary>
-/// Finds the row of a shrunk finding whose reply is wrong, and adds the right ones: those that a correct node gives
-/// when the sides of each race take turns, in any order. Only what the models check counts.
+/// Adds expected replies to a shrunk reproduction, by running it on a correct node in every serial order of its races.
+/// Only fields that the models check are compared.
 /// </summary>
 internal static class RightReplies
 {
@@ -14,7 +14,10 @@ internal static class RightReplies
     private static readonly string[] DataFields =
         ["Item", "Items", "Attributes", "Count", "Responses", "Messages", "Contents", "IsTruncated"];
 
-    /// <summary>The rows up to the wrong reply; null if each reply by itself can be right.</summary>
+    /// <summary>
+    /// Returns the request lines up to the wrong reply, with its expected values. Returns null if no single wrong reply
+    /// can be identified.
+    /// </summary>
     /// <param name="correct">Sends a row, in a namespace, to a node without the bug.</param>
     /// <param name="tested">The same for the node that has it.</param>
     public static async Task<List<string>?> AddAsync(
@@ -56,7 +59,7 @@ internal static class RightReplies
     private static bool NeedsMasks(RequestRow row) => row.Sides.SelectMany(side => side)
         .Any(request => TableStatement.Masks.Any(mask => row.Table.Has(mask, request.Operation)));
 
-    /// <param name="order">Its digits say which side of each race is next.</param>
+    /// <param name="order">A mixed-radix number that selects the order of each race.</param>
     private static async Task<List<JsonNode?>> SendInTurnAsync(
         List<RequestRow> rows, int order, Func<RequestRow, string, Task<RowReply>> send)
     {
@@ -117,7 +120,7 @@ internal static class RightReplies
                 ? new JsonArray([.. items.Select(item => Keep(item, "Body", "Key", "Size"))])
                 : one.Value?.DeepClone())));
 
-    /// <summary>The sets of DynamoDB have no order.</summary>
+    /// <summary>Compares two JSON values, ignoring the order of DynamoDB sets.</summary>
     private static bool Equal(JsonNode? one, JsonNode? other, string name = "") => (one, other) switch
     {
         (JsonObject left, JsonObject right) =>

@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A request to DynamoDB, SQS or S3 as HTTP. An SDK would refuse to send the invalid ones.</summary>
+/// <summary>
+/// A raw HTTP request to DynamoDB, SQS or S3, used because an SDK would refuse to send invalid requests.
+/// </summary>
 internal sealed record HttpCall(string Method, string Path, List<(string Name, string Value)> Headers, string Body)
 {
     public const string JsonType = "application/x-amz-json-1.0";
@@ -35,7 +37,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         ["AbortMultipartUpload"] = ("DELETE", null),
     };
 
-    /// <summary>The header of each parameter, or after a question mark its name in the query.</summary>
+    /// <summary>Maps each S3 parameter to its HTTP header or, if prefixed with <c>?</c>, its query parameter.</summary>
     private static readonly Dictionary<string, string> S3Parameters = new(StringComparer.Ordinal)
     {
         ["ACL"] = "x-amz-acl",
@@ -61,7 +63,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
     /// <summary>A body that is not text. It is sent in place of <see cref="Body"/>.</summary>
     public byte[]? Bytes { get; init; }
 
-    /// <summary>The headers that its signature leaves out.</summary>
+    /// <summary>The headers to exclude from the request's SigV4 signature.</summary>
     public string[] Unsigned { get; init; } = [];
 
     /// <exception cref="FormatException">The request cannot be expressed.</exception>
@@ -95,7 +97,7 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         return new("POST", "/", [("X-Amz-Target", target), ("Content-Type", type)], request.Arguments);
     }
 
-    /// <summary>Sends it once. The caller sets the timeout.</summary>
+    /// <summary>Sends the request once and reads the whole response. The caller must set a timeout.</summary>
     public async Task<HttpAnswer> SendAsync(IPEndPoint server, CancellationToken stop)
     {
         using var message = CreateMessage(server);
@@ -103,7 +105,9 @@ internal sealed record HttpCall(string Method, string Path, List<(string Name, s
         return new(response, await response.Content.ReadAsByteArrayAsync(stop));
     }
 
-    /// <summary>No HTTP client can do this. Only the status is read, and a closed connection is an error.</summary>
+    /// <summary>
+    /// Sends the request over a raw socket, shuts down the sending side, and returns the status or an error.
+    /// </summary>
     public async Task<JsonObject> HalfCloseAsync(IPEndPoint server, CancellationToken stop)
     {
         var text = $"{Method} {Path} HTTP/1.1\r\nHost: {server}\r\n"

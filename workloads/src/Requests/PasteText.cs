@@ -9,10 +9,12 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Writes a sequence as lines for <c>redis-cli</c>, or as shell commands with the AWS CLI.</summary>
 internal static class PasteText
 {
-    /// <summary>Fails if the variable is unset, so that a pasted command never goes to AWS itself.</summary>
+    /// <summary>
+    /// The shell expression for the node's URL. It fails if unset, so that a pasted command never reaches real AWS.
+    /// </summary>
     private const string Endpoint = "\"${ENDPOINT:?}\"";
 
-    /// <summary>Linux takes at most 128 KiB in one argument of a program.</summary>
+    /// <summary>The maximum length of JSON passed as a shell argument, safely within Linux's 128 KiB limit.</summary>
     private const int MaxArgument = 30_000;
 
     private static readonly string[] BinaryFields = ["B", "BS", "BinaryValue"];
@@ -72,7 +74,10 @@ internal static class PasteText
         return request.Operation == "GetObject" ? $"{command} /dev/stdout" : command;
     }
 
-    /// <summary>The AWS CLI cannot read a request from a pipe, and its version 1 encodes base64 again.</summary>
+    /// <summary>
+    /// Checks whether the AWS CLI can send this JSON: it must fit in an argument and have no binary fields, which CLI
+    /// version 1 would encode twice.
+    /// </summary>
     private static bool SuitsAwsCli(string json) =>
         json.Length <= MaxArgument && !BinaryFields.Any(name => json.Contains($"\"{name}\"", StringComparison.Ordinal));
 
@@ -84,7 +89,9 @@ internal static class PasteText
         return call.Body is "" ? command : $"{Print(call.Body)} | {command} --data-binary @-";
     }
 
-    /// <summary>A shell word cannot hold a zero byte, so <c>printf</c> gets it as an escape.</summary>
+    /// <summary>
+    /// Builds a <c>printf</c> command that outputs the text, escaping NUL bytes, which shell arguments cannot contain.
+    /// </summary>
     private static string Print(string text) => "printf %b " + ShellWords.Quote(
         text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("\0", @"\0000", StringComparison.Ordinal));
 }

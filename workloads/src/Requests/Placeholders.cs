@@ -5,12 +5,14 @@ using Elastickv.Jepsen.Workloads.Names;
 namespace Elastickv.Jepsen.Workloads.Requests;
 
 /// <summary>
-/// Fills <c>${…}</c>. The namespace, long values and fields of earlier replies are filled late, on sending, so that a
-/// sequence can be replayed on unused names and on any cluster.
+/// Substitutes <c>${…}</c> placeholders in requests. Namespaces, long values and fields of earlier replies are filled
+/// at send time, so that a sequence can be replayed on any cluster.
 /// </summary>
 internal static partial class Placeholders
 {
-    /// <summary>Stands for the namespace in replies and reports. All namespaces have its length.</summary>
+    /// <summary>
+    /// The fixed name that replaces the real namespace in replies and reports. It has the same length.
+    /// </summary>
     public const string ShownNamespace = "tw0000000";
 
     [GeneratedRegex("tw(?!0{7})[0-9]{7}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
@@ -25,7 +27,7 @@ internal static partial class Placeholders
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Late { get; }
 
-    /// <summary>A data key and a node's address, which only admin rows can have.</summary>
+    /// <summary>Matches the data key and node address placeholders, which only admin requests may use.</summary>
     [GeneratedRegex("^(dek:[1-9][0-9]?|address:n[1-5])$", RegexOptions.ExplicitCapture, 60_000)]
     public static partial Regex OfCluster { get; }
 
@@ -35,11 +37,16 @@ internal static partial class Placeholders
 
     public static IEnumerable<string> List(string text) => Any.Matches(text).Select(one => one.Groups["name"].Value);
 
-    /// <summary>Leaves a placeholder for which there is no value.</summary>
+    /// <summary>
+    /// Replaces each placeholder with the result of <c>find</c>, leaving it unchanged if that is null.
+    /// </summary>
     public static string Replace(string text, Func<string, string?> find) =>
         Any.Replace(text, match => find(match.Groups["name"].Value) ?? match.Value);
 
-    /// <summary>The lookup gets a field's name, and 1 for its latest value or 2 for the one before.</summary>
+    /// <summary>
+    /// Fills a request's send-time placeholders. <c>findField</c> looks up an earlier reply's field by name and age,
+    /// where 1 is the latest.
+    /// </summary>
     public static Request Fill(Request request, string space, Func<string, int, string?> findField)
     {
         var serial = 0;
@@ -57,7 +64,7 @@ internal static partial class Placeholders
         return request with { Arguments = arguments };
     }
 
-    /// <summary>Enough to check a row's syntax.</summary>
+    /// <summary>Replaces every placeholder with <c>1</c>, for syntax checking.</summary>
     public static Request FillSample(Request request) =>
         request with { Arguments = Replace(request.Arguments, _ => "1") };
 

@@ -7,12 +7,16 @@ using Google.Protobuf;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A row of the Redis table that goes to the gRPC service <c>RawKV</c>, which shares Redis's keys.</summary>
+/// <summary>
+/// A call to the <c>RawKV</c> gRPC service. It is written among Redis requests, since both share a key space.
+/// </summary>
 internal sealed record RawKvCall(string Method, IMessage Message)
 {
     private const int ScanLimit = 1000;
 
-    /// <summary>Null for any other row. Missing words are empty.</summary>
+    /// <summary>
+    /// Converts a request to a RawKV call, or returns null if it is not one. Missing arguments are empty.
+    /// </summary>
     public static RawKvCall? Find(Request request)
     {
         IMessage? message = request.Operation switch
@@ -29,7 +33,9 @@ internal sealed record RawKvCall(string Method, IMessage Message)
             ByteString.CopyFrom(RedisWords.Split(request.Arguments).ElementAtOrDefault(at) ?? "", Encoding.Latin1);
     }
 
-    /// <summary>Leaves out the indexes, which differ between clusters.</summary>
+    /// <summary>
+    /// Makes the call and returns its result as JSON, without the Raft indexes, which differ between clusters.
+    /// </summary>
     /// <exception cref="GrpcException">The node did not answer OK.</exception>
     public async Task<JsonNode?> SendAsync(IPEndPoint server, TimeSpan timeout, CancellationToken stop)
     {

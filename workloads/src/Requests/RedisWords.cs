@@ -4,23 +4,27 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Commands as <c>redis-cli</c> spells them. A word holds one character for each byte.</summary>
+/// <summary>
+/// Parses and quotes commands in <c>redis-cli</c> syntax. Parsed arguments hold one character per byte.
+/// </summary>
 internal static partial class RedisWords
 {
-    /// <summary>Single quotes count only if the second ends a word, so an apostrophe stays one.</summary>
+    /// <summary>
+    /// Matches quoted strings and escapes. A closing single quote must end a word, so that apostrophes stay literal.
+    /// </summary>
     [GeneratedRegex(
         """ "(?>(\\.|[^"\\])*)" | \\. | '(?<text>(?>(\\'|[^'])*))'(?=\s|$) """,
         RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Quoted { get; }
 
-    /// <summary>The same words, with double quotes in place of single ones.</summary>
+    /// <summary>Converts a command line's single-quoted arguments to double-quoted ones.</summary>
     public static string UseDoubleQuotes(string line) => Quoted.Replace(line, match =>
         match.Groups["text"] is { Success: true, Value: var text }
             ? $"\"{string.Concat(text.Replace("\\'", "'", StringComparison.Ordinal).Select(EscapeQuote))}\""
             : match.Value);
 
-    /// <summary>Spells bytes so that they mean the same inside and outside double quotes.</summary>
+    /// <summary>Escapes bytes so that they parse the same inside and outside double quotes.</summary>
     public static string Embed(byte[] bytes) => bytes is []
         ? "\"\""
         : string.Concat(bytes.Select(one => (char)one is ' ' or '\'' ? $"\\x{one:x2}" : Escape((char)one)));
@@ -64,7 +68,10 @@ internal static partial class RedisWords
     public static RespCommand Encode(List<string> words) =>
         new([.. words.Select(word => new ReadOnlyMemory<byte>(Encoding.Latin1.GetBytes(word)))]);
 
-    /// <summary>The commands that carry one group of requests. Keys are the words with the namespace.</summary>
+    /// <summary>
+    /// Converts a group of requests to Redis commands, wrapped in MULTI/EXEC or EVAL if required. Arguments that
+    /// contain the namespace become the script's keys.
+    /// </summary>
     public static List<List<string>> Wrap(List<Request> group, string space)
     {
         var commands = group.ConvertAll(List);

@@ -4,16 +4,15 @@ using Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The answer to one request.</summary>
+/// <summary>A node's reply to one request, in raw and normalized form.</summary>
 /// <param name="Sent">The request with all placeholders filled.</param>
-/// <param name="Raw">The answer as it came.</param>
-/// <param name="Value">The answer without what differs between two clusters of one build.</param>
+/// <param name="Value">The reply with nondeterministic parts masked.</param>
 internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Value)
 {
-    /// <summary>Why no answer came; null if one did. That ends the sequence.</summary>
+    /// <summary>The reason that no reply arrived, which ends the sequence, or null.</summary>
     public string? Loss { get; init; }
 
-    /// <summary>The error with which a node ended instead of answering.</summary>
+    /// <summary>The node's exit error if it crashed instead of replying.</summary>
     public NodeError? Exit { get; init; }
 
     public bool IsLost => Loss is not null;
@@ -28,20 +27,20 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
 
     public bool IsSuccess => !IsLost && !IsError;
 
-    /// <summary>Whether the HTTP status blames the server. 501 is a deliberate refusal.</summary>
+    /// <summary>Whether the HTTP status is 5xx, other than the deliberate 501.</summary>
     public bool IsServerError => IsError && $"{Raw![ReplyJson.Status]}" is ['5', _, _] and not "501";
 
-    /// <summary>Whether the node turned it away for the moment, because of other requests.</summary>
+    /// <summary>Whether the error is a transient rejection due to contention or overload.</summary>
     public bool IsTurnedAway => IsError && TurnedAway.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
 
-    /// <summary>Whether the error is the suite's own, such as for a node that is down.</summary>
+    /// <summary>Whether the request was never sent, for example because the node is down.</summary>
     public bool IsUnsent => IsError && Raw![ReplyJson.Error] switch
     {
         JsonObject error => $"{error[nameof(Code)]}" == "NotSent",
         var text => $"{text}".StartsWith("not sent: ", StringComparison.Ordinal),
     };
 
-    /// <summary>The code of an error, or nothing if it has none.</summary>
+    /// <summary>The error code, or an empty string.</summary>
     public string Code => (Raw as JsonObject)?[ReplyJson.Error] switch
     {
         JsonObject error => $"{error["__type"] ?? error[nameof(Code)]}".Split('#')[^1],

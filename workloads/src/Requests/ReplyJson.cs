@@ -27,7 +27,7 @@ internal static class ReplyJson
 
     public static string Escape(string text) => Format(text)[1..^1];
 
-    /// <summary>Null if the text is not JSON.</summary>
+    /// <summary>Parses JSON, returning null if it is invalid.</summary>
     public static JsonNode? Parse(string text)
     {
         try
@@ -50,7 +50,9 @@ internal static class ReplyJson
         _ => new JsonObject { [reply.IsError ? Error : Status] = Encoding.Latin1.GetString(reply.Bytes.Span) },
     };
 
-    /// <summary>The body of an object is data, and is never parsed.</summary>
+    /// <summary>
+    /// Converts an HTTP response's status, relevant headers and body to JSON. S3 object data is kept as text.
+    /// </summary>
     public static JsonObject From(HttpResponseMessage response, byte[] body, bool isObject)
     {
         var json = new JsonObject { [Status] = (long)response.StatusCode };

@@ -6,7 +6,9 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Compares a reply with the JSON that a request file gives for it.</summary>
 internal static class ReplyPattern
 {
-    /// <summary>Of an object only the given fields count, and of an error a part of its text.</summary>
+    /// <summary>
+    /// Checks whether a reply matches a pattern. Objects match on the given fields only, and errors by substring.
+    /// </summary>
     public static bool Matches(JsonNode? pattern, JsonNode? reply) => (pattern, reply) switch
     {
         (JsonObject { Count: 0 }, _) => !HasError(reply),
@@ -18,7 +20,7 @@ internal static class ReplyPattern
         _ => JsonNode.DeepEquals(pattern, reply),
     };
 
-    /// <summary>The reply without the fields that the pattern does not look at. It is whole if it lacks one.</summary>
+    /// <summary>Reduces a reply to the fields in the pattern, or returns all of it if one is missing.</summary>
     public static JsonNode? Narrow(JsonNode? pattern, JsonNode? reply) =>
         pattern is JsonObject { Count: > 0 } wanted && reply is JsonObject given
         && wanted.All(one => given.ContainsKey(one.Key))

@@ -2,17 +2,19 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A row of a table, a request drawn from it, or one that a workload generated.</summary>
+/// <summary>A Redis, AWS or admin request in text form, from a request table or a workload.</summary>
 /// <param name="Operation">The Redis command or AWS operation.</param>
 /// <param name="Arguments">Words for Redis, and else JSON. <see cref="Placeholders"/> are filled on sending.</param>
 internal sealed record Request(string Operation, string Arguments)
 {
     public const string Multi = "MULTI", Script = "EVAL", Sleep = "SLEEP";
 
-    /// <summary>Sends nothing, and reads the next message that Redis pushes to a subscriber.</summary>
+    /// <summary>The pseudo-command that waits for the next message pushed to a Redis subscriber.</summary>
     public const string Receive = "RECEIVE";
 
-    /// <summary>Among the rows of a state, stands for the section's <c>first</c> rows.</summary>
+    /// <summary>
+    /// The pseudo-command that inserts a section's <c>first</c> setup requests into a state definition.
+    /// </summary>
     public const string First = "FIRST";
 
     public Request(string operation, JsonObject parameters)
@@ -23,31 +25,36 @@ internal sealed record Request(string Operation, string Arguments)
     /// <summary>Whether the reply varies by design, so that only its type is compared.</summary>
     public bool Varies { get; init; }
 
-    /// <summary>Whether both an error and an answer are right, so that its reply is not compared.</summary>
+    /// <summary>Whether both an error and a success are acceptable, so that the reply is not compared.</summary>
     public bool MayFail { get; init; }
 
     /// <summary>Whether the client closes its sending side at once, which cancels the request in a Go server.</summary>
     public bool HalfCloses { get; init; }
 
-    /// <summary>Whether a second connection sends it at the same moment. The reply is the sorted pair.</summary>
+    /// <summary>
+    /// Whether the request is also sent concurrently on a second connection. The two replies are compared as a sorted
+    /// pair.
+    /// </summary>
     public bool RacesItself { get; init; }
 
-    /// <summary>The Redis connection that sends it, counted from 0.</summary>
+    /// <summary>The zero-based index of the Redis connection that sends the request.</summary>
     public int Connection { get; init; }
 
-    /// <summary><see cref="Multi"/> or <see cref="Script"/> if it is sent inside one.</summary>
+    /// <summary>
+    /// The enclosing command, <see cref="Multi"/> or <see cref="Script"/>, or null for a standalone request.
+    /// </summary>
     public string? Inside { get; init; }
 
-    /// <summary>Neighbours with the same number share their transaction or script.</summary>
+    /// <summary>An id shared by consecutive requests in the same transaction or script.</summary>
     public int Batch { get; init; }
 
-    /// <summary>Whose gRPC port gets an admin row. Both count from 1.</summary>
+    /// <summary>The node and Raft group whose gRPC port receives an admin request, both numbered from 1.</summary>
     public (int Node, int Group) Port { get; init; } = (1, 1);
 
-    /// <summary>Which argument of the row was changed, and how; null if none was.</summary>
+    /// <summary>A description of the mutation applied to an argument, or null.</summary>
     public string? Variation { get; init; }
 
-    /// <summary>Null for a shipped row.</summary>
+    /// <summary>The location in the user's request file, or null for a built-in request.</summary>
     public RowOrigin? Origin { get; init; }
 
     public string Name => Inside is null ? Operation : $"{Operation} in {Inside}";
@@ -57,7 +64,9 @@ internal sealed record Request(string Operation, string Arguments)
     /// <summary>Whether the arguments are a method, path, headers and body.</summary>
     public bool IsRawHttp => Operation.Split(':')[0] == "HTTP";
 
-    /// <summary>Whether it is a command that a Redis connection sends.</summary>
+    /// <summary>
+    /// Checks whether the request is a real Redis command, rather than a pseudo-command or RawKV call.
+    /// </summary>
     public bool IsRedisCommand(string protocol) =>
         protocol == RequestTable.Redis && Operation is not (Sleep or Receive) && RawKvCall.Find(this) is null;
 
@@ -75,7 +84,7 @@ internal sealed record Request(string Operation, string Arguments)
         return this with { Arguments = ReplyJson.Format(parameters) };
     }
 
-    /// <summary>Splits a sequence into what is sent at once.</summary>
+    /// <summary>Groups the requests of each transaction or script. Every other request forms its own group.</summary>
     public static List<List<Request>> Group(IEnumerable<Request> requests)
     {
         var groups = new List<List<Request>>();

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Draws the variables of one sequence.</summary>
+/// <summary>Picks random values for the variables in one request sequence.</summary>
 internal sealed class RequestDraw(RequestTable table, SeededRandom random)
 {
     private readonly Dictionary<string, string> _pinned = new(StringComparer.Ordinal);
@@ -10,7 +10,10 @@ internal sealed class RequestDraw(RequestTable table, SeededRandom random)
 
     public Request Fill(Request row) => row with { Arguments = Placeholders.Replace(row.Arguments, Draw) };
 
-    /// <summary>The same, but the first variable defined by <c>subject</c> gets its first choice.</summary>
+    /// <summary>
+    /// Fills a setup request's variables, giving the first <c>subject</c> variable its first choice and the others
+    /// random ones.
+    /// </summary>
     public Request FillForState(Request row)
     {
         _needsSubject = true;
@@ -19,7 +22,7 @@ internal sealed class RequestDraw(RequestTable table, SeededRandom random)
         return filled;
     }
 
-    /// <summary>A reply is JSON, so it spells the bytes of a Redis value differently.</summary>
+    /// <summary>Fills the variables of an expected reply, converting Redis quoting to JSON escapes.</summary>
     public string FillPattern(string json) => Placeholders.Replace(json, name =>
         Draw(name) is var value && value is not null && table.Protocol == RequestTable.Redis
             ? ReplyJson.Escape(string.Join(' ', RedisWords.Split(value)))

@@ -3,23 +3,27 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A row of a table or a reproduction. See docs/requests.md.</summary>
+/// <summary>
+/// One line of a request table or <c>repro</c> file: requests and their expected replies. See docs/requests.md.
+/// </summary>
 /// <param name="Table">Its protocol, variables and rules.</param>
 /// <param name="Text">Its requests as they were written.</param>
-/// <param name="Sides">What each connection sends. Several race, and their last replies make a list.</param>
+/// <param name="Sides">
+/// The requests of each connection. Several connections race, and their last replies form a list.
+/// </param>
 internal sealed record RequestRow(RequestTable Table, string Text, List<List<Request>> Sides)
 {
     public string Protocol => Table.Protocol;
 
-    /// <summary>The patterns of the right replies; empty if it only has to succeed.</summary>
+    /// <summary>The patterns of acceptable replies; empty if any success is acceptable.</summary>
     public List<string> Right { get; init; } = [];
 
-    /// <summary>The pattern of the bug's reply.</summary>
+    /// <summary>The pattern of the reply that shows the bug, or null.</summary>
     public string? Wrong { get; init; }
 
     public bool MayFail { get; init; }
 
-    /// <summary>Whether the patterns are whole replies, masked as in a comparison.</summary>
+    /// <summary>Whether patterns must equal the whole normalized reply, rather than match selected fields.</summary>
     public bool IsExact { get; init; }
 
     public bool HalfCloses => Sides[0][0].HalfCloses;
@@ -31,7 +35,9 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
     public static string Fill(string text, string space) =>
         Placeholders.Replace(text, name => name == "ns" ? space : null);
 
-    /// <summary>The part of a wrong reply that the row checks, so that a long one is not cut just there.</summary>
+    /// <summary>
+    /// Reduces a wrong reply to the checked fields, so that truncating it for display does not hide them.
+    /// </summary>
     public JsonNode? Narrow(JsonNode? reply, string space) =>
         Right is [var only] && !IsExact && !ReplyPattern.HasError(reply)
             ? ReplyPattern.Narrow(ParsePattern(only, space), reply)
@@ -51,7 +57,10 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
         };
     }
 
-    /// <summary>An error that the row does not name may have any reason, so it proves nothing either way.</summary>
+    /// <summary>
+    /// Checks a reply against the expected patterns. An unlisted error yields <c>Unknown</c>, since it may have any
+    /// cause.
+    /// </summary>
     public Verdict Judge(JsonNode? reply, string space)
     {
         if (Wrong is not null && Matches(Wrong))
@@ -68,7 +77,9 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
             : ReplyPattern.Matches(ParsePattern(pattern, space), reply);
     }
 
-    /// <summary>Whether the row names this way of getting no answer as the bug's reply.</summary>
+    /// <summary>
+    /// Checks whether a missing reply's reason matches the <c>no-answer</c> pattern that identifies the bug.
+    /// </summary>
     public bool IsWrongLoss(string reason) =>
         Wrong is not null && ReplyJson.Parse(Wrong) is JsonObject wrong && wrong["no-answer"] is { } text
         && reason.Contains($"{text}", StringComparison.Ordinal);

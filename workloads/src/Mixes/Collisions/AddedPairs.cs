@@ -3,15 +3,15 @@ using System.Globalization;
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>
-/// The pairs with a user's row. They take turns, so the number in a round's keys tells which rows it sent. The names
-/// of the commands would not, since a shipped row may have the same.
+/// The racing request pairs that include a user-defined request. They run round-robin, so a round's number identifies
+/// its pair even when command names repeat.
 /// </summary>
 internal sealed class AddedPairs(IEnumerable<CollisionPair> all)
 {
-    /// <summary>The number of their first round, above those of the shipped pairs.</summary>
+    /// <summary>The first round number for user-defined pairs, above those of the built-in pairs.</summary>
     public const int FirstNumber = 100_000_000;
 
-    /// <summary>Each row's first pair comes before any row's second, so that a short run sends every row.</summary>
+    /// <summary>The pairs, interleaved so that even a short run sends every user-defined request.</summary>
     private readonly List<CollisionPair> _pairs =
     [
         .. all.Where(pair => pair.IsAdded).GroupBy(pair => pair.Rows[^1])
@@ -22,7 +22,7 @@ internal sealed class AddedPairs(IEnumerable<CollisionPair> all)
 
     public CollisionPair this[int number] => _pairs[(number - FirstNumber) % _pairs.Count];
 
-    /// <summary>The pair of the round whose keys have this name; null if it is none of these.</summary>
+    /// <summary>Returns the user-defined pair that a key group's round used, or null.</summary>
     public CollisionPair? Find(string group) => !IsEmpty
         && int.TryParse(group.Split('-')[0].AsSpan(1), CultureInfo.InvariantCulture, out var number)
         && number >= FirstNumber

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>Gives a share of the clients' turns to the <see cref="Rounds"/> of the workloads. Not thread-safe.</summary>
+/// <summary>
+/// Devotes a share of client operations to racing request pairs (see <see cref="Rounds"/>). Not thread-safe.
+/// </summary>
 internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededRandom random)
 {
     private const double DenseShare = 0.85, UsualShare = 0.15;
@@ -15,7 +17,10 @@ internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededR
 
     public IEnumerable<Invocation> FinalReads => _rounds.Values.SelectMany(rounds => rounds.FinalReads);
 
-    /// <summary>An operation that must be sent; null if this turn is for another kind.</summary>
+    /// <summary>
+    /// Returns the next operation of a race, which the caller must send, or null to leave this turn to the normal
+    /// generator.
+    /// </summary>
     public Invocation? TryNext(ImmutableArray<MixPart> ready, OperationSlot slot, Func<RequestKind, bool> admits)
     {
         var (kind, workload) = random.Pick(ready);
@@ -30,7 +35,7 @@ internal sealed class Collider(PlanSettings settings, CanaryCodec codec, SeededR
         return rounds.TryNext(slot, admits);
     }
 
-    /// <summary>Returns false for an operation that belongs to no round.</summary>
+    /// <summary>Passes a completion to its race round. Returns false if the operation is not part of one.</summary>
     public bool TryComplete(Invocation invocation, Completion completion)
     {
         if (Round.SubjectOf(invocation.Key) is null || !_rounds.TryGetValue(invocation.Key![0], out var rounds))

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>
-/// Counts the writes that overlapped another of their key, and in a dense run the pairs that did. A history in which
-/// writers never meet is linearizable on a store without any concurrency control. Never finds a violation.
+/// Measures how many writes and planned request pairs overlapped, since without contention even a store with no
+/// concurrency control passes. It can be inconclusive but never invalid.
 /// </summary>
 internal sealed class CollisionChecker(
     ImmutableArray<MixPart> parts, ImmutableArray<Avoidance> avoid, ImmutableArray<RaceFile> races, bool isDense)
@@ -17,7 +17,10 @@ internal sealed class CollisionChecker(
 {
     private const int MostNamed = 5;
 
-    /// <summary>A dense run needs one in so many of its pairs, and so many at least. Two cores reach a quarter.</summary>
+    /// <summary>
+    /// The coverage that a maximum-rate run needs: one in 25 planned pairs must overlap, and normally at least 20. Two
+    /// cores achieve about a quarter.
+    /// </summary>
     private const int PairsPerNeeded = 25, FewestPairs = 20;
 
     public string Name => PairCounts.Checker;
@@ -71,7 +74,7 @@ internal sealed class CollisionChecker(
         return new CheckResult(Name, verdict, [.. doubts], counts.ToImmutable()) { NotTested = [.. untested] };
     }
 
-    /// <summary>The user's rows that never got an answer while they overlapped another request.</summary>
+    /// <summary>Lists the user-defined race requests that never succeeded while overlapping another request.</summary>
     private List<Untested> ListUntestedRows(MixedWorkload workload, List<CollisionPair> pairs, List<Request> requests)
     {
         if (races.IsEmpty || workload.Collisions is not { } table)
@@ -112,7 +115,10 @@ internal sealed class CollisionChecker(
     private static string Describe(List<PairName> missed, int wanted) => FormattableString.Invariant(
         $"{missed.Count} of {wanted} pairs never overlapped, such as {string.Join("; ", missed.Take(MostNamed))}");
 
-    /// <summary>The node may refuse one request of a pair for the conflict.</summary>
+    /// <summary>
+    /// Lists the request pairs that overlapped with at least one success, since the other may be rejected as a
+    /// conflict.
+    /// </summary>
     private static IEnumerable<Meeting> ListMet(List<Request> requests, MixedWorkload workload) =>
         from both in FindOverlaps(requests.FindAll(request => Round.SubjectOf(request.Sent.Key) is not null))
         where both.First.IsOk || both.Second.IsOk
@@ -129,7 +135,7 @@ internal sealed class CollisionChecker(
         from second in ordered.Skip(first.Index + 1).TakeWhile(later => later.Begin < first.Item.End)
         select (first.Item, second);
 
-    /// <summary>A transaction has the keys of its steps. One without any may touch every key.</summary>
+    /// <summary>Returns a request's key, or all distinct keys of a transaction.</summary>
     private static IEnumerable<string?> KeysOf(Request request) => request.Sent is { Key: null, Value.Items: { } steps }
         ? steps.Select(step => step.Count > 1 ? step[1].Text : null).Distinct(StringComparer.Ordinal)
         : [request.Sent.Key];

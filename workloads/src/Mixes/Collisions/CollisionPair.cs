@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>Two requests that are released together, with those before and after them.</summary>
+/// <summary>Two requests that are sent simultaneously, with their setup and follow-up requests.</summary>
 internal sealed record CollisionPair(
     CollisionSubject Subject,
     ImmutableArray<CollisionStep> Setup,
@@ -14,10 +14,10 @@ internal sealed record CollisionPair(
 {
     public PairName Name { get; } = PairName.Of(Subject.Name, First.Kind.Name, Second.Kind.Name);
 
-    /// <summary>Its two rows, or the one that races itself.</summary>
+    /// <summary>The race table entries of the two requests, or one entry if a request races against itself.</summary>
     public required ImmutableArray<CollisionRow> Rows { get; init; }
 
-    /// <summary>Whether a user wrote one of them.</summary>
+    /// <summary>Whether either request comes from a user's race file.</summary>
     public bool IsAdded => Rows.Any(row => row.Origin is not null);
 
     /// <summary>Every pair of a workload that known issues do not avoid.</summary>

@@ -2,14 +2,16 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>One kind of request that can be half of a pair.</summary>
+/// <summary>A request template in a race table, which is raced against the table's other requests.</summary>
 /// <param name="Request">The request, with the placeholders of <see cref="Round"/>.</param>
 /// <param name="Read">The request that shows its effect, unless those of its subject do.</param>
 internal sealed record CollisionRow(string Request, string? Read = null)
 {
-    /// <summary>Whether it reads or waits, so that it is only paired with a request that does not.</summary>
+    /// <summary>
+    /// Whether the request only reads or waits. Two such requests are never raced against each other.
+    /// </summary>
     public bool IsPassive { get; init; }
 
-    /// <summary>Null for a shipped row.</summary>
+    /// <summary>The location in the user's race file, or null for a built-in request.</summary>
     public RowOrigin? Origin { get; init; }
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>A state of some data, and the requests that can conflict in it. Every two of them are a pair.</summary>
+/// <summary>An initial data state and the requests that are raced pairwise from it.</summary>
 /// <param name="Name">Part of the names of its keys and pairs.</param>
 /// <param name="Setup">The requests that lead to the state.</param>
 /// <param name="Rows">The requests that are paired.</param>
@@ -11,8 +11,8 @@ internal sealed record CollisionSubject(
     string Name, ImmutableArray<string> Setup, ImmutableArray<CollisionRow> Rows, ImmutableArray<string> After)
 {
     /// <summary>
-    /// Begins the names of the subjects that create and delete a table, queue or bucket. Only for those is it an
-    /// answer, and not an error, that the table, queue or bucket is missing.
+    /// The name prefix of races that create and delete a table, queue or bucket. Only there is "not found" a valid
+    /// result rather than an error.
     /// </summary>
     public const string Lifecycle = "lifecycle";
 
@@ -22,6 +22,6 @@ internal sealed record CollisionSubject(
     /// <summary>Whether the two keys are in different Raft groups, if there are several.</summary>
     public bool SpansGroups { get; init; }
 
-    /// <summary>Whether a table, queue or bucket of this name belongs to such a subject.</summary>
+    /// <summary>Checks whether a table, queue or bucket name belongs to a race that creates and deletes it.</summary>
     public static bool IsLifecycle(string? name) => name?.Contains($"-{Lifecycle}", StringComparison.Ordinal) == true;
 }

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>The requests of one protocol that are released against each other.</summary>
+/// <summary>The protocol-specific functions for building and validating racing requests.</summary>
 /// <param name="Protocol">Its name in the tables.</param>
 /// <param name="Create">
 /// Makes an operation from the name of its keys, a request, and the function that gives each placeholder's text.
@@ -16,7 +16,7 @@ internal sealed record CollisionTable(
     Func<string, string, Func<string, string>, Invocation> Create,
     Action<CollisionSubject, string> Check)
 {
-    /// <summary>The kinds of names that the protocol does not allow.</summary>
+    /// <summary>The categories of edge-case key names that the protocol does not allow.</summary>
     public ImmutableArray<string> IllegalNames { get; init; } = [];
 
     /// <summary>Finds the text of <c>${receipt}</c> in a reply.</summary>

@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>Stands in for what a <see cref="Round"/> fills, so that a row can be checked before a run.</summary>
+/// <summary>Sample values for the placeholders in race requests, used to validate them before a run.</summary>
 internal static class RaceSample
 {
     public const string Group = "r0-sample";
 
-    /// <summary>Part of the sample of each name and value that may be other than plain ASCII.</summary>
+    /// <summary>A non-ASCII character included in each sample whose real value may be non-ASCII.</summary>
     public const char Awkward = 'Ω';
 
-    /// <summary>Null if a round has no such placeholder.</summary>
+    /// <summary>Returns a placeholder's sample value, or null if the placeholder is unknown.</summary>
     public static string? Find(string placeholder) => placeholder switch
     {
         "group" => Group,

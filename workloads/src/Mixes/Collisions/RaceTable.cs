@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>Reads the races of one protocol: those of <c>races.txt</c>, and then the user's.</summary>
+/// <summary>Parses one protocol's racing requests from the built-in <c>races.txt</c> and the user's files.</summary>
 internal sealed partial class RaceTable
 {
     private const string Resource = "requests/races.txt", Receipt = "${receipt}";
@@ -18,7 +18,7 @@ internal sealed partial class RaceTable
 
     private RaceTable(CollisionTable table) => _table = table;
 
-    /// <summary>A section's name becomes part of the names of keys, tables, queues and buckets.</summary>
+    /// <summary>Matches valid section names, which must be usable in key, table, queue and bucket names.</summary>
     [GeneratedRegex("^[a-z0-9][a-z0-9-]{0,29}(?<!-)$", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex SectionName { get; }
 

@@ -2,16 +2,21 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>The variables of races, as one file sees them. Nothing is drawn: each choice makes a row.</summary>
-/// <param name="shipped">The variables that the file's own hide.</param>
+/// <summary>
+/// Expands the <c>let</c> variables of a race file, producing one request per combination of choices.
+/// </summary>
+/// <param name="shipped">The built-in variables, which the file may shadow.</param>
 internal sealed class RaceVariables(RaceVariables? shipped)
 {
     private const int MaxRows = 1000, MaxLength = 16 << 10, MaxDepth = 32;
 
-    /// <summary>Each has its choices, or the reason why only twins can use it.</summary>
+    /// <summary>This file's variables, each with its choices or the error that makes it unusable in races.</summary>
     private readonly Dictionary<string, (List<string>? Choices, string? Problem)> _own = new(StringComparer.Ordinal);
 
-    /// <summary>A wrong choice fails only where a race uses it, because the variable may be meant for twins.</summary>
+    /// <summary>
+    /// Defines a variable. Errors are deferred until a race uses it, since it may be meant only for twin-cluster
+    /// comparisons.
+    /// </summary>
     public void Define(string definition)
     {
         var (name, choices) = TableReader.SplitDefinition("let", definition);
@@ -27,7 +32,9 @@ internal sealed class RaceVariables(RaceVariables? shipped)
         }
     }
 
-    /// <summary>The rows of a line, with only the placeholders that a <see cref="Round"/> fills.</summary>
+    /// <summary>
+    /// Expands a line's variables into requests, leaving only the placeholders that a <see cref="Round"/> fills.
+    /// </summary>
     /// <exception cref="FormatException">A variable is unknown or wrong, or there is too much.</exception>
     public List<string> Expand(string line) => Limit(Substitute(line, depth: 0));
 

@@ -6,14 +6,16 @@ using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
-/// <summary>One try of a pair on keys of its own: the setup, both requests at once, and then the reads.</summary>
+/// <summary>
+/// One execution of a racing pair on fresh keys: the setup, both requests at once, then verifying reads.
+/// </summary>
 /// <param name="group">The name of its keys, which is also the key of its operations.</param>
 internal sealed class Round(string group, CollisionPair pair, NameSet names, CollisionTable table, WorkloadTools tools)
 {
     private const int AwkwardValueOneIn = 4;
     private const int Abandoned = int.MaxValue / 2;
 
-    /// <summary>Counts the setup's requests, then the pair as one, then the reads.</summary>
+    /// <summary>The position in the sequence of setup requests, the pair (one stage) and reads.</summary>
     private int _stage;
     private int _open;
     private bool _hasReply;
@@ -25,7 +27,7 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
 
     public bool IsOver => _stage > pair.Setup.Length + pair.After.Length;
 
-    /// <summary>Its last acknowledged read, which can be repeated at the end of the run.</summary>
+    /// <summary>The round's last successful verifying read, which can be repeated at the end of the run.</summary>
     public Invocation? LastRead { get; private set; }
 
     private bool IsAtPair => _stage == pair.Setup.Length;
@@ -33,7 +35,7 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
     private CollisionStep Current =>
         _stage < pair.Setup.Length ? pair.Setup[_stage] : pair.After[_stage - pair.Setup.Length - 1];
 
-    /// <summary>The subject in the name of a round's keys; null for any other key.</summary>
+    /// <summary>Extracts the race section's name from a round's key. Returns null for other keys.</summary>
     public static string? SubjectOf(string? key) =>
         key?.IndexOf('-', StringComparison.Ordinal) is > 0 and var at && !key.Contains('.', StringComparison.Ordinal)
             ? key[(at + 1)..]
@@ -42,7 +44,7 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
     public bool IsAdmitted(Func<RequestKind, bool> admits) =>
         IsAtPair ? admits(pair.First.Kind) && admits(pair.Second.Kind) : admits(Current.Kind);
 
-    /// <summary>Its next operation, which must be sent.</summary>
+    /// <summary>Creates the round's next operation, which the caller must send.</summary>
     public Invocation Send(OperationSlot slot)
     {
         if (!IsAtPair)
@@ -97,8 +99,8 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
     private string Key() => $"{group}.{names.A}";
 
     /// <summary>
-    /// A key that begins with a digit is in the first Raft group, and those of the workload are not. One that begins
-    /// with an internal prefix is named like a row of the first key.
+    /// Names the pair's second key. A leading digit puts it in a different Raft group; an internal prefix makes it
+    /// collide with a row of the first key.
     /// </summary>
     private string OtherKey() => pair.Subject.SpansGroups ? $"1:{group}.{names.B}"
         : names.Kinds.Contains(NameSet.Internal) ? names.A + Key()

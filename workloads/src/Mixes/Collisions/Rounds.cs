@@ -6,21 +6,27 @@ using Elastickv.Jepsen.Workloads.Names;
 namespace Elastickv.Jepsen.Workloads.Mixes.Collisions;
 
 /// <summary>
-/// Deals the pairs of one workload to the clients, each pair once before any comes again. Any client may send the
-/// next request of a round, so reads go through other nodes than the writes. Not thread-safe.
+/// Schedules a workload's racing pairs across clients, running each once before repeating any. Any client may continue
+/// a round, so reads and writes use different nodes. Not thread-safe.
 /// </summary>
 internal sealed class Rounds
 {
-    /// <summary>A round waits if no client may send its request, as after a command was dropped.</summary>
+    /// <summary>
+    /// The maximum number of rounds waiting for a client that may send their next request. Beyond it, the oldest is
+    /// abandoned.
+    /// </summary>
     private const int MaxIdle = 64;
 
-    /// <summary>So many rounds are read again at the end of the run.</summary>
+    /// <summary>The number of rounds sampled for rereading at the end of the run.</summary>
     private const int Sample = 100;
 
-    /// <summary>Requests of one kind conflict most often, and crossed ones are few.</summary>
+    /// <summary>
+    /// Extra weights for pairs of identical requests, which conflict most often, and for the few pairs with swapped
+    /// keys.
+    /// </summary>
     private const int SameKindWeight = 3, CrossedWeight = 4;
 
-    /// <summary>One of so many rounds is for the user's races, if there are any.</summary>
+    /// <summary>The average number of rounds per user-defined race, if there are any.</summary>
     private const int AddedOneIn = 3;
 
     private readonly AddedPairs _added;
@@ -32,7 +38,7 @@ internal sealed class Rounds
     private readonly List<Round> _idle = [];
     private readonly List<Invocation> _reads = [];
 
-    /// <summary>How many pairs at the front of the deck have not had their turn.</summary>
+    /// <summary>The number of pairs at the front of the list that have not run in this pass.</summary>
     private int _left;
     private int _begun;
     private int _finished;

@@ -4,15 +4,15 @@ using StackExchange.Redis;
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
 /// <summary>
-/// What the library knows of its only connection and does not tell in time: it goes on waiting for seconds after a connect has failed, and when a node hangs up on an
-/// idle connection it still sends a command into the void, and cannot say afterwards that nobody was there to execute it.
+/// Monitors StackExchange.Redis's socket to detect failed connects and idle disconnects immediately. The library would
+/// wait for seconds, or send a command whose outcome is then unknown.
 /// </summary>
 internal sealed class ConnectionWatch
 {
     private readonly TaskCompletionSource<string> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Socket? _socket;
 
-    /// <summary>Ends when a connect has failed, with the reason.</summary>
+    /// <summary>A task that completes with the reason when a connection attempt fails.</summary>
     public Task<string> Failed => _failed.Task;
 
     /// <summary>Whether the node has closed the connection and everything it sent is read.</summary>

@@ -3,13 +3,13 @@ using StackExchange.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
-/// <summary>The exceptions by which the library tells of trouble with a node or a connection, and one line for each.</summary>
+/// <summary>Recognizes and summarizes StackExchange.Redis's server and connection exceptions.</summary>
 internal static class LibraryFailure
 {
     public static bool Is(Exception e) =>
         e is RedisException or TimeoutException or OperationCanceledException or SocketException or IOException or ObjectDisposedException;
 
-    /// <summary>What happened, without the library's diagnostics, which fill a screen.</summary>
+    /// <summary>Returns a one-line description of an exception, without the library's lengthy diagnostics.</summary>
     public static string Describe(Exception e) => e switch
     {
         SocketException socket => $"{socket.SocketErrorCode}",

@@ -6,15 +6,12 @@ using StackExchange.Redis;
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
 /// <summary>
-/// A process that talks to its node as applications do, through StackExchange.Redis, with a multiplexer of its own. What the library says of a command that
-/// failed is believed in one case only: that it had no connection available. Everything else may have left in part, and been executed.
+/// A Redis client that uses its own StackExchange.Redis multiplexer. A failed command counts as not sent only if no
+/// connection was available; otherwise it may have executed.
 /// </summary>
-/// <param name="server">The node.</param>
-/// <param name="settings">How the library connects, and what it does when it loses a connection.</param>
-/// <param name="time">The clock of the limits.</param>
 internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings settings, TimeProvider time) : IRedisClient
 {
-    /// <summary>Nothing is sent twice: not elsewhere after MOVED or ASK, and not again after a failure.</summary>
+    /// <summary>Command flags that disable retries and MOVED or ASK redirects.</summary>
     private const CommandFlags Once = CommandFlags.NoRedirect | CommandFlags.CommandRetryNever;
 
     private ConnectionMultiplexer? _multiplexer;
@@ -68,7 +65,7 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         }
     }
 
-    /// <summary>Null if connected, else why not.</summary>
+    /// <summary>Connects if necessary. Returns an error message, or null on success.</summary>
     private async Task<string?> ConnectAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         if (IsLost)
@@ -98,7 +95,7 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         }
     }
 
-    /// <summary>What connects too late must not stay connected.</summary>
+    /// <summary>Closes an abandoned connection attempt if it later succeeds.</summary>
     private static async Task AbandonAsync(Task<ConnectionMultiplexer> connecting)
     {
         try

@@ -3,10 +3,12 @@ using StackExchange.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
-/// <summary>The two ways to set the library up.</summary>
+/// <summary>The strict and default configurations of StackExchange.Redis.</summary>
 internal sealed class MultiplexerSettings
 {
-    /// <summary>What nodes do not know. The library asks for these while it connects unless it is told; a real node has crashed over SUBSCRIBE.</summary>
+    /// <summary>
+    /// Commands to disable in the library's handshake, because nodes lack them. SUBSCRIBE has crashed elastickv.
+    /// </summary>
     private static readonly HashSet<string> Unknown =
     [
         "INFO", "CONFIG", "CLUSTER", "ECHO", "SUBSCRIBE", "UNSUBSCRIBE", "PSUBSCRIBE", "PUBLISH", "HELLO", "CLIENT", "SENTINEL", "ROLE", "TIME",
@@ -16,10 +18,14 @@ internal sealed class MultiplexerSettings
 
     private MultiplexerSettings(bool reconnects) => Reconnects = reconnects;
 
-    /// <summary>What a judge of histories needs: one connection, no queue, and nothing done again, so that it is known what became of a command.</summary>
+    /// <summary>
+    /// One connection with no backlog, retries or reconnects, so that each command's outcome can be classified.
+    /// </summary>
     public static MultiplexerSettings Strict { get; } = new(reconnects: false);
 
-    /// <summary>The library as it comes. What it queued while it had no connection may be sent later.</summary>
+    /// <summary>
+    /// The library's default settings, under which commands queued while disconnected may be sent later.
+    /// </summary>
     public static MultiplexerSettings Default { get; } = new(reconnects: true);
 
     /// <summary>Whether the library replaces lost connections, and queues commands meanwhile.</summary>
@@ -32,7 +38,7 @@ internal sealed class MultiplexerSettings
             return options;
         options.Protocol = RedisProtocol.Resp2;
 
-        // Behind a proxy there are no roles to find out. Elsewhere the library writes a key of its own each time it connects, to see whether it is let.
+        // Proxy mode skips role detection, for which the library would write a key on every connect.
         options.Proxy = Proxy.Twemproxy;
         options.CommandMap = Known;
         options.AbortOnConnectFail = true;

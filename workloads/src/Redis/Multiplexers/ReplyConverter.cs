@@ -2,7 +2,7 @@ using StackExchange.Redis;
 
 namespace Elastickv.Jepsen.Workloads.Redis.Multiplexers;
 
-/// <summary>Turns the library's results into replies, kind by kind.</summary>
+/// <summary>Converts StackExchange.Redis results to <c>RespReply</c> values.</summary>
 internal static class ReplyConverter
 {
     public static RespReply Convert(RedisResult result) => result.Resp2Type switch
@@ -16,10 +16,10 @@ internal static class ReplyConverter
         _ => RespReply.Bulk((byte[])result!),
     };
 
-    /// <summary>An error reply, which the library throws; its text is the node's.</summary>
+    /// <summary>Converts a server exception back to the node's error reply.</summary>
     public static RespReply Convert(RedisServerException error) => RespReply.Error(System.Text.Encoding.UTF8.GetBytes(error.Message));
 
-    /// <summary>The reply to one command of a transaction, be it an error.</summary>
+    /// <summary>Awaits one command of a transaction and converts its result or server error.</summary>
     public static async Task<RespReply> ConvertAsync(Task<RedisResult> result)
     {
         try
