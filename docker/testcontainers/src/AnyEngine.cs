@@ -5,8 +5,8 @@ using DotNet.Testcontainers.Configurations;
 namespace Testcontainers.Elastickv;
 
 /// <summary>
-/// The Engine that the <c>docker</c> command speaks to, whatever its version: Testcontainers finds none where an Engine is older than the API that it asks for, as that of
-/// Debian 12 is. Calls without a version are answered by every Engine.
+/// The Docker CLI's endpoint, called without an API version. It is a fallback for Engines too old for Testcontainers to
+/// detect, such as Debian 12's.
 /// </summary>
 internal sealed class AnyEngine : IDockerEndpointAuthenticationConfiguration
 {

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>What a cluster is made of.</summary>
+/// <summary>The settings collected by <see cref="ElastickvClusterBuilder"/>.</summary>
 internal sealed record ClusterConfiguration
 {
     public const int KekSize = 32;
@@ -23,7 +23,7 @@ internal sealed record ClusterConfiguration
 
     public byte[] Kek { get; init; } = RandomNumberGenerator.GetBytes(KekSize);
 
-    /// <summary>The key-encryption key that a node may be told of later; null if there is none.</summary>
+    /// <summary>The replacement KEK; null for none.</summary>
     public byte[]? NextKek { get; init; }
 
     public string Name { get; init; } = $"elastickv-{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
@@ -42,16 +42,20 @@ internal sealed record ClusterConfiguration
 
     public ILogger Logger { get; init; } = NullLogger.Instance;
 
-    /// <summary>The command line of each node; null for the flags that every elastickv takes.</summary>
+    /// <summary>A factory for each node's command line; null for the standard flags.</summary>
     public Func<NodePlace, Task<IReadOnlyList<string>>>? Command { get; init; }
 
-    /// <summary>By node id, a folder of the Docker host that holds its volumes; those of other nodes are the Engine's own.</summary>
+    /// <summary>
+    /// The host folder that backs each node's volumes, by node id. Other nodes use ordinary Docker volumes.
+    /// </summary>
     public ImmutableDictionary<string, string> Disks { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>Whether the other nodes' volumes are on tmpfs. They last while the node's toolbox runs.</summary>
+    /// <summary>
+    /// Whether volumes without a host folder use tmpfs. Their contents last while the node's toolbox runs.
+    /// </summary>
     public bool InMemory { get; init; }
 
-    /// <summary>The one node of this cluster that is made here, if every node has a Docker host of its own; null for a cluster on one host.</summary>
+    /// <summary>The only node to create on this host in a multi-host cluster; null for a single-host cluster.</summary>
     public NodePlace? OnlyNode { get; init; }
 
     public IEnumerable<string> NodeIds => OnlyNode is { } only ? [only.Id] : Enumerable.Range(1, NodeCount).Select(number => $"n{number}");

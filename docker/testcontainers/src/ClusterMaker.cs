@@ -6,10 +6,13 @@ using DotNet.Testcontainers.Configurations;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>Makes what a cluster consists of, and removes it, also after a failure half-way: everything has a name that is known before.</summary>
+/// <summary>
+/// Creates and removes a cluster's Docker resources. Their names are fixed in advance, so cleanup also works after a
+/// partial failure.
+/// </summary>
 internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration cluster)
 {
-    /// <summary>Ends the name of a toolbox, behind that of its node.</summary>
+    /// <summary>The suffix that turns a node's container name into its toolbox container's.</summary>
     public const string ToolboxSuffix = "-toolbox";
 
     private const int PortsPerNode = 10;
@@ -29,7 +32,10 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
 
     private string Network => $"{cluster.Name}-net";
 
-    /// <summary>Cancelled between two steps only, so that nothing is made any more when it returns or throws.</summary>
+    /// <summary>
+    /// Creates the network, volumes and containers. Checks cancellation only between steps, so that no creation is
+    /// still in progress on return.
+    /// </summary>
     public async Task<(IReadOnlyList<ElastickvNode> Nodes, ImageUser Owner)> MakeAsync(CancellationToken cancellationToken)
     {
         var networking = ClusterNetwork.CreateAsync(cluster, Network);
@@ -54,7 +60,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         return (nodes, await filling);
     }
 
-    /// <summary>Removes everything that is there.</summary>
+    /// <summary>Removes whichever of the cluster's containers, network and volumes exist.</summary>
     public async Task RemoveAsync()
     {
         var containers = cluster.NodeIds.SelectMany(id => new[] { $"{cluster.Name}-{id}", $"{cluster.Name}-{id}{ToolboxSuffix}" });
@@ -62,7 +68,9 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
         await Task.WhenAll([RemoveAsync(() => docker.Networks.DeleteNetworkAsync(Network)), .. _volumes.Names.Select(name => RemoveAsync(() => docker.Volumes.RemoveAsync(name, force: true)))]);
     }
 
-    /// <summary>A volume or network may be busy for a moment after its last container went.</summary>
+    /// <summary>
+    /// Runs a removal with retries, since a volume or network may stay busy briefly. Ignores missing resources.
+    /// </summary>
     private static async Task RemoveAsync(Func<Task> remove)
     {
         for (var tries = 1; ; tries++)
@@ -91,7 +99,7 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
             .WithLabel(ElastickvNode.Label, node.Id)
             .WithEntrypoint("sleep")
             .WithCommand("infinity")
-            // The second reads whatever a node has written, whoever owns it.
+            // DAC_OVERRIDE allows reading the node's files regardless of their owner.
             .WithCreateParameterModifier(container => container.HostConfig!.CapAdd = ["NET_ADMIN", "DAC_OVERRIDE"])
             .Build();
         await toolbox.StartAsync(CancellationToken.None);
@@ -126,7 +134,10 @@ internal sealed class ClusterMaker(DockerClient docker, ClusterConfiguration clu
     private string? HostScript(NodePlace node, ClusterNetwork network, int index) =>
         cluster.OnlyNode is null ? null : HostAddress.Script(network.Addresses.Node(index), node.Address);
 
-    /// <summary>Gives a container the node's address, and ports of the Docker host where somebody asked for them or cannot do without.</summary>
+    /// <summary>
+    /// Attaches a container to the network at the node's address. Publishes its ports if requested or if it is
+    /// otherwise unreachable.
+    /// </summary>
     private NodeContainerBuilder Join(NodeContainerBuilder builder, NodePlace node, ClusterNetwork network, int index)
     {
         var joined = builder.WithCreateParameterModifier(container =>

@@ -8,8 +8,6 @@ using DotNet.Testcontainers.Builders;
 namespace Testcontainers.Elastickv;
 
 /// <summary>The bridge network of one cluster, with a fixed address for each node.</summary>
-/// <param name="Name">Its name in the Engine.</param>
-/// <param name="Addresses">Its addresses.</param>
 internal sealed record ClusterNetwork(string Name, Subnets Addresses)
 {
     private const int Tries = 20;
@@ -17,7 +15,9 @@ internal sealed record ClusterNetwork(string Name, Subnets Addresses)
     /// <summary>Whether the containers can be reached by their own addresses: the bridge is on this machine.</summary>
     public bool IsReachable { get; } = IsOwn(Addresses.Gateway);
 
-    /// <summary>Makes it, with the first subnet that is free. Not to be cancelled: what is being made could not be removed.</summary>
+    /// <summary>
+    /// Creates the network with a free subnet. Not cancellable, since a pending creation could not be cleaned up.
+    /// </summary>
     /// <exception cref="ElastickvException">None is free.</exception>
     public static async Task<ClusterNetwork> CreateAsync(ClusterConfiguration cluster, string name)
     {
@@ -47,7 +47,10 @@ internal sealed record ClusterNetwork(string Name, Subnets Addresses)
         throw new ElastickvException($"the Docker Engine has no free network for the cluster: {last?.ResponseBody?.Trim()}", last!);
     }
 
-    /// <summary>Whether this machine has an address: only then can it be listened on. To list all interfaces fails while another cluster takes its own away.</summary>
+    /// <summary>
+    /// Checks whether an address is local by binding to it. Enumerating interfaces can fail while another cluster
+    /// removes its own.
+    /// </summary>
     internal static bool IsOwn(IPAddress address)
     {
         using var socket = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);

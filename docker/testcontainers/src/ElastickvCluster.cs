@@ -3,8 +3,8 @@ using Docker.DotNet;
 namespace Testcontainers.Elastickv;
 
 /// <summary>
-/// Elastickv nodes as containers: each with a fixed address, a volume for its data, one for its keys, no capability and no privilege. Made by
-/// <see cref="ElastickvClusterBuilder"/>. Disposing removes everything.
+/// A cluster of unprivileged elastickv containers, each with a fixed address and volumes for data and keys. Built by
+/// <see cref="ElastickvClusterBuilder"/>. Disposing removes all its Docker resources.
 /// </summary>
 public sealed class ElastickvCluster : IAsyncDisposable
 {
@@ -24,12 +24,12 @@ public sealed class ElastickvCluster : IAsyncDisposable
     /// <summary>The key-encryption key, 32 bytes.</summary>
     public ReadOnlyMemory<byte> Kek => _configuration.Kek;
 
-    /// <summary>Whom the files on the nodes' volumes belong to.</summary>
+    /// <summary>The owner of the files on the nodes' volumes.</summary>
     internal ImageUser Owner { get; private set; } = ImageUser.Root;
 
-    /// <summary>Makes everything, and starts no node yet.</summary>
+    /// <summary>Creates the network, volumes and containers without starting the nodes.</summary>
     /// <exception cref="DockerApiException">The Engine refuses.</exception>
-    /// <exception cref="ElastickvException">The image runs as somebody whom it does not know.</exception>
+    /// <exception cref="ElastickvException">The image's user is not defined in the image.</exception>
     public async Task CreateAsync(CancellationToken cancellationToken = default)
     {
         if (_maker is not null)
@@ -38,7 +38,9 @@ public sealed class ElastickvCluster : IAsyncDisposable
         (Nodes, Owner) = await _maker.MakeAsync(cancellationToken);
     }
 
-    /// <summary>Makes everything, starts the nodes and waits until every one of them serves a read: then there is a leader.</summary>
+    /// <summary>
+    /// Creates and starts the cluster, and waits until every node serves a read, which requires a leader.
+    /// </summary>
     /// <exception cref="TimeoutException">A node does not serve in time.</exception>
     /// <exception cref="DotNet.Testcontainers.Containers.ContainerNotRunningException">A node has ended; the exception has its log.</exception>
     public async Task StartAsync(CancellationToken cancellationToken = default)

@@ -4,9 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Testcontainers.Elastickv;
 
 /// <summary>
-/// Makes clusters of elastickv nodes for tests, from any image whose entry point or default command takes the node's
-/// flags. As with every builder of Testcontainers, each method returns a
-/// new one, and nothing is started before <see cref="ElastickvCluster.StartAsync"/>.
+/// An immutable builder of elastickv test clusters, for any image whose entry point or default command accepts the
+/// node's flags. No node starts before <see cref="ElastickvCluster.StartAsync"/>.
 /// </summary>
 /// <example>
 /// <code>
@@ -31,13 +30,13 @@ public sealed class ElastickvClusterBuilder
 
     private ElastickvClusterBuilder(ClusterConfiguration configuration) => _configuration = configuration;
 
-    /// <summary>How many nodes, 1 to <see cref="MaxNodes"/>; 3 if it is not said.</summary>
+    /// <summary>Sets the number of nodes, from 1 to <see cref="MaxNodes"/>. The default is 3.</summary>
     public ElastickvClusterBuilder WithNodes(int count) =>
         count is >= 1 and <= MaxNodes ? new(_configuration with { NodeCount = count }) : throw new ArgumentOutOfRangeException(nameof(count), count, $"a cluster has 1 to {MaxNodes} nodes");
 
     /// <summary>
-    /// How many Raft groups, 1 to <see cref="MaxGroups"/>; 1 if it is not said. They share the keys that begin with a to z
-    /// evenly, unless <see cref="WithFlags"/> gives <c>--shardRanges</c>.
+    /// Sets the number of Raft groups, from 1 (the default) to <see cref="MaxGroups"/>. Keys from a to z are split
+    /// evenly unless <see cref="WithFlags"/> sets <c>--shardRanges</c>.
     /// </summary>
     public ElastickvClusterBuilder WithGroups(int count) =>
         count is >= 1 and <= MaxGroups
@@ -45,51 +44,60 @@ public sealed class ElastickvClusterBuilder
             : throw new ArgumentOutOfRangeException(
                 nameof(count), count, $"a cluster has 1 to {MaxGroups} Raft groups");
 
-    /// <summary>Lets the nodes seal what they store, with a key-encryption key of 32 random bytes unless <see cref="WithKek"/> gives one.</summary>
+    /// <summary>
+    /// Starts the nodes with their encryption flags, using a random 32-byte key-encryption key unless
+    /// <see cref="WithKek"/> sets one.
+    /// </summary>
     public ElastickvClusterBuilder WithEncryption() => new(_configuration with { IsEncrypted = true });
 
-    /// <summary>The key-encryption key, 32 bytes; switches encryption on.</summary>
+    /// <summary>Sets the 32-byte key-encryption key. Implies <c>WithEncryption</c>.</summary>
     public ElastickvClusterBuilder WithKek(ReadOnlyMemory<byte> kek) =>
         kek.Length == ClusterConfiguration.KekSize ? new(_configuration with { IsEncrypted = true, Kek = kek.ToArray() }) : throw new ArgumentException($"a KEK has {ClusterConfiguration.KekSize} bytes, not {kek.Length}", nameof(kek));
 
-    /// <summary>A variable of every node's environment.</summary>
+    /// <summary>Sets an environment variable on every node.</summary>
     public ElastickvClusterBuilder WithEnvironment(string name, string value) => new(_configuration with { Environment = _configuration.Environment.SetItem(name, value) });
 
-    /// <summary>Flags that every node gets besides its own.</summary>
+    /// <summary>Appends flags to every node's command line.</summary>
     public ElastickvClusterBuilder WithFlags(params string[] flags) => new(_configuration with { Flags = _configuration.Flags.AddRange(flags) });
 
-    /// <summary>A label of everything that is made.</summary>
+    /// <summary>Adds a label to all of the cluster's Docker resources.</summary>
     public ElastickvClusterBuilder WithLabel(string name, string value) => new(_configuration with { Labels = _configuration.Labels.SetItem(name, value) });
 
-    /// <summary>What the names of everything that is made begin with; random if it is not said.</summary>
+    /// <summary>Sets the name prefix of the cluster's Docker resources. The default is random.</summary>
     public ElastickvClusterBuilder WithName(string name) => new(_configuration with { Name = name });
 
     /// <summary>
-    /// Puts a container of this image beside each node, which holds the node's network and mounts its volumes: with iptables, tc and ss in it, for tests that break the
-    /// network while the node's own image has no tools.
+    /// Adds a helper container per node that shares its network and volumes. Use an image with iptables, tc and ss to
+    /// inject network faults.
     /// </summary>
     public ElastickvClusterBuilder WithToolbox(string image) => new(_configuration with { Toolbox = image });
 
-    /// <summary>The first of ten ports of the Docker host for each node: gRPC, then Redis. Free ones if it is not said, and none where the containers can be reached without.</summary>
+    /// <summary>
+    /// Sets the first host port to publish. Each node gets a block of ten, starting with gRPC and Redis. By default,
+    /// uses free ports, or none if the containers are directly reachable.
+    /// </summary>
     public ElastickvClusterBuilder WithBasePort(int port) => new(_configuration with { BasePort = port });
 
-    /// <summary>Whether Testcontainers' reaper removes everything if the test process dies; it does if it is not said, and needs its image for that.</summary>
+    /// <summary>
+    /// Sets whether the Testcontainers reaper removes the cluster if the test process dies. On by default, which
+    /// requires the reaper's image.
+    /// </summary>
     public ElastickvClusterBuilder WithCleanUp(bool cleanUp) => new(_configuration with { CleansUp = cleanUp });
 
-    /// <summary>The Docker Engine; what Testcontainers finds if it is not said.</summary>
+    /// <summary>Sets the Docker endpoint. By default, Testcontainers discovers it.</summary>
     public ElastickvClusterBuilder WithDockerEndpoint(IDockerEndpointAuthenticationConfiguration endpoint) => new(_configuration with { Endpoint = endpoint });
 
     public ElastickvClusterBuilder WithLogger(ILogger logger) => new(_configuration with { Logger = logger });
 
-    /// <summary>Replaces the whole command line of the nodes: for a driver that knows what a particular image can do.</summary>
+    /// <summary>Replaces the nodes' whole command line, for drivers that have probed the image's flags.</summary>
     internal ElastickvClusterBuilder WithCommand(Func<NodePlace, Task<IReadOnlyList<string>>> command) => new(_configuration with { Command = command });
 
-    /// <summary>Lays another key-encryption key beside the first, <see cref="NodePaths.NextKek"/>: for a driver that replaces the one by the other.</summary>
+    /// <summary>Provides a replacement KEK at <see cref="NodePaths.NextKek"/>, for KEK rotation tests.</summary>
     internal ElastickvClusterBuilder WithNextKek(ReadOnlyMemory<byte> kek) => new(_configuration with { NextKek = kek.ToArray() });
 
     /// <summary>
-    /// Puts a node's volumes into a folder of the Docker host, which must hold the folders <see cref="NodePaths.DataDisk"/> and <see cref="NodePaths.SidecarDisk"/>: for a driver that has
-    /// made a file system there, to break it.
+    /// Backs a node's volumes with a host folder, for disk fault injection. It must contain
+    /// <see cref="NodePaths.DataDisk"/> and <see cref="NodePaths.SidecarDisk"/>.
     /// </summary>
     internal ElastickvClusterBuilder WithDisk(string node, string folder) => new(_configuration with { Disks = _configuration.Disks.SetItem(node, folder) });
 
@@ -97,8 +105,8 @@ public sealed class ElastickvClusterBuilder
     internal ElastickvClusterBuilder WithMemoryDisks(bool inMemory) => new(_configuration with { InMemory = inMemory });
 
     /// <summary>
-    /// Makes one node only, whose peers are on other Docker hosts. The nodes know each other by the addresses of the hosts, which publish a node's ports under the same
-    /// numbers. Needs a toolbox.
+    /// Creates only one node of a multi-host cluster. Nodes use their hosts' addresses, with ports published under the
+    /// same numbers. Requires a toolbox.
     /// </summary>
     internal ElastickvClusterBuilder WithOnlyNode(NodePlace node) => new(_configuration with { OnlyNode = node });
 

@@ -1,6 +1,6 @@
 namespace Testcontainers.Elastickv;
 
-/// <summary>A cluster cannot be made of what was asked for: one line that names the cause.</summary>
+/// <summary>Thrown when a cluster cannot be created with the given configuration. The message is one line.</summary>
 public sealed class ElastickvException : Exception
 {
     public ElastickvException()

@@ -3,7 +3,7 @@ using DotNet.Testcontainers.Containers;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>One node of a cluster.</summary>
+/// <summary>The container and endpoints of one elastickv node.</summary>
 public sealed class ElastickvNode
 {
     public const int RedisPort = 6379;
@@ -16,7 +16,8 @@ public sealed class ElastickvNode
     public const string Label = "elastickv.node";
 
     /// <summary>
-    /// What StackExchange.Redis must know: elastickv speaks RESP2, has no INFO and its like, and a SUBSCRIBE that is not read to its end can bring a node down.
+    /// The StackExchange.Redis options for elastickv, which uses RESP2, lacks INFO and similar commands, and can crash
+    /// on an unread SUBSCRIBE.
     /// </summary>
     private const string ClientSettings =
         "protocol=resp2,abortConnect=false,tieBreaker=,configChannel=,setlib=false,$INFO=,$CONFIG=,$CLUSTER=,$ECHO=,$SUBSCRIBE=,$UNSUBSCRIBE=,$PSUBSCRIBE=,$PUBLISH=,$HELLO=,$CLIENT=,$SENTINEL=,$ROLE=,$TIME=";
@@ -26,49 +27,55 @@ public sealed class ElastickvNode
     internal ElastickvNode(NodePlace place, IContainer container, IContainer? toolbox, Func<int, IPEndPoint> endpoint) =>
         (Place, Container, Toolbox, _endpoint) = (place, container, toolbox, endpoint);
 
-    /// <summary>Its <c>--raftId</c>: <c>n1</c>, <c>n2</c>, …</summary>
+    /// <summary>The node's <c>--raftId</c>: <c>n1</c>, <c>n2</c>, …</summary>
     public string Id => Place.Id;
 
-    /// <summary>Its container: to stop, pause and start it again, and to read its log.</summary>
+    /// <summary>The node's container, for stopping, pausing, restarting and reading logs.</summary>
     public IContainer Container { get; }
 
-    /// <summary>Where clients speak RESP to it. Known once it runs.</summary>
+    /// <summary>The RESP endpoint, available once the node has started.</summary>
     public IPEndPoint Redis => _endpoint(RedisPort);
 
-    /// <summary>Where clients speak DynamoDB to it. Known once it runs.</summary>
+    /// <summary>The DynamoDB endpoint, available once the node has started.</summary>
     public IPEndPoint Dynamo => _endpoint(DynamoPort);
 
-    /// <summary>Where clients speak S3 to it, path style. Known once it runs.</summary>
+    /// <summary>The path-style S3 endpoint, available once the node has started.</summary>
     public IPEndPoint S3 => _endpoint(S3Port);
 
-    /// <summary>Where clients speak SQS to it. Known once it runs.</summary>
+    /// <summary>The SQS endpoint, available once the node has started.</summary>
     public IPEndPoint Sqs => _endpoint(SqsPort);
 
-    /// <summary>Where its gRPC services answer. Known once it runs.</summary>
+    /// <summary>The gRPC endpoint, available once the node has started.</summary>
     public IPEndPoint Grpc => _endpoint(GrpcPort);
 
     /// <summary>
-    /// The gRPC port of each Raft group, the default group first. RaftAdmin speaks for the port's group.
+    /// The gRPC endpoint of each Raft group, default group first. RaftAdmin calls apply to the endpoint's group.
     /// </summary>
     public IReadOnlyList<IPEndPoint> GroupEndpoints => [.. Enumerable.Range(GrpcPort, Groups).Select(_endpoint)];
 
-    /// <summary>For StackExchange.Redis. Write with <c>ExecuteAsync("SET", …)</c>: a follower answers <c>OK</c> in a form that <c>StringSetAsync</c> does not take.</summary>
+    /// <summary>
+    /// A StackExchange.Redis connection string. Write with <c>ExecuteAsync("SET", …)</c>, because <c>StringSetAsync</c>
+    /// rejects a follower's form of <c>OK</c>.
+    /// </summary>
     public string ConnectionString => $"{Redis},{ClientSettings}";
 
-    /// <summary>The container beside it, which holds its network; null for none.</summary>
+    /// <summary>The helper container that owns the node's network namespace; null for none.</summary>
     public IContainer? Toolbox { get; }
 
-    /// <summary>The next hop to its peers, where they are on other hosts; null where they are its neighbours.</summary>
+    /// <summary>The next hop to peers on other hosts; null in a single-host cluster.</summary>
     internal IPAddress? Gateway { get; init; }
 
-    /// <summary>What the toolbox must do whenever it starts, so that the node has the address of its host; null where all nodes share one.</summary>
+    /// <summary>
+    /// The script that the toolbox runs at each start to give the node its host's address; null in a single-host
+    /// cluster.
+    /// </summary>
     internal string? HostScript { get; init; }
 
-    /// <summary>Where it stands among its peers.</summary>
+    /// <summary>The node's id and address, and those of all members.</summary>
     internal NodePlace Place { get; }
 
     internal int Groups { get; init; } = 1;
 
-    /// <summary>The address under which it reaches this machine; null if its Docker host is another one.</summary>
+    /// <summary>The address at which the node can reach this machine; null if its Docker host is remote.</summary>
     internal IPAddress? ThisMachine { get; init; }
 }

@@ -1,6 +1,8 @@
 namespace Testcontainers.Elastickv;
 
-/// <summary>How the node is started in an image. A container's arguments replace the image's <c>CMD</c>.</summary>
+/// <summary>
+/// Determines the command that starts the node in an image, since container arguments replace its <c>CMD</c>.
+/// </summary>
 internal static class ImageCommand
 {
     /// <summary>The words that must precede the node's flags: none after an entry point, else the <c>CMD</c>.</summary>

@@ -11,11 +11,10 @@ internal sealed record ImageUser(int Uid, int Gid)
 {
     public static readonly ImageUser Root = new(0, 0);
 
-    /// <summary><c>uid:gid</c>, as the Engine takes it.</summary>
+    /// <summary>Formats the user as <c>uid:gid</c>.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Uid}:{Gid}");
 
     /// <param name="user">The image's <c>USER</c>: empty for root, numbers or names, with an optional group.</param>
-    /// <param name="docker">The Engine.</param>
     /// <param name="container">A container of the image, whose <c>/etc/passwd</c> and <c>/etc/group</c> know the names.</param>
     public static async Task<ImageUser> ResolveAsync(string? user, DockerClient docker, string container, CancellationToken cancellationToken)
     {
@@ -26,7 +25,10 @@ internal sealed record ImageUser(int Uid, int Gid)
         return Parse(user, passwd, group);
     }
 
-    /// <summary>As the Engine does: a number stands for itself, a user without a group has that of its line, and group 0 if it has no line.</summary>
+    /// <summary>
+    /// Resolves a <c>USER</c> value as Docker does. Without an explicit group, uses the user's primary group, or 0 if
+    /// the user is unlisted.
+    /// </summary>
     /// <exception cref="ElastickvException">A name is in neither file.</exception>
     public static ImageUser Parse(string user, string passwd, string group)
     {
@@ -41,7 +43,7 @@ internal sealed record ImageUser(int Uid, int Gid)
     private static ElastickvException Unknown(string user) =>
         new($"the image runs as {user}, which is not in its /etc/passwd or /etc/group: use an image with a numeric USER");
 
-    /// <summary>The line of a name, or of a number.</summary>
+    /// <summary>Finds the fields of a passwd or group entry by name or numeric id.</summary>
     private static string[]? Find(string file, string name) =>
         file.Split('\n').Select(line => line.Split(':')).FirstOrDefault(fields => fields.Length >= 4 && (fields[0] == name || (fields[2] == name && Number(name) is not null)));
 

@@ -4,12 +4,10 @@ using DotNet.Testcontainers.Configurations;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>Builds every container of a cluster: without privileges, with a log that every Engine can read back, and without the image's own health check.</summary>
+/// <summary>Builds a cluster's containers, with no privileges, <c>json-file</c> logging and no health check.</summary>
 internal sealed class NodeContainerBuilder : ContainerBuilder<NodeContainerBuilder, NodeContainer, ContainerConfiguration>
 {
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="image">Its own image, or that of the toolbox.</param>
-    /// <param name="part">Ends the container's name.</param>
+    /// <param name="part">The suffix of the container's name.</param>
     public NodeContainerBuilder(ClusterConfiguration cluster, string image, string part)
         : this(new ContainerConfiguration())
     {
@@ -43,7 +41,10 @@ internal sealed class NodeContainerBuilder : ContainerBuilder<NodeContainerBuild
 
     protected override NodeContainerBuilder Merge(ContainerConfiguration oldValue, ContainerConfiguration newValue) => new(new ContainerConfiguration(oldValue, newValue));
 
-    /// <summary>A health check by exec would disturb a node that is short of processors; whether it serves is seen from outside.</summary>
+    /// <summary>
+    /// Drops privileges, selects <c>json-file</c> logging, and disables the health check, which would compete with the
+    /// node for CPU.
+    /// </summary>
     private static void Harden(CreateContainerParameters container)
     {
         container.Healthcheck = new HealthcheckConfig { Test = ["NONE"] };

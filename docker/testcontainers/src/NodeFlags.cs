@@ -8,10 +8,10 @@ internal sealed record NodeFlags
     public const string KekUriFlag = "kekUri";
     public const string NextKekFlag = "kekNextFile";
 
-    /// <summary>Where the node listens.</summary>
+    /// <summary>The node's own listen addresses.</summary>
     public required NodeAddresses Own { get; init; }
 
-    /// <summary>All members, this node included, as it reaches them.</summary>
+    /// <summary>The addresses of all members, including this one, as this node reaches them.</summary>
     public required IReadOnlyList<NodeAddresses> Members { get; init; }
 
     public required string MetricsAddress { get; init; }
@@ -21,12 +21,12 @@ internal sealed record NodeFlags
     /// <summary>The value of <c>--shardRanges</c> for a number of groups.</summary>
     public required Func<int, string> ShardRanges { get; init; }
 
-    /// <summary>Null to start without encryption.</summary>
+    /// <summary>The path of <c>keys.json</c>; null to start without encryption.</summary>
     public required string? SidecarPath { get; init; }
 
     public required string KekFile { get; init; }
 
-    /// <summary>Takes the place of <see cref="KekFile"/>.</summary>
+    /// <summary>The key service URI, which replaces <see cref="KekFile"/> if set.</summary>
     public string? KekUri { get; init; }
 
     public string? NextKekFile { get; init; }
@@ -100,7 +100,10 @@ internal sealed record NodeFlags
         string Start(int group) => group == 1 || group > count ? "" : $"{(char)('a' + (26 * (group - 1) / count))}";
     }
 
-    /// <summary>Tells a follower where to forward to, under every Raft address that its leader may have.</summary>
+    /// <summary>
+    /// Formats the map from each Raft address to a protocol address, which followers use to forward requests to the
+    /// leader.
+    /// </summary>
     private string LeaderMap(Func<NodeAddresses, string> target) => string.Join(
         ',',
         from member in Members

@@ -3,8 +3,7 @@ using System.Net;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>Where a node stands among its peers.</summary>
+/// <summary>A node's id and IP address, together with those of all members.</summary>
 /// <param name="Id">Its <c>--raftId</c>.</param>
-/// <param name="Address">Its own address.</param>
 /// <param name="Members">Every node, this one included, by id.</param>
 internal sealed record NodePlace(string Id, IPAddress Address, ImmutableArray<(string Id, IPAddress Address)> Members);

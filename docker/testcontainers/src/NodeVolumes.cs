@@ -18,15 +18,15 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
 
     private string Kek => $"{cluster.Name}-kek";
 
-    /// <summary>Mounts what a node needs.</summary>
+    /// <summary>Mounts a node's data, sidecar and read-only KEK volumes.</summary>
     public NodeContainerBuilder MountNode(NodeContainerBuilder container, string node) =>
         MountDisk(container, node).WithVolumeMount(Kek, NodePaths.KekVolume, AccessMode.ReadOnly);
 
-    /// <summary>Mounts what a node writes, and never the key.</summary>
+    /// <summary>Mounts a node's data and sidecar volumes, but not the KEK.</summary>
     public NodeContainerBuilder MountDisk(NodeContainerBuilder container, string node) =>
         container.WithVolumeMount(Data(node), NodePaths.DataVolume).WithVolumeMount(Keys(node), NodePaths.SidecarVolume);
 
-    /// <summary>Makes the volumes, empty. Not to be cancelled: what is being made could not be removed.</summary>
+    /// <summary>Creates the empty volumes. Not cancellable, since a pending creation could not be cleaned up.</summary>
     public Task CreateAsync() => Task.WhenAll(Places.Select(volume => new VolumeBuilder()
         .WithName(volume.Name)
         .WithDockerEndpoint(cluster.Endpoint)
@@ -38,8 +38,8 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
         .CreateAsync(CancellationToken.None)));
 
     /// <summary>
-    /// Makes the folders in them and the KEK's file, all owned by the image's user, whom it returns. They are unpacked through a container of the image that never starts,
-    /// so that no path is shared with the Engine and nothing is asked of the image. Not to be cancelled, either.
+    /// Creates the volumes' folders and KEK files, and returns the image's user, who owns them. Uploads through a
+    /// container that never starts, so it needs no shared path or tools in the image. Not cancellable.
     /// </summary>
     public async Task<ImageUser> FillAsync()
     {
@@ -67,7 +67,7 @@ internal sealed class NodeVolumes(DockerClient docker, ClusterConfiguration clus
         }
     }
 
-    /// <summary>The arguments of mount(8), as the Engine's own driver of volumes takes them.</summary>
+    /// <summary>Builds mount(8) options for Docker's local volume driver.</summary>
     private static Dictionary<string, string> Mount(string type, string options, string device) =>
         new(StringComparer.Ordinal) { ["type"] = type, ["o"] = options, ["device"] = device };
 

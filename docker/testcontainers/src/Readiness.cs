@@ -3,7 +3,10 @@ using DotNet.Testcontainers.Containers;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>Whether a node serves: it answers a read with a value or its absence only if there is a leader. An open port proves nothing, for Docker's proxy opens it.</summary>
+/// <summary>
+/// Waits until a node serves a Redis <c>GET</c>, which requires a leader. An open port is not enough, since Docker's
+/// proxy accepts connections regardless.
+/// </summary>
 internal static class Readiness
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -12,7 +15,6 @@ internal static class Readiness
     private static readonly byte[] Read = [.. "*2\r\n$3\r\nGET\r\n$5\r\nready\r\n"u8];
 
     /// <exception cref="TimeoutException">It does not serve in time.</exception>
-    /// <exception cref="ContainerNotRunningException">It has ended.</exception>
     public static async Task WaitAsync(ElastickvNode node, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();

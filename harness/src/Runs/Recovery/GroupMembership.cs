@@ -5,23 +5,26 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Changes who belongs to the Raft group: asks the leader until its members are what they should be. Every attempt looks
-/// at the members first, because a reply may be lost, and AddLearner turns a voter back into a learner.
+/// Changes Raft membership, retrying until the leader's configuration shows the change. Each attempt reads the
+/// configuration first, because a response may be lost and a repeated AddLearner would demote a voter.
 /// </summary>
-/// <param name="isFutile">Whether the group will never agree on anything again.</param>
+/// <param name="isFutile">Whether the majority is permanently lost.</param>
 internal sealed class GroupMembership(IClusterControl control, Func<bool> isFutile, TimeProvider time)
 {
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a leader may give one refusal: twice what a node may need to register as a writer (spec §5.4 c).</summary>
+    /// <summary>
+    /// How long to retry after the same refusal: twice the time that a node may need to register as a writer (spec §5.4
+    /// c).
+    /// </summary>
     private static readonly TimeSpan RefusalLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>How long the group may be without a leader: several of the slowest elections.</summary>
     private static readonly TimeSpan LeaderlessLimit = TimeSpan.FromSeconds(15);
 
-    /// <summary>Where the others reach each member. Once it is removed, no node tells.</summary>
+    /// <summary>The last known address of each member, kept for re-adding it after removal.</summary>
     private readonly ConcurrentDictionary<string, string> _addresses = new(StringComparer.Ordinal);
 
     public Task<Outcome> RemoveAsync(string id, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
@@ -40,7 +43,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         limit,
         cancellationToken);
 
-    /// <summary>Gives a learner its vote. The leader refuses until the learner has caught up.</summary>
+    /// <summary>Promotes a learner to voter, retrying while it catches up.</summary>
     public Task<Outcome> PromoteAsync(string id, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
         id,
         member => member is { IsLearner: false },
@@ -88,8 +91,8 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         }
     }
 
-    /// <summary>How a change ended.</summary>
-    /// <param name="Failure">Why it did not come about, for a person.</param>
+    /// <summary>The result of a membership change.</summary>
+    /// <param name="Failure">The reason for the failure; null on success.</param>
     /// <param name="RetryLimit">How long to try again while every attempt ends like this one.</param>
     internal sealed record Outcome(string? Failure, TimeSpan? RetryLimit = null)
     {

@@ -12,7 +12,7 @@ internal sealed class GroupWatch(ICluster cluster, IClusterControl control, Time
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>Runs until it is cancelled; with one group it ends at once.</summary>
+    /// <summary>Polls the groups' leaders until cancelled. Returns immediately if there is only one group.</summary>
     public async Task WatchAsync(bool gathers, CancellationToken cancellationToken)
     {
         var groups = new GroupLeaders(cluster, control);

@@ -5,14 +5,17 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Ends all trouble: links are whole, no node sleeps, every node runs or has shown that it will not.</summary>
+/// <summary>Heals all links, resumes paused nodes, and tries to recover stopped ones at the end of a run.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Healer(ICluster cluster, NodeKeeper keeper, Timeline timeline)
 {
-    /// <summary>A sidecar is rebuilt from a leader: the others must have started and elected one, which on a busy machine takes its time.</summary>
+    /// <summary>
+    /// The recovery timeout. It allows for the other nodes to start and elect a leader from which a sidecar can be
+    /// rebuilt.
+    /// </summary>
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(60);
 
-    /// <summary>The same for a cluster that was seen to be stuck, and will hardly agree on anything.</summary>
+    /// <summary>The shorter recovery timeout for a cluster that is known to be stuck.</summary>
     private static readonly TimeSpan RecoveryLimitWhenStuck = TimeSpan.FromSeconds(5);
 
     internal bool IsStuck { get; init; }

@@ -1,13 +1,13 @@
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Whether a node starts when nothing is wrong with it.</summary>
+/// <summary>Whether a node starts reliably when no fault affects it.</summary>
 internal enum Health
 {
     Healthy,
 
-    /// <summary>The reason of one refusal may be gone by the next start.</summary>
+    /// <summary>The node refused one start, possibly for a transient reason.</summary>
     RefusedOnce,
 
-    /// <summary>It refuses to start, or exits, again and again.</summary>
+    /// <summary>The node repeatedly refuses to start or exits.</summary>
     Lost,
 }

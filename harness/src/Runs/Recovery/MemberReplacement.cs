@@ -27,13 +27,15 @@ internal sealed class MemberReplacement(
     /// <summary>How long a learner that has caught up may still be without the keys.</summary>
     private static readonly TimeSpan KeyLimit = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a leader may go on after its own removal: several of the slowest elections.</summary>
+    /// <summary>How long a removed leader may take to step down: several of the slowest elections.</summary>
     private static readonly TimeSpan StepDownLimit = TimeSpan.FromSeconds(10);
 
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
     private readonly Turn _removal = new();
 
-    /// <summary>Removes, stops and wipes a node, unless another one is not back. Returns whether it is out.</summary>
+    /// <summary>
+    /// Removes, stops and wipes a node, provided that the others have recovered. Returns whether it was removed.
+    /// </summary>
     public async Task<bool> RemoveAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var removal = await _removal.TakeAsync(cancellationToken);
@@ -61,8 +63,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// Starts a removed node. A former writer must not reuse its nonces (spec §5.6), so it asks for its epochs first if
-    /// it can.
+    /// Starts a removed node. If possible, first restores a former writer's epochs, so that it does not reuse nonces
+    /// (spec §5.6).
     /// </summary>
     public async Task<bool> StartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -84,7 +86,9 @@ internal sealed class MemberReplacement(
         return await starter.StartAsync(node, StartReason.Newcomer, cancellationToken);
     }
 
-    /// <summary>Adds a running newcomer. It gets a vote at once only if it has its keys already.</summary>
+    /// <summary>
+    /// Adds a running node to the group. It joins directly as a voter only if it already has the keys.
+    /// </summary>
     public async Task<bool> AddAsync(SupervisedNode node, bool asLearner, TimeSpan limit, CancellationToken cancellationToken)
     {
         var role = asLearner || !await HasKeysAsync(node.Node, cancellationToken) ? MemberRole.Learner : MemberRole.Voter;
@@ -97,7 +101,7 @@ internal sealed class MemberReplacement(
         return true;
     }
 
-    /// <summary>Takes whatever steps a running newcomer lacks to a vote. Returns whether it has one.</summary>
+    /// <summary>Completes a joining node's remaining steps to become a voter. Returns whether it is one.</summary>
     public async Task<bool> PromoteAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         if (node.Status.Membership != Membership.Joining)
@@ -133,8 +137,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// A newcomer need not serve clients until it has caught up, even with a vote. One that never does is left to the
-    /// checkers.
+    /// Waits until a new member has reached the leader's snapshot, before which it need not serve clients. A timeout is
+    /// left for the checkers.
     /// </summary>
     private async Task WaitForLogAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -148,7 +152,10 @@ internal sealed class MemberReplacement(
                 && own.Applied >= ahead.Snapshot);
     }
 
-    /// <summary>Killing a removed leader at once would hide that it keeps the others from electing one.</summary>
+    /// <summary>
+    /// Waits for a removed leader to step down, and records if it does not. Killing it at once would hide that it
+    /// blocks elections.
+    /// </summary>
     private async Task WaitForStepDownAsync(SupervisedNode node)
     {
         if (await Repeat.UntilAsync(HasSteppedDownAsync, Pause, StepDownLimit, time, CancellationToken.None))
@@ -174,7 +181,9 @@ internal sealed class MemberReplacement(
     private IEnumerable<SupervisedNode> Absent(SupervisedNode node) =>
         nodes.Where(other => other != node && (!other.IsBack || other.IsStarting));
 
-    /// <summary>Removing a node that is lost anyway costs no quorum, so there a majority will do.</summary>
+    /// <summary>
+    /// Waits until all other nodes have recovered. A majority suffices if the node to remove is already lost.
+    /// </summary>
     private async Task<bool> WaitForOthersAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"the other nodes to recover before {node.Node.Id} is removed");
@@ -188,8 +197,8 @@ internal sealed class MemberReplacement(
     }
 
     /// <summary>
-    /// Nothing in a learner's Raft status shows that it has no keys, and once such a node leads, all others halt.
-    /// Returns whether it has the keys, or the cluster has none.
+    /// Waits until a learner has the cluster's keys, if any, and returns whether it does. Raft status does not show
+    /// this, and a leader without keys would halt all other nodes.
     /// </summary>
     private async Task<bool> WaitForKeysAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -214,7 +223,7 @@ internal sealed class MemberReplacement(
             if (await control.FindLeaderAsync(AskLimit, stop) is not { } leader)
                 return null;
 
-            // The oldest key tells: a newcomer can learn a later one from the log alone.
+            // Check the oldest key, since a newcomer can learn later ones from the log alone.
             var leaders = SidecarContent.Parse(await leader.ReadSidecarAsync(stop));
             var own = SidecarContent.Parse(await node.Node.ReadSidecarAsync(stop));
             if (leaders is not { Keys.Count: > 0 } || own?.Keys.ContainsKey(leaders.Keys.Keys.First()) == true)

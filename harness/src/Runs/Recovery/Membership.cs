@@ -1,13 +1,13 @@
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>How a node belongs to the Raft group.</summary>
+/// <summary>A supervised node's membership state in the Raft group.</summary>
 internal enum Membership
 {
     Voter,
 
-    /// <summary>It was removed and wiped, and has no vote again yet. It may be a learner.</summary>
+    /// <summary>The node was removed and wiped, and is not yet a voter again.</summary>
     Joining,
 
-    /// <summary>It has caught up as a learner without getting keys, and is never promoted.</summary>
+    /// <summary>The node caught up as a learner without receiving keys, and is never promoted.</summary>
     Keyless,
 }

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>The state machine of one supervised node. Each method is an event, and returns the state after it.</summary>
+/// <summary>The immutable state of a supervised node. Each method returns the state after one event.</summary>
 /// <param name="RaftId">Its id in the Raft group, which is its own unless it has joined under another.</param>
 internal sealed record NodeStatus(string RaftId)
 {
@@ -10,17 +10,19 @@ internal sealed record NodeStatus(string RaftId)
 
     public SidecarCondition Sidecar { get; private init; }
 
-    /// <summary>What was done to the sidecar, until that is repaired.</summary>
+    /// <summary>The modification made to the sidecar; null if there is none or it was repaired.</summary>
     public Tampering? Tampering { get; private init; }
 
     public Membership Membership { get; private init; }
 
     public Health Health { get; private init; }
 
-    /// <summary>Whether the last attempt to make it a running voter failed.</summary>
+    /// <summary>Whether the last attempt to recover the node as a running voter failed.</summary>
     public bool IsMissing { get; private init; }
 
-    /// <summary>An expected exit stays expected, so that it is still recorded as such.</summary>
+    /// <summary>
+    /// Marks the node as stopped by a fault. Keeps an expected exit expected, so that it is recorded correctly.
+    /// </summary>
     public NodeStatus TakeDown() =>
         Supervision == Supervision.ExitExpected ? this : this with { Supervision = Supervision.TakenDown };
 
@@ -36,14 +38,14 @@ internal sealed record NodeStatus(string RaftId)
 
     public NodeStatus Start() => this with { Health = Health.Healthy };
 
-    /// <summary>A refusal counts against the node only if it had no reason to refuse.</summary>
+    /// <summary>Lowers the node's health after a refused start, unless a fault justified the refusal.</summary>
     public NodeStatus Refuse() => Tampering is not null || Supervision == Supervision.ExitExpected
         ? this
         : this with { Health = Health == Health.Healthy ? Health.RefusedOnce : Health.Lost };
 
     public NodeStatus GiveUp() => this with { Health = Health.Lost, IsMissing = true };
 
-    /// <summary>It has left the group and lost its disk.</summary>
+    /// <summary>Marks the node as removed from the group and wiped.</summary>
     /// <param name="nextId">The id under which it will join.</param>
     /// <param name="hadKeys">Whether there was a sidecar on that disk.</param>
     public NodeStatus Remove(string nextId, bool hadKeys) => this with
@@ -54,7 +56,7 @@ internal sealed record NodeStatus(string RaftId)
         Tampering = null,
     };
 
-    /// <summary>An id that the group has never known has used no epochs.</summary>
+    /// <summary>Assigns a new Raft id, which has no earlier epochs to restore.</summary>
     public NodeStatus Rename(string id) => this with { RaftId = id, Sidecar = SidecarCondition.Intact };
 
     public NodeStatus MissKeys() => this with { Membership = Membership.Keyless };

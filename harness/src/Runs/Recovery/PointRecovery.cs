@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>What is done and recorded around the start of a node that has killed itself at a point.</summary>
+/// <summary>Handles the restart of a node that killed itself at an instrumentation point.</summary>
 internal sealed class PointRecovery(Timeline timeline)
 {
     private readonly ConcurrentDictionary<string, NodeExit> _handled = new(StringComparer.Ordinal);
@@ -17,11 +17,12 @@ internal sealed class PointRecovery(Timeline timeline)
     /// <summary>Captures a running node's disk under a label; null before the plan begins.</summary>
     public Func<string, INode, CancellationToken, Task>? Capture { get; set; }
 
-    /// <summary>Only such an exit is expected while a point is armed. Any other is still a finding.</summary>
+    /// <summary>Checks whether an exit was a self-kill at an armed point. Any other exit is still a finding.</summary>
     public static bool IsKill(INode node, NodeExit? exit) => node.Points?.Table.FindKill(exit) is not null;
 
     /// <summary>
-    /// Records the kill, cuts the power and arms the second kill. Returns the request; null without a kill.
+    /// Records a self-kill and applies any requested power cut and second kill. Returns the request, or null if there
+    /// was no new kill.
     /// </summary>
     public async Task<PointKill?> BeforeStartAsync(INode node, CancellationToken cancellationToken)
     {
@@ -53,12 +54,12 @@ internal sealed class PointRecovery(Timeline timeline)
         await RecordDiskCallsAsync(node, DiskCallsExecuted.Recovery, cancellationToken);
     }
 
-    /// <summary>The node has fallen behind, so the leader's snapshot will soon replace what it has recovered.</summary>
+    /// <summary>Captures a recovered node's disk before a snapshot from the leader replaces it.</summary>
     public Task CaptureAsync(INode node, CancellationToken cancellationToken) =>
         Capture?.Invoke($"recovery-{Interlocked.Increment(ref _captures)}", node, cancellationToken)
             ?? Task.CompletedTask;
 
-    /// <summary>Records nothing for a node without points.</summary>
+    /// <summary>Records the disk calls that an instrumented node has executed since they were last collected.</summary>
     public async Task RecordDiskCallsAsync(INode node, string during, CancellationToken cancellationToken)
     {
         if (node.Points is not { } points)

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// The sidecars that each node had, one for each index that they covered, so that an older one can be put back. What a node must miss is what it has applied, and that only
-/// it can tell: a sidecar that was rebuilt from the leader, or came with a snapshot, is ahead of the store beside it.
+/// Archives each node's sidecars by applied index, so that a fault can restore a stale one. Also tracks what the node
+/// has applied, since a rebuilt or snapshot-supplied sidecar can be ahead of its store.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SidecarArchive(IClusterControl control, RunClock clock) : ISidecarArchive
@@ -19,17 +19,17 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
     private const int MaxCopies = 64;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How long ago a node must have said that it has applied an entry, so that it has certainly stored so.</summary>
+    /// <summary>How long after a node reports an entry as applied it is assumed to be durable.</summary>
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a fault waits for a node that is behind its own sidecar.</summary>
+    /// <summary>How long a fault waits for a node to apply the entries that its sidecar covers.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, ImmutableList<SidecarCopy>> _copies = new(StringComparer.Ordinal);
 
-    /// <summary>Looks at every node's sidecar until cancelled.</summary>
+    /// <summary>Polls every node's sidecar until cancelled.</summary>
     public async Task WatchAsync(ICluster cluster, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -61,7 +61,7 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
         return settled.FindLast(copy => !HaveSameSteps(copy, settled[^1]));
     }
 
-    /// <summary>Keeps a sidecar that covers more than those before it; every other one is known, torn or planted.</summary>
+    /// <summary>Archives a sidecar if it is valid and has a higher applied index than the earlier ones.</summary>
     internal void Add(string node, byte[]? content)
     {
         if (content is null || AppliedIndex(content) is not { } index || index == 0)
@@ -78,18 +78,20 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
 
     private bool IsSettled(SidecarCopy copy) => copy.Applied is { } since && clock.Elapsed - since >= Settled;
 
-    /// <summary>Looks at the sidecar, and asks the node for what it has applied where that is not known yet.</summary>
+    /// <summary>
+    /// Archives the node's current sidecar, and queries its applied index if any copy is unconfirmed.
+    /// </summary>
     private async Task LookAsync(INode node, CancellationToken cancellationToken)
     {
         Add(node.Id, await node.ReadSidecarAsync(cancellationToken));
         if (node.State != NodeState.Running || CopiesOf(node.Id).TrueForAll(copy => copy.Applied is not null))
             return;
-        // One that does not answer is asked again.
+        // If the node does not respond, the next poll retries.
         if (await control.FindPositionAsync(node, AskLimit, cancellationToken) is { } position)
             Confirm(node.Id, position.Applied);
     }
 
-    /// <summary>Whether the node has certainly stored that it applied the entry that gave it the sidecar of this index.</summary>
+    /// <summary>Waits until the node has durably applied the sidecar's index. Returns false on timeout.</summary>
     private Task<bool> SettleAsync(INode node, ulong index, CancellationToken cancellationToken) => Repeat.UntilAsync(
         async stop =>
         {

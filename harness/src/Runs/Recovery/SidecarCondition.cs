@@ -1,16 +1,16 @@
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>What must happen to a node's sidecar before the node can run.</summary>
+/// <summary>The state of a node's sidecar in the cycle of tampering and repair.</summary>
 internal enum SidecarCondition
 {
     Intact,
 
-    /// <summary>A fault has changed it, and the one start that tests the node's guards is still to come.</summary>
+    /// <summary>A fault has modified the sidecar, and the test start has not happened yet.</summary>
     Tampered,
 
-    /// <summary>That start is over. The sidecar must be repaired before the next one.</summary>
+    /// <summary>The test start is done, and the sidecar must be repaired.</summary>
     Tested,
 
-    /// <summary>The disk of a former writer was wiped, and with it the epochs that it has used.</summary>
+    /// <summary>A former writer's disk was wiped, which lost its epochs.</summary>
     Wiped,
 }

@@ -12,7 +12,9 @@ using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Tests a stopped node with a sidecar that was tampered with, and gives it one with which it starts.</summary>
+/// <summary>
+/// Tests that a node refuses a tampered sidecar, then repairs the sidecar so that the node can start.
+/// </summary>
 internal sealed class SidecarRepair(
     ICluster cluster,
     IClusterControl control,
@@ -27,15 +29,17 @@ internal sealed class SidecarRepair(
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a leader is waited for where there is another way, or none is likely to come.</summary>
+    /// <summary>How long to wait for a leader from which to rebuild a sidecar.</summary>
     private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>The highest epoch in any sidecar that was taken from each Raft id.</summary>
+    /// <summary>The highest epoch in any sidecar that each Raft id has lost.</summary>
     private readonly ConcurrentDictionary<string, ushort> _lostEpochs = new(StringComparer.Ordinal);
 
     public bool PreparesNewcomers => workarounds.PreparesNewcomers;
 
-    /// <summary>Makes the one start that the tampering is to test, if it is still due, and then repairs and starts the node.</summary>
+    /// <summary>
+    /// Performs the test start with the tampered sidecar if still pending, then repairs and starts the node.
+    /// </summary>
     public async Task<bool> TestAndRepairAsync(
         SupervisedNode node,
         Tampering tampering,
@@ -58,15 +62,18 @@ internal sealed class SidecarRepair(
         return await StartRepairedAsync(node, cancellationToken);
     }
 
-    /// <summary>Makes a start that the node must refuse. Flags that are left out can take its keys away, as a lost sidecar does.</summary>
+    /// <summary>
+    /// Attempts a start that the node must refuse. If flags are omitted and the build cannot resync, isolates the node
+    /// and restores its disk, since it may run without keys.
+    /// </summary>
     public Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken) =>
         cluster.Abilities.ResyncsSidecar || change.Without.IsEmpty
             ? starter.TryStartAsync(node, reason, change, cancellationToken)
             : TestAndUndoAsync(node, reason, change, cancellationToken);
 
     /// <summary>
-    /// Rebuilds the sidecar of a node that refuses its own, and starts it. That gets it past guards which compare the
-    /// sidecar with a compacted log.
+    /// Rebuilds the sidecar of a node that rejects its own, and starts it. This bypasses startup checks that compare
+    /// the sidecar with a compacted log.
     /// </summary>
     public async Task<bool> RebuildAndStartAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -91,7 +98,7 @@ internal sealed class SidecarRepair(
         return true;
     }
 
-    /// <summary>Records a sidecar that the suite is about to take from a stopped node.</summary>
+    /// <summary>Records a stopped node's sidecar before the suite removes or replaces it.</summary>
     public async Task NoteLostAsync(SupervisedNode node, byte[]? content, CancellationToken cancellationToken)
     {
         await evidence.KeepSidecarAsync(node, content, cancellationToken);
@@ -130,7 +137,9 @@ internal sealed class SidecarRepair(
             timeline.RecordData(RunEventKind.Note, name, [node.Node.Id], SidecarObserved.Of(node.Status.RaftId, sidecar));
     }
 
-    /// <summary>Returns whether the node runs on with what it was given.</summary>
+    /// <summary>
+    /// Starts a node with its tampered sidecar. Returns true if the node accepted it and was left running.
+    /// </summary>
     private async Task<bool> TestAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
     {
         if (!cluster.Abilities.ResyncsSidecar)
@@ -148,9 +157,8 @@ internal sealed class SidecarRepair(
     }
 
     /// <summary>
-    /// A node that starts without its keys skips sealed entries for good, and a build that cannot rebuild a sidecar
-    /// cannot be replaced either. So its disk is put back afterwards. That is safe only because it was cut off and has
-    /// promised nothing to the others.
+    /// Attempts a start with the node isolated, then restores its disk. A node without keys would permanently skip
+    /// encrypted entries, and this build cannot be repaired. Isolation makes the rollback safe for Raft.
     /// </summary>
     private async Task TestAndUndoAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken)
     {
@@ -209,7 +217,10 @@ internal sealed class SidecarRepair(
         return others.Count(other => other.Status.Health != Health.Lost) > (others.Count + 1) / 2;
     }
 
-    /// <summary>Returns null if no leader answers in time, or if its sidecar does not suit the node.</summary>
+    /// <summary>
+    /// Derives a sidecar from the leader's. Returns null if no leader responds in time or the node has missed a rollout
+    /// step.
+    /// </summary>
     private async Task<byte[]?> RebuildAsync(SupervisedNode node, byte[]? own, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"a leader to rebuild the sidecar of {node.Node.Id} from");

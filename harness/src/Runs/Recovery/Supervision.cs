@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Who decides whether a node runs.</summary>
+/// <summary>How the supervisor treats a node's exit.</summary>
 internal enum Supervision
 {
-    /// <summary>An exit of its own is a finding, and it is restarted.</summary>
+    /// <summary>An exit is a finding, and the node is restarted.</summary>
     Watched,
 
-    /// <summary>A fault has stopped it, and it stays stopped until that fault starts it.</summary>
+    /// <summary>A fault has stopped the node and is responsible for restarting it.</summary>
     TakenDown,
 
-    /// <summary>It may exit by itself, and is not restarted.</summary>
+    /// <summary>An exit is expected, and the node is not restarted.</summary>
     ExitExpected,
 }

@@ -9,20 +9,19 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Waits until every running node is registered as a writer under the active keys, in its present epoch. Nodes see to that behind the back of clients, and one that has just come
-/// back, or whose link was just mended, may need several attempts (spec §5.4 c). Who came up and who did not is put on record, for the disks to be judged by.
+/// Waits until every running node is registered as a writer under the active keys with its current epoch, and records
+/// the result for the disk checks. Registration runs in the background and may need retries (spec §5.4 c).
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WriterRegistrations(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time)
 {
-    /// <summary>Three attempts of 5 s, and a little more, so that there is no doubt about one that fails.</summary>
+    /// <summary>The registration timeout: three 5 s attempts plus a margin.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(17);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <param name="behind">Nodes that are behind their leader for good, and so cannot know whether they are registered: nobody waits for them.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="behind">The nodes that failed to catch up, which are not waited for.</param>
     public async Task WaitAsync(ImmutableArray<string> behind, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
@@ -49,7 +48,10 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
             timeline.Record(RunEventKind.Note, RunNote.WritersRegistered, registered.ToImmutable(), string.Create(CultureInfo.InvariantCulture, $"after {time.GetElapsedTime(start).TotalSeconds:0.0} s"));
     }
 
-    /// <summary>Whether the leader knows the node as a writer; null if none can tell, or no envelope is on.</summary>
+    /// <summary>
+    /// Checks whether the leader lists the node as a writer. Returns null if that is unknown, or if it is unlisted
+    /// while encryption is off.
+    /// </summary>
     private async Task<bool?> IsRegisteredAsync(INode node, CancellationToken cancellationToken)
     {
         if (await control.FindLeaderAsync(LeaderLimit, cancellationToken) is not { } leader)

@@ -6,12 +6,14 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Phase 0: every member answers that it is capable, under the id that its name gives it (spec §8.1).</summary>
+/// <summary>
+/// The rollout step that checks that every member reports encryption support and the expected node id (spec §8.1).
+/// </summary>
 internal sealed class ConfirmCapabilityCall(ICluster cluster, IClusterControl control) : IRolloutCall
 {
     public string Action => RolloutAction.ConfirmCapability;
 
-    /// <summary>Never taken for done: it leaves no trace.</summary>
+    /// <summary>Always returns false, because this step changes no state.</summary>
     public bool HasTakenEffect(SidecarStateReport? state) => false;
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>

@@ -5,7 +5,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Phase 2: proposals are sealed in the Raft log from here on.</summary>
+/// <summary>The rollout step that turns on encryption of Raft log entries (phase 2).</summary>
 internal sealed class EnableRaftEnvelopeCall(IClusterControl control) : IRolloutCall
 {
     public string Action => RolloutAction.EnableRaftEnvelope;

@@ -5,7 +5,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Phase 1: values are sealed in the store from here on.</summary>
+/// <summary>The rollout step that turns on encryption of stored values (phase 1).</summary>
 internal sealed class EnableStorageEnvelopeCall(IClusterControl control) : IRolloutCall
 {
     public string Action => RolloutAction.EnableStorageEnvelope;

@@ -4,7 +4,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>One step of the rollout as calls of the admin service. Sending it again, with the same keys, changes nothing more.</summary>
+/// <summary>The admin calls that perform one rollout step. Repeating them with the same keys is idempotent.</summary>
 public interface IRolloutCall
 {
     /// <summary>One of <see cref="RolloutAction"/>.</summary>
@@ -19,9 +19,15 @@ public interface IRolloutCall
     /// <summary>The id of the Raft key that the step makes active, if it makes one.</summary>
     uint? RaftKey => null;
 
-    /// <summary>Whether the leader's sidecar, or null if it has none, shows that the step has taken effect: so an attempt whose outcome nobody saw is settled.</summary>
+    /// <summary>
+    /// Checks whether the leader's sidecar state (null if it has none) shows the step as applied. This resolves
+    /// attempts with an unknown outcome.
+    /// </summary>
     bool HasTakenEffect(SidecarStateReport? state);
 
-    /// <summary>Asks the leader for what the request needs; throws <see cref="Clusters.Admin.GrpcException"/> if it does not tell. Changes nothing.</summary>
+    /// <summary>
+    /// Builds the step's request without sending it. Throws <see cref="Clusters.Admin.GrpcException"/> if a query to
+    /// the leader fails.
+    /// </summary>
     Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken);
 }

@@ -9,11 +9,11 @@ namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 /// <summary>Makes the calls of the rotations and retirements that follow the rollout.</summary>
 internal sealed class LifecycleCalls(ICluster cluster, IClusterControl control)
 {
-    /// <summary>Wraps each storage rotation.</summary>
+    /// <summary>A decorator applied to each storage key rotation, used by workarounds.</summary>
     public Func<IRolloutCall, IRolloutCall> Wrap { get; init; } = call => call;
 
     /// <param name="action">A rotation or a retirement.</param>
-    /// <param name="key">The key that it brings or ends.</param>
+    /// <param name="key">The id of the key to install or retire.</param>
     /// <param name="isRewrapped">Whether the next KEK has replaced the first.</param>
     public IRolloutCall Create(string action, uint key, bool isRewrapped)
     {

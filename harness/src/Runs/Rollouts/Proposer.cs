@@ -5,8 +5,8 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// The leader as the proposer of a step. Its epoch must be the one that it is registered with under that key: a lower one would halt every replica,
-/// a higher one its next start (spec §5.3, H-04).
+/// Builds the leader's proposer entry for a rollout call. The epoch must match its registration: a lower one halts
+/// every replica, and a higher one breaks its next start (spec §5.3, H-04).
 /// </summary>
 internal static class Proposer
 {

@@ -6,12 +6,14 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Ends a key (spec §9). It is refused for as long as a node keeps anything that is sealed under it: old log entries and
-/// snapshots go as new ones come.
+/// Retires a data key (spec §9). The cluster refuses while any node has values, log entries or snapshots encrypted
+/// under it.
 /// </summary>
 internal sealed class RetireCall(IClusterControl control, string action, uint key) : IRolloutCall
 {
-    /// <summary>The last rewriter waits for at most so many refusals.</summary>
+    /// <summary>
+    /// The number of refusals after which the last node, deliberately held back, is also asked to rewrite.
+    /// </summary>
     private const int MaxRefusalsWithoutLast = 8;
 
     private int _refusals;
@@ -19,7 +21,7 @@ internal sealed class RetireCall(IClusterControl control, string action, uint ke
 
     public string Action => action;
 
-    /// <summary>Every node opens all that it keeps first, which takes as long as it takes.</summary>
+    /// <summary>The timeout of one attempt, long because every node first decrypts all its data.</summary>
     public TimeSpan Limit => TimeSpan.FromSeconds(15);
 
     /// <summary>The nodes that are asked to rewrite their values after a refusal. A restart may have interrupted that.</summary>

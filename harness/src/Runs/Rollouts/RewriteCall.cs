@@ -5,12 +5,14 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Every node seals its old values under the active key (spec §9). The step is done when each says that it has finished.</summary>
+/// <summary>
+/// Makes every node re-encrypt its old values under the active key (spec §9). Succeeds once all report completion.
+/// </summary>
 internal sealed class RewriteCall(ICluster cluster, IClusterControl control) : IRolloutCall
 {
     public string Action => RolloutAction.RewriteValues;
 
-    /// <summary>Never taken for done: sidecars do not tell.</summary>
+    /// <summary>Always returns false, because sidecars do not record rewrites.</summary>
     public bool HasTakenEffect(SidecarStateReport? state) => false;
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>

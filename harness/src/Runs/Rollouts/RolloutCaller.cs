@@ -7,7 +7,6 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Prepares the calls of a rollout.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RolloutCaller(ICluster cluster, IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls) : IRolloutCaller
 {

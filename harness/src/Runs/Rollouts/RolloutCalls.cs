@@ -6,7 +6,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>The calls of one rollout, by action.</summary>
+/// <summary>Creates the calls of one rollout with fresh keys, indexed by action.</summary>
 public static class RolloutCalls
 {
     public static ImmutableDictionary<string, IRolloutCall> Create(ICluster cluster, IClusterControl control)

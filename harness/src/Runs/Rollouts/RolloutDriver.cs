@@ -11,13 +11,13 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Takes the rollout's steps as a patient operator would: through whoever leads, again and again until it has worked. An attempt whose outcome nobody saw
-/// is settled by looking at the leader's sidecar. Every attempt is put on record.
+/// Performs rollout steps through the current leader, with retries, and records every attempt. Resolves unknown
+/// outcomes by reading the leader's sidecar state.
 /// </summary>
 public sealed class RolloutDriver(
     IClusterControl control, ImmutableDictionary<string, IRolloutCall> calls, Timeline timeline, PhaseLog phases, TimeProvider time)
 {
-    /// <summary>From upstream's refusal of the raft cutover.</summary>
+    /// <summary>Part of the error with which upstream refuses the Raft cutover on a multi-group cluster.</summary>
     internal const string NeedsOneGroup = "requires exactly one shard group";
 
     private const string LogStaysClear =
@@ -28,28 +28,40 @@ public sealed class RolloutDriver(
     private static readonly TimeSpan TransferLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseBetweenAttempts = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A leader that refuses this often in a row may be stuck (spec §3.5); another one may not be.</summary>
+    /// <summary>
+    /// The number of consecutive refusals after which leadership is transferred, in case the leader is stuck (spec
+    /// §3.5).
+    /// </summary>
     private const int RefusalsBeforeTransfer = 10;
 
-    /// <summary>A leader that keeps timing out gets up to this multiple of the timeout: it may only be slow.</summary>
+    /// <summary>
+    /// The largest multiple of the timeout given to a leader that keeps timing out, since it may only be slow.
+    /// </summary>
     private const int MaxTimeoutFactor = 4;
 
-    /// <summary>Each attempt at a retirement makes every node open all that it keeps.</summary>
+    /// <summary>
+    /// The retry delay for retirements, longer because each attempt makes every node decrypt all its data.
+    /// </summary>
     private static readonly TimeSpan PauseBetweenRetirements = TimeSpan.FromMilliseconds(400);
 
-    /// <summary>How long a refused step is tried again once the cluster is known to owe it.</summary>
+    /// <summary>How long a refused step is retried once it is known to be legal on a healthy cluster.</summary>
     private static readonly TimeSpan ConfirmationTime = TimeSpan.FromSeconds(6);
 
     private readonly HashSet<string> _done = new(StringComparer.Ordinal);
     private bool _isRewritten;
 
-    /// <summary>Whether the steps so far allow the phase without old cleartext, and it is still to come.</summary>
+    /// <summary>
+    /// Whether the completed steps permit <c>Phase.Rewritten</c>, in which no old cleartext may remain, and it has not
+    /// been reached yet.
+    /// </summary>
     internal bool MayEndCleartext => !_isRewritten && Phase.CanBeRewritten(_done.Contains);
 
-    /// <summary>Makes the calls of steps that name a key.</summary>
+    /// <summary>The factory for post-rollout rotations and retirements.</summary>
     internal LifecycleCalls? Lifecycle { get; init; }
 
-    /// <summary>Whether the node has refused the raft cutover for good. The later steps do not depend on it.</summary>
+    /// <summary>
+    /// Whether the Raft cutover is unsupported, so that the log stays unencrypted. Later steps still run.
+    /// </summary>
     internal bool LogIsClear { get; private set; }
 
     /// <summary>Scales the timeouts of the calls.</summary>
@@ -61,7 +73,10 @@ public sealed class RolloutDriver(
             new RolloutStep { Id = action, Action = action, When = new Trigger() },
             limit, begun, () => Task.FromResult(false), cancellationToken);
 
-    /// <summary>The same for a step of a plan. One that names a key leads to no phase.</summary>
+    /// <summary>
+    /// Performs a plan's rollout step and returns whether it took effect. A step with an explicit key starts no new
+    /// phase.
+    /// </summary>
     /// <param name="isOwed">Finds out whether the step is legal and the cluster healthy.</param>
     internal async Task<bool> TakeAsync(
         RolloutStep step, TimeSpan limit, Action begun, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
@@ -104,11 +119,17 @@ public sealed class RolloutDriver(
         phases.Reach(phase);
     }
 
-    /// <summary>The first step asks other nodes too, and an upgrade may still bring a call of the rollout.</summary>
+    /// <summary>
+    /// Checks whether an Unimplemented response is final. It is not for the capability check, which queries other nodes
+    /// too, or for a rollout call on a pre-upgrade leader.
+    /// </summary>
     private static bool SpeaksForBuild(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
         || (action != RolloutAction.ConfirmCapability && !leader.IsOnPreviousBuild);
 
-    /// <summary>A rewrite counts its rows in its answer, and is only slow while that changes.</summary>
+    /// <summary>
+    /// Retries a refused step to confirm that a healthy cluster keeps refusing it. A rewrite whose row count still
+    /// changes is only slow.
+    /// </summary>
     private async Task<RolloutEnded> ConfirmAsync(
         IRolloutCall call, RolloutEnded first, Func<Task<bool>> isOwed, CancellationToken cancellationToken)
     {

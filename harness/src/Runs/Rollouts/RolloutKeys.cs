@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Clusters.Keys;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>The data keys of a rollout. Made once: an attempt that is repeated must carry the same bytes, or it would be another key under the same id.</summary>
+/// <summary>
+/// The four data keys of a rollout. They are generated once, because a retry must send the same key under the same id.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RolloutKeys(Func<uint, DataKey> create)
 {

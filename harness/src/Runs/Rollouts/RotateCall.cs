@@ -6,7 +6,7 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>Makes a new key the active one of its purpose.</summary>
+/// <summary>Rotates the storage or Raft key to a new data key.</summary>
 internal sealed class RotateCall(IClusterControl control, string action, RotateDEKRequest.Types.Purpose purpose, DataKey key) : IRolloutCall
 {
     public string Action => action;
@@ -19,7 +19,7 @@ internal sealed class RotateCall(IClusterControl control, string action, RotateD
 
     public async Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken)
     {
-        // Under the new key nobody is registered yet; a process writes with one epoch a purpose, which the key in use tells.
+        // The new key has no registrations yet. A process has one epoch per purpose, so take the active key's.
         var proposer = await Proposer.OfAsync(control, leader, state, ActiveKey(state), limit, cancellationToken);
         return new PreparedCall($"key {key.Id}, proposer epoch {proposer.LocalEpoch}", (node, time, stop) => control.RotateAsync(node, purpose, key, proposer, time, stop)) { BringsKeys = true };
     }

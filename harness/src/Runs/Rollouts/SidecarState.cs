@@ -4,10 +4,10 @@ using Elastickv.Proto;
 
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
-/// <summary>What the leader's sidecar says, as far as there is one.</summary>
+/// <summary>Queries and formats a node's sidecar state.</summary>
 internal static class SidecarState
 {
-    /// <summary>Null where the node has no sidecar yet.</summary>
+    /// <summary>Gets a node's sidecar state, or null if it has no sidecar yet.</summary>
     public static async Task<SidecarStateReport?> OfAsync(IClusterControl control, INode leader, TimeSpan limit, CancellationToken cancellationToken)
     {
         try
@@ -20,7 +20,7 @@ internal static class SidecarState
         }
     }
 
-    /// <summary>The keys in use, as a step that makes keys puts them on record; empty before the first.</summary>
+    /// <summary>Formats the active key ids for the timeline. Empty before the bootstrap.</summary>
     public static string Keys(SidecarStateReport? state) =>
         state is { ActiveStorageId: > 0 } ? $"storage key {state.ActiveStorageId}, raft key {state.ActiveRaftId}: " : "";
 }

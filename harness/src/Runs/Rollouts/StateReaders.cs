@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// Operators who ask every node for its keys, through the port of every Raft group, while a rollout step changes them.
+/// Polls <c>GetSidecarState</c> concurrently on every node and Raft group port while a rollout step changes the keys.
 /// </summary>
 internal sealed class StateReaders(ICluster cluster, Timeline timeline, TimeProvider time)
 {
@@ -15,10 +15,12 @@ internal sealed class StateReaders(ICluster cluster, Timeline timeline, TimeProv
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2), Pause = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Followers apply a step after the leader has acknowledged it.</summary>
+    /// <summary>How long polling continues after a step ends, since followers apply it later than the leader.</summary>
     private static readonly TimeSpan Afterwards = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Readers that never pause must not hold up a step that is slow already.</summary>
+    /// <summary>
+    /// The maximum polling time during a step, so that the readers do not delay one that is already slow.
+    /// </summary>
     private static readonly TimeSpan LongestStep = TimeSpan.FromSeconds(1);
 
     private volatile TaskCompletionSource _nextStep = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -6,15 +6,15 @@ using Elastickv.Proto;
 namespace Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 /// <summary>
-/// One reader's replies to GetSidecarState. A reply may be ahead of the index that it names, but not behind it, and
-/// least of all behind an index that an earlier reply named. So of equal replies, only the first and last matter.
+/// Reduces one reader's <c>GetSidecarState</c> responses to those around a key change. A response must not be older
+/// than any index reported so far, so only the first and last of equal responses matter.
 /// </summary>
 internal sealed class StateTrail
 {
     private SidecarStateReport? _last;
     private ulong _indexBeforeLast;
 
-    /// <summary>Returns what must be compared with the log: nothing, unless the keys have changed.</summary>
+    /// <summary>Adds a response. If the keys changed, returns the observations to check against the log.</summary>
     public KeysReported[] Add(SidecarStateReport reply)
     {
         var (last, earlier) = (_last, _indexBeforeLast);
@@ -31,7 +31,10 @@ internal sealed class StateTrail
         ];
     }
 
-    /// <summary>While a node applies an entry, its status may not show that entry yet, and so gives no upper bound.</summary>
+    /// <summary>
+    /// Converts a response to an event without an upper index bound, since a node's status may lag the entry being
+    /// applied.
+    /// </summary>
     private static KeysReported Describe(SidecarStateReport reply) =>
         reply.Describe(Probes.StateInChange) with { Until = uint.MaxValue };
 }

@@ -18,7 +18,7 @@ internal sealed class RunWorkarounds(List<WorkaroundHooks> all)
 
     public bool PreparesNewcomers => all.Exists(workaround => workaround.PreparesNewcomers);
 
-    /// <summary>Null unless followers forward writes at some times only.</summary>
+    /// <summary>The workaround that limits when followers may receive writes; null if none applies.</summary>
     public IForwardingWindow? Forwarding { get; private init; }
 
     public static RunWorkarounds Create(
@@ -47,7 +47,7 @@ internal sealed class RunWorkarounds(List<WorkaroundHooks> all)
 
     public async Task BeforeFaultAsync(FaultBeginStep step, NodeReadiness nodes, CancellationToken stop)
     {
-        // Such a fault may take any step, and the last one needs most.
+        // Such a fault may perform any step, so prepare for the last, which has the strictest requirements.
         if (step.Fault.MayTakeStep)
             await BeforeStepAsync(RolloutAction.RotateRaft, nodes, stop);
         await InOrderAsync(each => each.BeforeFaultAsync(step, nodes, stop));

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Harness.Clusters;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>
-/// Adapts timeouts and the write rate to the cluster's speed. It looks at acknowledged writes only: slow successes
-/// mean a backlog, whereas timeouts may as well come from a fault, during which clients must keep trying. Thread-safe.
+/// Adapts timeouts and the write rate to the latency of acknowledged writes. Ignores timeouts, which may come from a
+/// fault during which clients must keep trying. Thread-safe.
 /// </summary>
 /// <param name="profile">The latency that was measured without load.</param>
 internal sealed class Backpressure(NodeProfile profile)
@@ -12,7 +12,7 @@ internal sealed class Backpressure(NodeProfile profile)
     private const int Window = 15;
     private const double MaxTimeoutFactor = 5;
 
-    /// <summary>The shortest timeout, about a second, covers so many idle writes, or so many writes under load.</summary>
+    /// <summary>How many idle or loaded write latencies the base timeout of about one second must cover.</summary>
     private const int IdleWritesPerTimeout = 20, LoadedWritesPerTimeout = 8;
 
     private static readonly TimeSpan SlowWrite = TimeSpan.FromMilliseconds(200);

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>Where every worker passes before each operation. May be used from many threads.</summary>
+/// <summary>A gate that workers pass before each operation, used to pause a node's clients. Thread-safe.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClientGate : IClientGate
 {
@@ -83,8 +83,7 @@ public sealed class ClientGate : IClientGate
         }
     }
 
-    /// <param name="node">Whose clients.</param>
-    /// <param name="released">Tells when it may have changed.</param>
+    /// <param name="released">Completes at the next release.</param>
     private bool IsHeld(string node, out Task released)
     {
         lock (_lock)

@@ -8,16 +8,18 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>
-/// A succession of processes on one node: each has its own connection and does one operation at a time. A process whose operation ended in
-/// <see cref="OperationType.Info"/> retires, because the operation may still be going on; the next takes a new number.
+/// A sequence of Jepsen processes on one node, each with its own connection and one operation at a time. An
+/// <see cref="OperationType.Info"/> outcome retires the process, since the operation may still take effect.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClientSession(INode node, IWorkload workload, HistoryLog history, ProcessNumbers numbers) : IAsyncDisposable
 {
-    /// <summary>Every second timeout in a row lengthens the next one, up to this factor: the node may be slow.</summary>
+    /// <summary>
+    /// The maximum timeout factor. It grows by one for every two consecutive timeouts, since the node may only be slow.
+    /// </summary>
     private const int MaxTimeoutGrowth = 3;
 
-    /// <summary>An unsuccessful operation that took so long has timed out.</summary>
+    /// <summary>The latency from which a failed operation counts as a timeout.</summary>
     private static readonly TimeSpan ShortestTimeout = TimeSpan.FromSeconds(0.9);
 
     private int _process = numbers.Take();
@@ -27,10 +29,10 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
 
     public INode Node => node;
 
-    /// <summary>Null for a session outside a run, which sends whatever it is given.</summary>
+    /// <summary>The run's request policy; null for a standalone session.</summary>
     internal RequestPolicy? Policy { get; init; }
 
-    /// <summary>Null for a session that always keeps its usual timeout.</summary>
+    /// <summary>The switch with which faults extend this session's timeout; null if they cannot.</summary>
     internal LongWaits? LongWaits { get; init; }
 
     /// <summary>How long to wait after the last operation because the cluster has a backlog.</summary>
@@ -40,11 +42,13 @@ public sealed class ClientSession(INode node, IWorkload workload, HistoryLog his
         ? LongWaits.TimeoutFactor
         : Math.Max(Policy?.Backpressure.TimeoutFactor ?? 1, Math.Min(1 + (_timeouts / 2), MaxTimeoutGrowth));
 
-    /// <summary>Does one operation, and records its invocation before and its completion after.</summary>
+    /// <summary>Performs one operation, and records its invocation and completion.</summary>
     public async Task<Completion> InvokeAsync(Func<OperationSlot, Invocation> choose, CancellationToken cancellationToken) =>
         (await TryInvokeAsync(choose, cancellationToken))!;
 
-    /// <summary>The same, but returns null and records nothing if <paramref name="choose"/> has no operation.</summary>
+    /// <summary>
+    /// Performs and records one operation, or returns null if <paramref name="choose"/> supplies none.
+    /// </summary>
     internal async Task<Completion?> TryInvokeAsync(
         Func<OperationSlot, Invocation?> choose, CancellationToken cancellationToken)
     {

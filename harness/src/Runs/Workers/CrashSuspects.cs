@@ -4,16 +4,17 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>
-/// Finds the kind of request that crashes nodes. Every kind that is in flight at a crash becomes a suspect. Suspects
-/// are then sent one at a time in the whole cluster: a few successes clear a kind, and a second crash during which it
-/// is the only suspect in flight convicts it. Thread-safe.
+/// Identifies the request type that crashes nodes. Types in flight at a crash become suspects and are sent one at a
+/// time. A few successes clear a suspect; a second crash with only it in flight confirms it. Thread-safe.
 /// </summary>
 internal sealed class CrashSuspects(TimeProvider time)
 {
     internal const int SuccessesToClear = 5;
     private const int MaxRemembered = 512;
 
-    /// <summary>After a trial without success no other begins until a crash would have been noticed.</summary>
+    /// <summary>
+    /// The pause after a suspect request fails before another is sent, long enough to detect a crash.
+    /// </summary>
     internal static readonly TimeSpan CrashNoticeTime = TimeSpan.FromSeconds(0.5);
 
     private readonly Lock _lock = new();
@@ -21,12 +22,14 @@ internal sealed class CrashSuspects(TimeProvider time)
     /// <summary>Requests in flight, and those that were sent and did not succeed, oldest first.</summary>
     private readonly List<SentRequest> _unsuccessful = [];
 
-    /// <summary>The number of successes that each suspect still needs.</summary>
+    /// <summary>The number of successes still needed to clear each suspect request type.</summary>
     private readonly Dictionary<string, int> _suspects = new(StringComparer.Ordinal);
     private readonly HashSet<string> _succeeded = new(StringComparer.Ordinal);
     private readonly HashSet<string> _convicted = new(StringComparer.Ordinal);
 
-    /// <summary>For each node the start of its latest successful request: it was alive after that.</summary>
+    /// <summary>
+    /// For each node, the start time of its latest successful request, when it was known to be alive.
+    /// </summary>
     private readonly Dictionary<string, long> _aliveAt = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _crashedAt = new(StringComparer.Ordinal);
     private long _clock;
@@ -39,7 +42,9 @@ internal sealed class CrashSuspects(TimeProvider time)
             return _convicted.Contains(kind);
     }
 
-    /// <summary>Whether it is no suspect, or its trial may begin now.</summary>
+    /// <summary>
+    /// Checks whether a request type may be sent now: it is not a suspect, or no other suspect is being tested.
+    /// </summary>
     public bool MayBegin(string kind)
     {
         lock (_lock)
@@ -78,10 +83,9 @@ internal sealed class CrashSuspects(TimeProvider time)
         }
     }
 
-    /// <summary>Takes note of a crash.</summary>
-    /// <param name="node">The node that is down.</param>
+    /// <summary>Updates the suspects after a node crash.</summary>
     /// <param name="isHalt">Whether it stopped itself with an error, as all replicas do at an entry that they reject.</param>
-    /// <returns>The kind that this crash convicts, if any.</returns>
+    /// <returns>The request type confirmed as the cause, if any.</returns>
     public string? AddCrash(string node, bool isHalt = false)
     {
         lock (_lock)
@@ -110,7 +114,7 @@ internal sealed class CrashSuspects(TimeProvider time)
     {
         var direct = open.FindAll(request => request.Node == node && !request.IsRefused);
 
-        // Sent before its kind was dropped, and explanation enough.
+        // A confirmed type, sent before it was dropped, already explains the crash.
         if (direct.Exists(request => _convicted.Contains(request.Kind)))
             return null;
         var suspects = direct.FindAll(IsSuspect);

@@ -8,21 +8,24 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>The last thing clients do: read every key from every node's address.</summary>
+/// <summary>Reads every key through every node at the end of a run.</summary>
 public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     private const int ClientsPerNode = 4;
 
-    /// <summary>Where writes fail, a read that also writes must not use up the time of the others.</summary>
+    /// <summary>
+    /// The attempts per key. There are fewer when writes fail, so that a read which also writes does not use up the
+    /// time.
+    /// </summary>
     private const int TriesPerKey = 20, TriesWithoutWrites = 2;
 
-    /// <summary>A node that does not answer must not hold up the end of a run for longer, unless the cluster is slow.</summary>
+    /// <summary>The time limit for one node's final reads, before scaling for a slow cluster.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same for a node that failed the liveness probe, and so has had its time already.</summary>
+    /// <summary>The shorter time limit for a node that already failed the liveness probe.</summary>
     private static readonly TimeSpan LimitWithoutWrites = TimeSpan.FromSeconds(4.5);
 
-    /// <summary>The same where too few run to agree on a read: one try shows that they keep to it.</summary>
+    /// <summary>The time limit when no majority is running, enough for one attempt that should fail.</summary>
     private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
@@ -32,8 +35,7 @@ public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog 
     internal ImmutableArray<INode> Unresponsive { get; init; } = [];
 
     /// <param name="isServing">Whether the cluster takes writes.</param>
-    /// <param name="isOutside">Whether a node is no member of the group: nothing can be read from it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="isOutside">Whether a node is not a member, and so is skipped.</param>
     public async Task RunAsync(bool isServing, Func<INode, bool> isOutside, CancellationToken cancellationToken)
     {
         // Reads that also write, such as the drain of a queue, come last: they may use up the time.

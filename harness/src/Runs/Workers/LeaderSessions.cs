@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>The sessions of one client that follows the leader: one for each node that has led.</summary>
+/// <summary>The per-node sessions of one client that always sends to the current leader.</summary>
 internal sealed class LeaderSessions(RequestPolicy policy, IWorkload workload, HistoryLog history, ProcessNumbers numbers)
     : IAsyncDisposable
 {

@@ -3,13 +3,13 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>The leader as clients know it. The cluster is polled only while clients ask. Thread-safe.</summary>
-/// <param name="control">Finds the leader.</param>
+/// <summary>The clients' cached view of the current leader, refreshed on demand. Thread-safe.</summary>
 /// <param name="pollInterval">The age at which the view is refreshed.</param>
-/// <param name="time">The run's clock.</param>
 internal sealed class LeaderView(IClusterControl control, TimeSpan pollInterval, TimeProvider time)
 {
-    /// <summary>A poll takes a second when one node hangs. An older view names no leader.</summary>
+    /// <summary>
+    /// The age at which the cached leader is no longer trusted. A poll takes a second if a node hangs.
+    /// </summary>
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(1.5);
 
     private readonly Lock _lock = new();
@@ -39,7 +39,7 @@ internal sealed class LeaderView(IClusterControl control, TimeSpan pollInterval,
         }
     }
 
-    /// <summary>Names no leader until the next poll ends.</summary>
+    /// <summary>Clears the cached leader until the next poll completes.</summary>
     public void Forget()
     {
         lock (_lock)

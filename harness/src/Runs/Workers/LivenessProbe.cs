@@ -8,19 +8,21 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>After healing: writes through every node's address until one is acknowledged, or until the cluster has had its time.</summary>
+/// <summary>
+/// Checks liveness after healing, by writing through each node until it acknowledges or the time limit passes.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, Timeline timeline, TimeProvider time)
 {
     /// <summary>How long a healed cluster may take until every node serves writes: two elections and a slow start.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
-    /// <summary>The same where too few run to agree on a write: healing has shown that the others will not.</summary>
+    /// <summary>The shorter time limit used when no majority is running after healing.</summary>
     private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FreshKeyDelay = TimeSpan.FromSeconds(4);
 
-    /// <summary>A try that is still open so long after the limit is given up.</summary>
+    /// <summary>How long after the time limit a pending attempt is cancelled.</summary>
     private static readonly TimeSpan Overrun = TimeSpan.FromMilliseconds(250);
 
     internal RequestPolicy? Policy { get; init; }
@@ -28,7 +30,7 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     /// <summary>Whether a node is stopped, and nothing is starting or repairing it.</summary>
     internal Func<INode, bool> IsDown { get; init; } = _ => false;
 
-    /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
+    /// <summary>The nodes that acknowledged no probe. Set by <c>RunAsync</c>.</summary>
     internal ImmutableArray<INode> Unresponsive { get; private set; } = [];
 
     /// <returns>Whether a write through any node was acknowledged.</returns>
@@ -83,8 +85,8 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     }
 
     /// <summary>
-    /// Repeats the workload's write until it succeeds. If that takes long, every other try writes a fresh key until one
-    /// of those succeeds, which tells locked keys from a cluster that is down.
+    /// Retries the workload's write until it succeeds. After a delay, alternates with writes to a fresh key, to
+    /// distinguish locked keys from an unavailable cluster.
     /// </summary>
     private async Task<bool> RepeatAsync(
         Func<bool, Task<bool>> tryAsync, Func<bool> givesUp, TimeSpan limit, CancellationToken cancellationToken)

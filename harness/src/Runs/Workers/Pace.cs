@@ -2,13 +2,12 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>When one worker begins its operations: at even distances, and without making up for time in which it had to wait.</summary>
+/// <summary>Spaces one worker's operations at a fixed interval, without bursts to catch up after a delay.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Pace(TimeSpan distance, TimeSpan firstDelay, TimeProvider time)
 {
     private long _due = time.GetTimestamp() + ToTimestamp(firstDelay, time);
 
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public async Task WaitAsync(CancellationToken cancellationToken)
     {
         var wait = time.GetElapsedTime(time.GetTimestamp(), _due);

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>Numbers of logical processes, each given once.</summary>
+/// <summary>Allocates unique process ids for the history.</summary>
 public sealed class ProcessNumbers
 {
     private int _next = -1;

@@ -17,7 +17,10 @@ internal sealed class RequestPolicy
 {
     private static readonly TimeSpan LeaderPollInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Where forwarding is avoided, a stale view sends a write to a node that forwards it.</summary>
+    /// <summary>
+    /// The leader polling interval when forwarding is excluded, short because a stale view would send writes to a
+    /// follower.
+    /// </summary>
     private static readonly TimeSpan ShortLeaderPollInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ImmutableHashSet<string> _leaderCommands;
@@ -43,24 +46,31 @@ internal sealed class RequestPolicy
 
     public bool WritesGoToLeader { get; }
 
-    /// <summary>The exception to <see cref="WritesGoToLeader"/>; null for none.</summary>
+    /// <summary>
+    /// The window in which canary writes may go through followers despite <see cref="WritesGoToLeader"/>; null for
+    /// none.
+    /// </summary>
     public IForwardingWindow? Forwarding { get; set; }
 
     public LeaderView Leader { get; }
 
     public TimeProvider Time { get; }
 
-    /// <summary>Replaced once the node is measured, before any client starts.</summary>
+    /// <summary>
+    /// The adaptive rate and timeout control. Replaced after the node is probed, before clients start.
+    /// </summary>
     public Backpressure Backpressure { get; set; } = new(NodeProfile.Assumed);
 
-    /// <summary>Whether none of its commands is avoided or was dropped.</summary>
+    /// <summary>
+    /// Checks that none of a request's commands is excluded by a known issue or known to crash nodes.
+    /// </summary>
     public bool Allows(RequestKind kind) =>
         !kind.Commands.Any(command => AvoidedCommands.Contains(command) || _suspects.IsConvicted(command));
 
     public bool NeedsLeader(RequestKind kind) =>
         kind.NeedsLeader || (kind.Writes && WritesGoToLeader) || kind.Commands.Any(_leaderCommands.Contains);
 
-    /// <summary>Whether a worker of this node may send it now.</summary>
+    /// <summary>Checks whether a request may be sent to this node now.</summary>
     public bool Admits(RequestKind kind, INode node) =>
         Allows(kind) && _suspects.MayBegin(kind.Name)
         && (!NeedsLeader(kind) || Leader.Leads(node) || (MayForward(kind) && Forwarding!.IsOpen));
@@ -86,7 +96,10 @@ internal sealed class RequestPolicy
         RecordDrops();
     }
 
-    /// <summary>Records the kinds that were dropped since the last call. The timeline's own callback must not.</summary>
+    /// <summary>
+    /// Records the request types dropped since the last call. Deferred, because timeline handlers must not record
+    /// events.
+    /// </summary>
     public void RecordDrops()
     {
         while (_unrecordedDrops.TryDequeue(out var drop))

@@ -11,7 +11,9 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>Everything that clients do in a run. The runner calls the methods in the order in which they stand here.</summary>
+/// <summary>
+/// Runs the client side of a run: setup, workload, cool-down, liveness probe and final reads, in that order.
+/// </summary>
 internal sealed class RunClients(
     ICluster cluster,
     IClusterControl control,
@@ -22,11 +24,13 @@ internal sealed class RunClients(
     Timeline timeline,
     TimeProvider time)
 {
-    /// <summary>So many operations succeed after the plan is done, so that the last phase has values too.</summary>
+    /// <summary>
+    /// The number of successful operations to wait for after the plan, so that the last phase also has data.
+    /// </summary>
     private const int LastOperations = 150;
     private static readonly TimeSpan CoolDown = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>How long missing witnesses are waited for after that, if the cluster serves at all.</summary>
+    /// <summary>The extra cool-down time for required request types that have not yet succeeded.</summary>
     private static readonly TimeSpan WitnessTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan SetupTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
@@ -36,7 +40,7 @@ internal sealed class RunClients(
     private WorkerPool? _pool;
     private ImmutableArray<INode> _unresponsive = [];
 
-    /// <summary>After the probe: the nodes through which nothing was acknowledged.</summary>
+    /// <summary>The nodes that acknowledged nothing during the liveness probe.</summary>
     public ImmutableArray<INode> Unresponsive => _unresponsive;
 
     /// <inheritdoc cref="RequestPolicy.Forwarding"/>

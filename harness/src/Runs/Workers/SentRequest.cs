@@ -9,15 +9,15 @@ internal sealed class SentRequest(string kind, string node, long start)
 
     public long Start => start;
 
-    /// <summary>When it ended; the largest value while it is in flight.</summary>
+    /// <summary>The logical end time; <c>long.MaxValue</c> while in flight.</summary>
     public long End { get; set; } = long.MaxValue;
 
-    /// <summary>Whether its kind was a suspect when it began.</summary>
+    /// <summary>Whether the request's type was suspected of causing crashes when it was sent.</summary>
     public bool IsTrial { get; init; }
 
-    /// <summary>Whether it is a write that a follower got although writes go to the leader as a rule.</summary>
+    /// <summary>Whether this write was deliberately sent to a follower during a forwarding window.</summary>
     public bool IsForwarded { get; set; }
 
-    /// <summary>Whether the node replied with an error, and so outlived it.</summary>
+    /// <summary>Whether the request failed with a definite error instead of a timeout or lost connection.</summary>
     public bool IsRefused { get; set; }
 }

@@ -5,19 +5,21 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
 /// <summary>
-/// Does operations at its pace until it is told to stop; then it finishes the one it is at. It skips a turn for which
-/// <paramref name="choose"/> has no operation.
+/// Performs operations at a set pace until stopped, then finishes the current one. Skips a turn if
+/// <paramref name="choose"/> supplies no operation.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Worker(ClientSession session, Func<OperationSlot, Invocation?> choose, Pace pace, ClientGate gate, TimeProvider time)
 {
-    /// <summary>A node that refuses quickly must not be asked as quickly again.</summary>
+    /// <summary>The delay after a failed operation, which avoids flooding a node that fails fast.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long the last operation may go on after the stop.</summary>
     private static readonly TimeSpan StopGrace = TimeSpan.FromSeconds(4);
 
-    /// <summary>Sends the <see cref="Invocation.Rival"/> of an operation that has just been sent.</summary>
+    /// <summary>
+    /// Sends an operation's competing request (<see cref="Invocation.Rival"/>) while the operation is in flight.
+    /// </summary>
     internal Func<Invocation, CancellationToken, Task>? Race { get; init; }
 
     /// <summary>Keeps a worker with a fast pace from spinning while it may send nothing.</summary>

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Workers;
 
-/// <summary>The workers of a run, bound to the nodes in turn.</summary>
+/// <summary>The workers of a run, assigned to nodes round-robin.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog history, ProcessNumbers numbers, ClientGate gate, TimeProvider time)
 {
@@ -17,7 +17,7 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
 
     internal RequestPolicy? Policy { get; init; }
 
-    /// <summary>Runs them all until <paramref name="stop"/>, and until each has finished the operation it is at.</summary>
+    /// <summary>Runs all workers until <paramref name="stop"/> is cancelled and their current operations end.</summary>
     public Task RunAsync(PlanSettings settings, SeededRandom random, CancellationToken stop)
     {
         var distance = TimeSpan.FromSeconds((double)settings.Concurrency / settings.Rate);
@@ -32,7 +32,7 @@ public sealed class WorkerPool(ICluster cluster, IWorkload workload, HistoryLog 
         return Task.WhenAll(workers.ToList());
     }
 
-    /// <summary>From now on workers prefer the operations whose witnesses are missing.</summary>
+    /// <summary>Makes workers prefer the required request types that have not yet succeeded.</summary>
     internal void BeginCoolDown() => _isCoolDown = true;
 
     private async Task RunAsync(INode node, int lane, Pace pace, TimeSpan skipPause, CancellationToken stop)
