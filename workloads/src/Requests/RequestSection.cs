@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Rows that work on the same data.</summary>
+/// <summary>
+/// A section of a request table: requests that operate on the same data, with their setup and final reads.
+/// </summary>
 internal sealed class RequestSection(string name)
 {
     public string Name { get; } = name;
@@ -12,22 +14,25 @@ internal sealed class RequestSection(string name)
         _ => SectionTier.Core,
     };
 
-    /// <summary>Sent in order at the start of every sequence.</summary>
+    /// <summary>The setup requests, sent in order at the start of every sequence.</summary>
     public List<Request> First { get; } = [];
 
-    /// <summary>Shuffled, and dealt out to the sequences.</summary>
+    /// <summary>The order-independent requests, which are shuffled and distributed among the sequences.</summary>
     public List<Request> Any { get; } = [];
 
-    /// <summary>Each is sent between the first and the last rows, alone and after each of the states.</summary>
+    /// <summary>
+    /// The fixed request lists, each sent between <c>First</c> and <c>Last</c>, both alone and after each of the
+    /// <c>States</c>.
+    /// </summary>
     public List<List<Request>> Cases { get; } = [];
 
     /// <summary>The reads of the final contents.</summary>
     public List<Request> Last { get; } = [];
 
-    /// <summary>Rows that follow the first ones in derived sequences, by the name of the state they make.</summary>
+    /// <summary>Named lists of additional setup requests, each producing a different initial state.</summary>
     public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The only routes that it takes; empty if it names none.</summary>
+    /// <summary>The cluster topologies to which the section is restricted; empty for no restriction.</summary>
     public List<Route> Routes { get; } = [];
 
     public IEnumerable<Request> Rows => First.Concat(Any).Concat(Cases.SelectMany(rows => rows)).Concat(Last);

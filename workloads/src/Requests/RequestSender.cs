@@ -14,7 +14,9 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
-    /// <summary>elastickv orders the messages of one millisecond by their random ids.</summary>
+    /// <summary>
+    /// The pause before each SQS request, because elastickv orders messages of the same millisecond randomly.
+    /// </summary>
     private static readonly TimeSpan MessageGap = TimeSpan.FromMilliseconds(2);
 
     private readonly Dictionary<int, RespClient> _connections = [];
@@ -28,13 +30,19 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
     {
     }
 
-    /// <summary>Where Redis commands go instead of the node.</summary>
+    /// <summary>A Unix socket that receives Redis commands instead of the node, or null.</summary>
     public UnixDomainSocketEndPoint? UnixSocket { get; init; }
 
-    /// <summary>Waits for replication. A follower of elastickv answers <c>EXISTS</c> from its own store.</summary>
+    /// <summary>
+    /// A callback that waits for replication before <c>EXISTS</c>, which an elastickv follower serves from its own
+    /// store.
+    /// </summary>
     public Func<CancellationToken, Task> CatchUp { get; init; } = _ => Task.CompletedTask;
 
-    /// <summary>Returns a reply for each request, up to the first that got none. It closes its connections.</summary>
+    /// <summary>
+    /// Sends a sequence and returns its replies, stopping at the first unanswered request. Closes all connections
+    /// afterwards.
+    /// </summary>
     public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
     {
         var replies = new List<Reply>();
@@ -65,7 +73,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         }
     }
 
-    /// <summary>Sends a row of a reproduction, after a <c>PING</c> on each connection that it has to open.</summary>
+    /// <summary>Sends one line of a <c>repro</c> file, first opening any new connections with a <c>PING</c>.</summary>
     public async Task<RowReply> SendAsync(RequestRow row, string space, CancellationToken stop)
     {
         if (space != _space && _hasSubscribed)

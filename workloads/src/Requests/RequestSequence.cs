@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Requests that one client sends in order, on names that nothing else uses.</summary>
+/// <summary>A list of requests that one client sends in order, within a private namespace.</summary>
 internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Request> Requests)
 {
     private const int DrawnRows = 20;
@@ -20,8 +20,11 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
     /// <summary>The name of the section whose rows it sends as they are written; null for any other.</summary>
     public string? Section { get; init; }
 
-    /// <summary>Draws sequences that together send every row, also in a transaction and a script if allowed.</summary>
-    /// <param name="drawsStates">Whether each case meets one state, and not all.</param>
+    /// <summary>
+    /// Generates random sequences that together cover every request in the tables, also inside transactions and scripts
+    /// where allowed.
+    /// </summary>
+    /// <param name="drawsStates">Whether each case gets one random initial state instead of all.</param>
     public static List<RequestSequence> DrawPass(
         IEnumerable<RequestTable> tables, SeededRandom random, Func<RequestSection, bool>? isWanted = null,
         bool drawsStates = false)

@@ -13,7 +13,7 @@ internal sealed class RequestTable
     /// <summary>A value that every table writes and reads back, to show that data was compared.</summary>
     public const string Marker = "needle";
 
-    /// <summary>The variable for the flags without which a node is started.</summary>
+    /// <summary>The name of the table variable that ranges over the node's optional flags.</summary>
     public const string Flag = "flag";
 
     public RequestTable(string protocol)
@@ -36,7 +36,7 @@ internal sealed class RequestTable
 
     public string Protocol { get; }
 
-    /// <summary>Whether <see cref="TableReader.AddFurther"/> has completed it.</summary>
+    /// <summary>Whether the <c>more/</c> and <c>nightly/</c> sections have been loaded.</summary>
     public bool HasFurther { get; set; }
 
     public OrderedDictionary<string, RequestSection> Sections { get; } = new(StringComparer.Ordinal);
@@ -44,7 +44,7 @@ internal sealed class RequestTable
     /// <summary>The <see cref="RequestSection.States"/> that all sections have.</summary>
     public OrderedDictionary<string, List<Request>> States { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What each variable may stand for.</summary>
+    /// <summary>The possible values of each variable.</summary>
     public Dictionary<string, string[]> Choices { get; }
 
     /// <summary>Pairs such as <c>(sort, SMEMBERS)</c>: a keyword with a command, field or variable.</summary>

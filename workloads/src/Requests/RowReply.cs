@@ -2,20 +2,19 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>What came back for a row.</summary>
-/// <param name="Sides">The reply to each request of each connection.</param>
+/// <summary>The replies to one line of requests, grouped by connection.</summary>
 internal sealed record RowReply(RequestRow Row, IReadOnlyList<List<Reply>> Sides)
 {
-    /// <summary>Whether all sides were sent before the first was answered.</summary>
+    /// <summary>Whether all racing requests were sent before any was answered.</summary>
     public bool Overlapped { get; init; } = true;
 
     /// <summary>The first request that got no answer.</summary>
     public Reply? Lost => Sides.SelectMany(side => side).FirstOrDefault(reply => reply.IsLost);
 
-    /// <summary>What the row's patterns are compared with.</summary>
+    /// <summary>The replies as one JSON value, for matching against the expected patterns.</summary>
     public JsonNode? Json => Sides is [var only] ? Join(only) : new JsonArray([.. Sides.Select(Join)]);
 
-    /// <summary>A status is written as a string, and both kinds of nil as null.</summary>
+    /// <summary>Converts Redis status replies to plain strings, and both kinds of nil to null.</summary>
     private static JsonNode? Simplify(JsonNode? reply) => reply switch
     {
         JsonArray items => new JsonArray([.. items.Select(Simplify)]),

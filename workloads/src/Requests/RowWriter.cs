@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 /// <summary>Writes requests as <see cref="RowReader"/> reads them.</summary>
 internal static class RowWriter
 {
-    /// <summary>What may separate the parts of a row.</summary>
+    /// <summary>The separator tokens of the request line syntax.</summary>
     public static readonly string[] Signs = [";", "||", "=>", " #"];
 
     /// <param name="sides">What each connection sends at the same moment.</param>

@@ -1,14 +1,16 @@
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>When a section is sent. The start of its name decides that.</summary>
+/// <summary>The priority of a request table section, determined by its name's prefix.</summary>
 internal enum SectionTier
 {
-    /// <summary>First, and one sequence at a time. Approved changes mostly have their examples from these.</summary>
+    /// <summary>
+    /// Sections that are sent first, one sequence at a time. They provide most examples of approved changes.
+    /// </summary>
     Core,
 
-    /// <summary><c>more/NAME</c>: next, and beside each other.</summary>
+    /// <summary>Sections named <c>more/NAME</c>, which are sent concurrently after the core ones.</summary>
     More,
 
-    /// <summary><c>nightly/NAME</c>: only if everything is sent.</summary>
+    /// <summary>Sections named <c>nightly/NAME</c>, which are sent only in a full comparison.</summary>
     Nightly,
 }

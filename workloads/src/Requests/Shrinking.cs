@@ -4,8 +4,8 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal static class Shrinking
 {
     /// <summary>
-    /// Lists what to try without, as tests for the positions that stay: halves, quarters and so on, from the end.
-    /// Removing one request can make a later one unnecessary, so single ones are tried until none goes.
+    /// Yields predicates for the positions to keep, removing halves, quarters and so on from the end. Single removals
+    /// repeat until none succeeds.
     /// </summary>
     /// <param name="count">How many requests are left. The caller shortens its list whenever a try succeeds.</param>
     public static IEnumerable<Predicate<int>> ListTries(Func<int> count)

@@ -3,16 +3,16 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>A bucket as one process uses it: one request at a time, each sent once. Trouble is an answer and no exception.</summary>
+/// <summary>One process's client for an S3 bucket. Errors are returned rather than thrown.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IObjectStore : IAsyncDisposable
 {
-    /// <summary>False once every further request would fail.</summary>
+    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
     Task<ObjectAnswer> PutAsync(string key, string body, CancellationToken cancellationToken);
 
-    /// <summary>Uploads an object in parts. It is there once all are, and the upload is completed.</summary>
+    /// <summary>Writes an object by multipart upload. It becomes visible only on completion.</summary>
     Task<ObjectAnswer> UploadAsync(string key, ImmutableArray<string> parts, CancellationToken cancellationToken);
 
     /// <summary>Reads the body of an object.</summary>

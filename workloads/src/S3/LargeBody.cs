@@ -7,13 +7,15 @@ using Elastickv.Jepsen.Workloads.Canaries;
 namespace Elastickv.Jepsen.Workloads.S3;
 
 /// <summary>
-/// The body of a large object: a canary, filler, and a second canary. The history holds the canaries alone. The filler
-/// follows from the first canary and from its own offset, so a chunk that is stale or misplaced shows.
+/// Builds and verifies large object bodies: two canaries with filler between. The filler depends on the first canary
+/// and its offset, which exposes stale or misplaced chunks.
 /// </summary>
 /// <param name="firstPartSize">The bytes before the second canary.</param>
 internal sealed class LargeBody(int firstPartSize)
 {
-    /// <summary>The first canary with its filler, and the second canary.</summary>
+    /// <summary>
+    /// Expands two concatenated canaries into the object's parts: the first with filler, and the second alone.
+    /// </summary>
     public ImmutableArray<string> Expand(string canaries)
     {
         var first = canaries[..CanaryCodec.TextLength];
@@ -24,7 +26,9 @@ internal sealed class LargeBody(int firstPartSize)
         return [part.ToString(0, firstPartSize), canaries[CanaryCodec.TextLength..]];
     }
 
-    /// <summary>The canaries of an intact body; of any other a short description, which no write has.</summary>
+    /// <summary>
+    /// Reduces an intact body to its two canaries, and a damaged one to a description that matches no write.
+    /// </summary>
     public string Shorten(string body)
     {
         if (body.Length == firstPartSize + CanaryCodec.TextLength)

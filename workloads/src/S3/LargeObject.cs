@@ -10,7 +10,6 @@ namespace Elastickv.Jepsen.Workloads.S3;
 /// An object that spans several of the node's 1 MiB chunks. To keep stores small it is written only once: when values
 /// are encrypted, or late in a run in which they never are. A few reads follow.
 /// </summary>
-/// <param name="tools">Makes its name and its canaries.</param>
 /// <param name="number">The number of its key; its second canary takes the next one.</param>
 /// <param name="firstPartSize">The bytes before its second canary.</param>
 /// <param name="isMultipart">Whether it is uploaded in two parts, and not put as a whole.</param>
@@ -19,10 +18,10 @@ internal sealed class LargeObject(WorkloadTools tools, int number, int firstPart
     private const int MaxAttempts = 12;
     private const int ReadsPerWrite = 3;
 
-    /// <summary>The events of the history between two attempts, so that one fault does not use them all up.</summary>
+    /// <summary>The number of history events between write attempts, so that one fault cannot exhaust them.</summary>
     private const int AttemptInterval = 200;
 
-    /// <summary>The event of the history from which it no longer waits for encryption.</summary>
+    /// <summary>The history index after which the object is written even if encryption is not yet enabled.</summary>
     private const int LatestStart = 10_000;
 
     private static readonly int EncryptedPhase = RolloutPhase.InOrder.IndexOf(Phase.Phase1);
@@ -33,7 +32,9 @@ internal sealed class LargeObject(WorkloadTools tools, int number, int firstPart
     private int _attempts;
     private int _readsDue;
 
-    /// <summary>Without an ending, so that it is also recognized in the histories of earlier releases.</summary>
+    /// <summary>
+    /// The object's key. It has no edge-case suffix, for compatibility with earlier releases' histories.
+    /// </summary>
     public string Key { get; } = new KeySpace(tools.Keys.Letter).Name(number);
 
     public LargeBody Body { get; } = new(firstPartSize);
@@ -44,13 +45,15 @@ internal sealed class LargeObject(WorkloadTools tools, int number, int firstPart
 
     public Invocation Read => new(FunctionName.Read, Key, OperationValue.Nil);
 
-    /// <summary>Set if its commands are avoided.</summary>
+    /// <summary>Whether the object is skipped because the plan avoids its commands.</summary>
     public bool IsOmitted { get; set; }
 
-    /// <summary>Its write if that is due, and afterwards a read.</summary>
+    /// <summary>Returns the object's write if it is due, a read once it is written, or otherwise null.</summary>
     public Invocation? TryGenerate(OperationSlot slot) => _isWritten ? Read : TryWrite(slot);
 
-    /// <summary>The same, but only the first few reads.</summary>
+    /// <summary>
+    /// Returns the object's write if it is due, or one of the few reads that follow it; otherwise null.
+    /// </summary>
     public Invocation? TryNext(OperationSlot slot) => _readsDue > 0 ? Read : TryWrite(slot);
 
     public void Invoked(Invocation invocation, OperationSlot slot)

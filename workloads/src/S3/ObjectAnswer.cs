@@ -4,14 +4,14 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>What is known about a request once it is over.</summary>
+/// <summary>The outcome of an S3 object request.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
-/// <param name="Error">Why it is not ok.</param>
+/// <param name="Error">The error text, or null.</param>
 /// <param name="Text">What was read; null if there is no such object.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ObjectAnswer(OperationType Type, string? Error, string? Text)
 {
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

@@ -6,12 +6,14 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>The body of an object is one canary, or as many as the parts that it is uploaded in.</summary>
+/// <summary>Helpers for S3 object bodies that consist of one canary per upload part.</summary>
 internal static class ObjectBody
 {
     public static ImmutableArray<string> Parts(string body) => [.. body.Chunk(CanaryCodec.TextLength).Select(part => new string(part))];
 
-    /// <summary>The entity tag that S3 has for a body: its MD5, or that of its parts' and their number.</summary>
+    /// <summary>
+    /// Computes a body's S3 ETag: its MD5 or, for a multipart upload, the MD5 of the part digests plus the part count.
+    /// </summary>
     [SuppressMessage("Security", "CA5351", Justification = "S3 names contents by their MD5; nothing is protected by it.")]
     public static string Tag(string body)
     {

@@ -10,9 +10,8 @@ using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>The bucket at one node, by the SDK that applications use, which here tries everything once.</summary>
-/// <param name="server">Where the node speaks S3.</param>
-/// <param name="limit">How long it waits for an answer.</param>
+/// <summary>Accesses a node's test bucket through the AWS SDK, with the SDK's retries disabled.</summary>
+/// <param name="limit">The request timeout.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectStore
 {
@@ -23,10 +22,10 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     private readonly AmazonS3Client _client =
         AwsClients.Create((credentials, config) => new AmazonS3Client(credentials, config), new AmazonS3Config { ForcePathStyle = true }, server, limit);
 
-    /// <summary>Every request finds a connection for itself.</summary>
+    /// <summary>Always true, because each request obtains its own connection.</summary>
     public bool IsUsable => true;
 
-    /// <summary>Makes the bucket, unless it is there.</summary>
+    /// <summary>Creates the bucket if it does not exist.</summary>
     public Task<ObjectAnswer> CreateAsync(CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
     {
         using var answer = await DirectHttp.Client.PutAsync(new Uri($"http://{server}/{Bucket}"), content: null, stop);
@@ -45,7 +44,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     public async Task<ObjectAnswer> UploadAsync(string key, ImmutableArray<string> parts, CancellationToken cancellationToken)
     {
         var complete = new CompleteMultipartUploadRequest { BucketName = Bucket, Key = key };
-        // As long as the upload is not completed, nobody sees anything of it: whatever went wrong, nothing was written.
+        // An incomplete upload is invisible, so any error here is a definite failure.
         var sent = await AskAsync(isRead: true, stop => SendPartsAsync(complete, parts, stop), cancellationToken);
         if (sent.Type != OperationType.Ok)
             return sent with { Type = OperationType.Fail };
@@ -97,7 +96,9 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>No step of an upload can write the object twice, so each may be repeated after a write conflict.</summary>
+    /// <summary>
+    /// Retries a multipart upload step after write conflicts, which is safe because no step can write the object twice.
+    /// </summary>
     private static Task<T> RetryOnConflictAsync<T>(Func<Task<T>> step, CancellationToken cancellationToken) =>
         Repeat.TryAsync(_ => step(), S3Outcome.IsConflict, TriesOnConflict, ConflictPause, TimeProvider.System, cancellationToken);
 
@@ -136,8 +137,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     }
 
     /// <summary>
-    /// A part or an abort that comes after the completion must not change the object. Later reads check that, so the
-    /// answers do not matter.
+    /// Sends a part and an abort for a completed upload. Later reads check that the object is unchanged.
     /// </summary>
     private Task<ObjectAnswer[]> SendLateRequestsAsync(
         CompleteMultipartUploadRequest upload, CancellationToken cancellationToken) => Task.WhenAll(

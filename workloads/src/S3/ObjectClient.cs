@@ -5,20 +5,21 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>Reads and writes objects as registers. A listing is a read too: its entity tag tells which body it is.</summary>
-/// <param name="store">The bucket as the process reaches it.</param>
-/// <param name="bodies">Every body that any process ever sent, by its entity tag.</param>
+/// <summary>
+/// A client that uses S3 objects as registers. A listing also counts as a read, because the ETag identifies the body.
+/// </summary>
+/// <param name="bodies">The bodies that all clients have sent, by ETag.</param>
 internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<string, string> bodies) : IClient
 {
-    /// <summary>The invocation value of a read that asks the listing.</summary>
+    /// <summary>The invocation value of a read that uses ListObjectsV2 instead of GetObject.</summary>
     public static readonly OperationValue Listing = OperationValue.Of("list");
 
     public bool IsUsable => store.IsUsable;
 
-    /// <summary>The objects whose bodies are filled up on their way to the node.</summary>
+    /// <summary>The objects whose bodies are padded before they are sent.</summary>
     public ImmutableArray<LargeObject> LargeObjects { get; init; } = [];
 
-    /// <summary>The bucket with a timeout that suits them, if that is another.</summary>
+    /// <summary>The store with a longer timeout for large objects, or null to use the default store.</summary>
     public IObjectStore? LargeStore { get; init; }
 
     public async Task<Completion> InvokeAsync(Invocation invocation, CancellationToken cancellationToken)
@@ -64,7 +65,7 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
         return ObjectBody.Parts(body) is { Length: > 1 } parts ? store.UploadAsync(key, parts, cancellationToken) : store.PutAsync(key, body, cancellationToken);
     }
 
-    /// <summary>The body in place of its tag.</summary>
+    /// <summary>Replaces a listed ETag with the body that it identifies. An unknown ETag is a wrong reply.</summary>
     private ObjectAnswer Known(ObjectAnswer listed)
     {
         if (listed.Text is not { } tag)

@@ -6,15 +6,17 @@ using Elastickv.Jepsen.Workloads.Aws;
 namespace Elastickv.Jepsen.Workloads.S3;
 
 /// <summary>
-/// What an error says about a request. Status 4xx and 501 are refusals: nothing was done. Other 5xx leave it open, unless their text says that nothing was done; so do a conflict, which is
-/// the store's with itself, a timeout, and a connection that broke. Only what found no connection was certainly not sent.
+/// Maps S3 errors to operation outcomes. A write definitely failed if it was never sent, got status 4xx or 501, or got
+/// the message "nothing was done". Its outcome is unknown after any other 5xx status, an internal conflict
+/// (<c>OperationAborted</c>), a timeout or a broken connection.
 /// </summary>
 internal static class S3Outcome
 {
     private const string Conflict = "OperationAborted";
 
-    /// <param name="error">What the SDK threw.</param>
-    /// <param name="isRead">A read that was answered with an error changed nothing and showed nothing.</param>
+    /// <param name="isRead">
+    /// Whether the request is a read, for which every error response is a definite failure.
+    /// </param>
     public static ObjectAnswer Of(Exception error, bool isRead)
     {
         var type = error switch

@@ -12,11 +12,12 @@ using Elastickv.Jepsen.Workloads.Mixes;
 
 namespace Elastickv.Jepsen.Workloads.S3;
 
-/// <summary>
-/// Objects of a bucket, each a register. What is written is one canary, put as a whole, or several, uploaded in a part each. The parts of <c>o8</c> say of themselves that they are of
-/// <c>o8</c>, <c>o9</c>, … – names that no other object has. Small parts are used only where the node takes them; every node gets two
-/// <see cref="LargeObject"/>s, one of them with a part of the 5 MiB that S3 demands.
-/// </summary>
+/// <summary>A workload that uses each object of an S3 bucket as a register.</summary>
+/// <remarks>
+/// A write puts one canary, or uploads several with one in each part. The canaries in the parts of <c>o8</c> name the
+/// keys <c>o8</c>, <c>o9</c> and so on, which no other object uses. Small parts are used only if the server accepts
+/// them. There are also two <see cref="LargeObject"/>s, one with a part of S3's minimum size of 5 MiB.
+/// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 {
@@ -29,12 +30,12 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 
     private const int MostParts = 4;
 
-    /// <summary>One write of so many is an upload in parts.</summary>
+    /// <summary>One in this many writes is a multipart upload.</summary>
     private const int WritesForOneUpload = 4;
     private const int ReadsForOneListing = 4;
     private const int MiB = 1 << 20;
 
-    /// <summary>The numbers of the large objects' keys lie beyond all others.</summary>
+    /// <summary>The key number of the first large object, above those of all ordinary objects.</summary>
     private const int FirstLargeKey = 1_000_000;
     private const int LargeTimeoutFactor = 8;
 
@@ -104,7 +105,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
 
     public override Invocation Next(OperationSlot slot)
     {
-        // Only now and then, so that a client that may not send it still finds something else.
+        // Offer it only half the time, so that a client that may not send it can get another operation.
         if (_large.Select(large => large.TryNext(slot)).FirstOrDefault(next => next is not null) is { } due && tools.Random.NextBoolean())
             return due;
         if (tools.Random.NextBoolean())
@@ -146,8 +147,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
         LargeStore = new ObjectBucket(node.S3, limit * LargeTimeoutFactor),
     };
 
-    /// <summary>A client of one process.</summary>
-    /// <param name="store">The bucket as it reaches it; its own from then on.</param>
+    /// <summary>Creates a client that takes ownership of <c>store</c>.</summary>
     public IClient Over(IObjectStore store) => new ObjectClient(store, _bodies) { LargeObjects = _large };
 
     private static bool IsTooSmall(string? error) => error?.StartsWith("EntityTooSmall", StringComparison.Ordinal) == true;

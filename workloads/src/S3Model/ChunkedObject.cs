@@ -19,13 +19,18 @@ internal sealed class ChunkedObject(WorkloadTools tools)
     private const string Name = "/chunked";
     private const int Chunk = 1 << 20, Size = Chunk + 4096, Margin = 50;
 
-    /// <summary>Beyond the numbers of all other groups.</summary>
+    /// <summary>The number of this object's key group, above those of all other groups.</summary>
     private const int GroupNumber = 1_000_000;
 
-    /// <summary>The events of the history between two attempts, so that one fault does not use them all up.</summary>
+    /// <summary>
+    /// The minimum number of history events between write attempts, so that one fault cannot exhaust them.
+    /// </summary>
     private const int AttemptInterval = 200;
 
-    /// <summary>Writes with an unknown outcome may have been stored. The cool-down may add as many again.</summary>
+    /// <summary>
+    /// The maximum number of writes with an unknown outcome, each of which may use storage. It doubles during the
+    /// cool-down.
+    /// </summary>
     private const int MaxUnknown = 4;
 
     private static readonly int EncryptedPhase = RolloutPhase.InOrder.IndexOf(Phase.Phase1);
@@ -52,7 +57,7 @@ internal sealed class ChunkedObject(WorkloadTools tools)
         return ServiceSteps.Invoke(FunctionName.Read, Group, ReadWhole().With("Range", range));
     }
 
-    /// <summary>Its write; null if none is due.</summary>
+    /// <summary>Returns a write of the object, or null if none is due.</summary>
     public Invocation? TryWrite(OperationSlot slot)
     {
         var isWanted = !IsWritten || (_writtenPhase < EncryptedPhase && slot.Phase >= EncryptedPhase);

@@ -15,7 +15,7 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.S3Model;
 
 /// <summary>
-/// One bucket at one node. It turns the requests of the model <c>s3</c> into HTTP, and the responses back.
+/// Sends the requests of the <c>s3</c> model to one node over HTTP, and converts the responses to JSON.
 /// </summary>
 internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 {
@@ -24,7 +24,9 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
     private const string NoSuchKey = "NoSuchKey", Token = "ContinuationToken";
     private const int LargeTimeoutFactor = 8;
 
-    /// <summary>The errors that follow from the objects, and not from the state of the cluster.</summary>
+    /// <summary>
+    /// The error codes that the model checks, because they depend on the stored objects and not on cluster health.
+    /// </summary>
     private static readonly string[] Replies =
         [NoSuchKey, "InvalidRange", "PreconditionFailed", "InvalidRequest", "BucketAlreadyOwnedByYou"];
 
@@ -77,7 +79,9 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
             [Pages.Next] = Text(listing, Pages.Next) is { Length: > 0 } token ? token : null,
         };
 
-    /// <summary>The response to HEAD has no body that could name its error.</summary>
+    /// <summary>
+    /// Converts an error response to an exception. HEAD responses have no body, so their 404 becomes <c>NoSuchKey</c>.
+    /// </summary>
     private static AmazonServiceException ParseError(string method, HttpStatusCode status, XElement? error) =>
         new(Text(error, "Message") ?? AwsCall.NoMessage)
         {

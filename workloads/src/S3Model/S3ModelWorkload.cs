@@ -33,7 +33,7 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
 
     private const int PrivateWrites = 3, MaxPadding = 40;
 
-    /// <summary>One name begins with another, which a careless scan by prefix confuses.</summary>
+    /// <summary>The object names within a group. One is a prefix of another, to expose faulty prefix scans.</summary>
     private static readonly ImmutableArray<string> Names = ["a", "ab", "c"];
 
     private static readonly Request CreateBucket = new("CreateBucket", "{}");
@@ -86,7 +86,10 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     public override async Task<string?> PrepareAsync(INode node, CancellationToken cancellationToken) =>
         (await Connect(node, PrepareLimit).AskAsync(CreateBucket, isRead: false, cancellationToken)).Error;
 
-    /// <summary>Of two plain writes either may win, so only a race of conditional ones can show much.</summary>
+    /// <summary>
+    /// Returns the probability of racing the operation. Conditional writes are favored, because either result of a race
+    /// between unconditional writes is valid.
+    /// </summary>
     internal override double RaceShare(Invocation invocation) =>
         base.RaceShare(invocation) > 0 && ServiceSteps.Parse(invocation.Value[0]).ParseJson().ContainsKey("IfNoneMatch")
             ? 1
@@ -120,7 +123,7 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
         _ => List(group),
     };
 
-    /// <summary>A range may end, or even begin, beyond the end of the object.</summary>
+    /// <summary>Returns a random Range header, which may start or end past the end of the object.</summary>
     private string Range()
     {
         var (first, length) = (tools.Random.Next(MaxPadding * 2), 1 + tools.Random.Next(MaxPadding * 2));
@@ -163,8 +166,8 @@ internal sealed class S3ModelWorkload(WorkloadTools tools)
     }
 
     /// <summary>
-    /// Reads each object after it was written. The first copy is of an object that exists, so that no run tests only
-    /// copies that are refused.
+    /// Generates writes to private objects, each followed by a read. The first copy has an existing source, so that no
+    /// run tests only rejected copies.
     /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {

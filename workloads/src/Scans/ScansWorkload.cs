@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Scans;
 
 /// <summary>
-/// Keys that come one after the other and stay, while others walk over all of them. The keys are a set: a walk may miss what came while it was under way, and a node promises no more than that
-/// (spec §13.2); but what is there all the time must not be missing for good.
+/// A workload that creates keys while other clients SCAN the keyspace. A scan may miss keys that are created
+/// concurrently (spec §13.2), but no acknowledged key may stay missing.
 /// </summary>
 public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 {
@@ -24,14 +24,19 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
         NeedsPlainKeys = true,
     };
 
-    /// <summary>Of so many operations of the run one brings a new key, so that keys come as long as it lasts. Walks return all of them, so there are not too many.</summary>
+    /// <summary>
+    /// The number of history events per new key. This spreads new keys over the run and keeps scan results small.
+    /// </summary>
     private const int OperationsOfAKey = 25;
     private const int MostKeys = 500;
 
-    /// <summary>One key of so many is written over again and again, and the log grows. The others are not: what is lost of them does not come back.</summary>
+    /// <summary>
+    /// One in this many keys is overwritten repeatedly to grow the log. The others are written once, so that their loss
+    /// stays visible.
+    /// </summary>
     private const int WrittenOver = 4;
 
-    /// <summary>A walk that does not end after so many steps never will.</summary>
+    /// <summary>The number of SCAN calls after which an iteration is abandoned.</summary>
     private const int MostSteps = 1_000;
 
     private readonly string _all = $"{Kind.Letter}";
@@ -41,14 +46,19 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<Witness> Witnesses { get; } = [Witness.Succeeded("SET"), Witness.Succeeded("SCAN")];
 
-    /// <summary>Without arguments: a real SCAN has crashed nodes, and the run must be under way to see past that.</summary>
+    /// <summary>
+    /// The command that probes for SCAN support. It has no arguments, because a valid SCAN has crashed nodes, which
+    /// must not happen before the run starts.
+    /// </summary>
     public override ImmutableArray<RespCommand> Needs => [RespCommand.Of("SCAN")];
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "SCAN" : "SET"];
 
     public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Read() : Probe(slot);
 
-    /// <summary>The number of a key also tells the phase that it came in.</summary>
+    /// <summary>
+    /// Generates a write of a new or existing key. A key's number encodes the rollout phase of its creation.
+    /// </summary>
     public override Invocation Probe(OperationSlot slot)
     {
         if (_keys.Count > Math.Min(MostKeys, slot.Index / OperationsOfAKey))
@@ -93,7 +103,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
         return Completion.Unknown(Failure.GivenUp, invocation.Value, $"SCAN did not finish in {MostSteps} calls");
     }
 
-    /// <summary>The next cursor, and the keys.</summary>
+    /// <summary>Parses a SCAN reply into the next cursor and the keys. Returns null if it is malformed.</summary>
     private static OperationValue? Page(RespReply reply)
     {
         if (reply is not { Kind: RespKind.Array, Items: [{ Kind: RespKind.Bulk, Text: { } cursor }, var keys] } || Replies.Texts(keys) is not { } names)
@@ -105,7 +115,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
 
     private string NameOf(OperationValue key) => tools.Keys.Name((int)key.Integer!.Value);
 
-    /// <summary>What stands under a key. The history tells the key alone, and that is enough to make it anew.</summary>
+    /// <summary>Computes a key's canary from its number, which is all that the history records.</summary>
     private string CanaryOf(OperationValue key)
     {
         var number = (int)key.Integer!.Value;

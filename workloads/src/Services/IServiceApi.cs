@@ -2,10 +2,10 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
-/// <summary>A service at one node. It sends each request once, and returns errors as answers.</summary>
+/// <summary>A client for one node's AWS API. It never retries, and returns errors instead of throwing them.</summary>
 internal interface IServiceApi
 {
-    /// <summary>False once every further request would fail.</summary>
+    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable => true;
 
     Task<ServiceAnswer> AskAsync(Request request, bool isRead, CancellationToken cancellationToken);

@@ -10,18 +10,16 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Services;
 
 /// <summary>
-/// The JSON protocol of DynamoDB and SQS. The models compare requests and replies as JSON, so this does without the
-/// SDK's object model.
+/// A client for the JSON protocol of DynamoDB and SQS. It avoids the SDK's object model, because the models check raw
+/// JSON.
 /// </summary>
-/// <param name="server">Where the node speaks it.</param>
 /// <param name="protocol"><see cref="RequestTable.Dynamo"/> or <see cref="RequestTable.Sqs"/>.</param>
-/// <param name="limit">How long it waits for an answer.</param>
+/// <param name="limit">The request timeout.</param>
 internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan limit)
 {
-    /// <param name="request">What to send.</param>
-    /// <param name="isRead">Whether it changes nothing.</param>
-    /// <param name="isReply">Whether an error follows from the data, and not from the state of the cluster.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="isReply">
+    /// Selects the errors that the model checks: those caused by the data and not by cluster health.
+    /// </param>
     public Task<ServiceAnswer> AskAsync(
         Request request,
         bool isRead,

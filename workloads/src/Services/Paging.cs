@@ -14,11 +14,12 @@ namespace Elastickv.Jepsen.Workloads.Services;
 /// <param name="Items">The reply's list.</param>
 internal sealed record Paging(string Limit, string Start, string Next, string Items)
 {
-    /// <summary>The member of a request that asks for this.</summary>
+    /// <summary>The request member that enables paging and sets the page size.</summary>
     public const string PageSize = "PageSize";
 
     /// <summary>
-    /// Far more than any private listing has. One that goes round in circles then shows its items twice.
+    /// The page limit, far above the length of any private listing. A listing that loops stops here and shows duplicate
+    /// items.
     /// </summary>
     private const int MaxPages = 12;
 

@@ -7,8 +7,8 @@ namespace Elastickv.Jepsen.Workloads.Services;
 
 /// <summary>The outcome of a request. A refusal that the model can check, such as a failed condition, is ok.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
-/// <param name="Reply">The reply, if it is ok.</param>
-/// <param name="Error">Why it is not ok.</param>
+/// <param name="Reply">The reply, or null unless the outcome is ok.</param>
+/// <param name="Error">The error message, or null on success.</param>
 internal sealed record ServiceAnswer(OperationType Type, JsonObject? Reply, string? Error)
 {
     public static ServiceAnswer Ok(JsonObject reply) => new(OperationType.Ok, reply, Error: null);
@@ -16,7 +16,7 @@ internal sealed record ServiceAnswer(OperationType Type, JsonObject? Reply, stri
     public static ServiceAnswer Failed(OperationType type, Exception error) =>
         new(type, Reply: null, AwsCall.Describe(error)) { Failure = AwsCall.Classify(error) };
 
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

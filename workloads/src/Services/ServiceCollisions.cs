@@ -37,12 +37,16 @@ internal static class ServiceCollisions
         }
     }
 
-    /// <summary>Whether a table, queue or bucket has a plain name that is new in each try.</summary>
+    /// <summary>Checks whether the name of a table, queue or bucket is ASCII and unique to each race attempt.</summary>
     public static bool IsOwn(string name) =>
         name.Contains(RaceSample.Group, StringComparison.Ordinal) && Ascii.IsValid(name);
 
-    /// <summary>Returns samples of the subject's requests, followed by one of the new request.</summary>
-    /// <exception cref="FormatException">The model lacks it, or it uses data of other tries.</exception>
+    /// <summary>
+    /// Validates a new request against the model. Returns samples of the subject's requests, with the new one last.
+    /// </summary>
+    /// <exception cref="FormatException">
+    /// The model does not support the request, or its data is shared between attempts.
+    /// </exception>
     public static List<ServiceExchange> CheckModel(
         CollisionSubject subject, string request, Func<List<ServiceExchange>, IServiceSpecification> specify)
     {

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
-/// <summary>AWS requests as the steps of a <see cref="ServiceHistory"/>, which hold the same two texts.</summary>
+/// <summary>Converts between AWS requests and the steps of a <see cref="ServiceHistory"/>.</summary>
 internal static class ServiceSteps
 {
     public static Request Parse(OperationValue step) => new(step[0].Text!, step[1].Text!);

@@ -12,9 +12,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Services;
 
 /// <summary>A workload of generated requests to an AWS service, checked against the model of that service.</summary>
-/// <param name="name">The name of the workload.</param>
 /// <param name="model">The name of the model, which is also that of the protocol.</param>
-/// <param name="generations">Its groups of shared keys.</param>
+/// <param name="generations">The groups of shared keys.</param>
 internal abstract class ServiceWorkload(string name, string model, Generations generations) : SeparateWorkload
 {
     private readonly SortedSet<string> _written = new(StringComparer.Ordinal);
@@ -51,16 +50,19 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     public override IClient Open(INode node, TimeSpan limit) => new ServiceClient(Connect(node, limit));
 
-    /// <summary>What creates the table, queue or bucket of a group's first request, if no history has it.</summary>
+    /// <summary>
+    /// Returns the request that creates the table, queue or bucket that <c>first</c> needs, or null if the history
+    /// already contains it.
+    /// </summary>
     public abstract Request? FindSetup(Request first);
 
     internal override double RaceShare(Invocation invocation) => generations.RaceShare(invocation);
 
-    /// <summary>A request of this kind on shared keys succeeded.</summary>
+    /// <summary>Creates a coverage requirement that the operation succeeds on shared keys.</summary>
     protected static Witness OnSharedKeys(string operation) =>
         Witness.Succeeded(operation) with { Applies = Generations.IsShared };
 
-    /// <summary>A request of this kind got a reply that contains a text.</summary>
+    /// <summary>Creates a coverage requirement that a reply to the operation contains <c>text</c>.</summary>
     protected static Witness Replied(string operation, string text, string absence) => Witness.Succeeded(operation) with
     {
         Absence = absence,
@@ -70,10 +72,10 @@ internal abstract class ServiceWorkload(string name, string model, Generations g
 
     protected abstract IServiceApi Connect(INode node, TimeSpan limit);
 
-    /// <summary>The requests that show what is left in a group.</summary>
+    /// <summary>Returns the requests that read the final state of a key group.</summary>
     protected abstract IEnumerable<Request> ReadAll(string group);
 
-    /// <summary>The key under which a string of a request is listed if it is a canary.</summary>
+    /// <summary>Returns the key under which a canary found in a request is recorded.</summary>
     protected virtual string? KeyOf(string? group, JsonNode text) => group;
 
     private static IEnumerable<JsonNode> FindStrings(JsonNode? node) => node switch

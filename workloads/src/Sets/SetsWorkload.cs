@@ -11,15 +11,15 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Sets;
 
 /// <summary>
-/// Sets to which unique elements are added, and from which some are taken again. Elements are numbers and no canaries: a member of a set is part of a key in the
-/// store (spec §2.2), and keys are never sealed.
+/// A workload that adds unique elements to Redis sets and removes some of them. Elements are numbers instead of
+/// canaries, because set members are stored in keys (spec §2.2), which are never encrypted.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 {
     public static readonly WorkloadKind Kind = new("sets", 's', "Sets: adds and removals (SADD, SREM) and full reads (SMEMBERS).", tools => new SetsWorkload(tools));
 
-    /// <summary>Sets are read as a whole, so they stay small.</summary>
+    /// <summary>The maximum number of operations per set. Sets are read in full, so they must stay small.</summary>
     private const int UsesOfKey = 60;
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
@@ -55,7 +55,10 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     public override Invocation Probe(OperationSlot slot) => Add(_keys.Next());
 
-    /// <summary>Many drawn operations are never sent, so only this tells what a set may hold.</summary>
+    /// <summary>
+    /// Tracks the elements that each set may contain. This happens on invocation, because many generated operations are
+    /// never sent.
+    /// </summary>
     public override void Invoked(Invocation invocation, OperationSlot slot)
     {
         var key = KeySpace.Number(invocation.Key!);
@@ -104,7 +107,9 @@ public sealed class SetsWorkload(WorkloadTools tools) : RedisWorkload
 
     private Invocation Add(int key) => new(FunctionName.Add, tools.Keys.Name(key), OperationValue.Of(++_last));
 
-    /// <summary>Removes an element that was added, or may be added at this moment.</summary>
+    /// <summary>
+    /// Generates the removal of an element whose add was invoked, or an add if there is no such element.
+    /// </summary>
     private Invocation Remove(int key)
     {
         if (!_added.TryGetValue(key, out var added) || added.Count == 0)

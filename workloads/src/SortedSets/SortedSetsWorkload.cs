@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.SortedSets;
 
 /// <summary>
-/// Sorted sets of few members: the scores of some are set to numbers that were never used before, those of others only incremented. No canaries: in the store members and scores
-/// are parts of keys (spec §2.2), and keys are never sealed.
+/// A workload on small Redis sorted sets. Some members get unique scores, and others are only incremented. It writes no
+/// canaries, because members and scores are stored in keys (spec §2.2), which are never encrypted.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
@@ -87,7 +87,7 @@ public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
     private static Task<Completion> ChangeAsync(RedisSession session, Invocation invocation, RespCommand command, CancellationToken cancellationToken) =>
         session.SendAsync(invocation, RedisAccess.Write, command, reply => reply.Kind == RespKind.Integer ? invocation.Value : null, cancellationToken);
 
-    /// <summary>Members and scores in turn, as pairs.</summary>
+    /// <summary>Parses a WITHSCORES reply into member-score pairs. Returns null if it is malformed.</summary>
     private static OperationValue? Scores(RespReply reply)
     {
         if (Replies.Texts(reply) is not { } texts || texts.Count % 2 != 0)
@@ -98,7 +98,7 @@ public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
         return OperationValue.Of(pairs);
     }
 
-    /// <summary>Scores are whole numbers here; what is none stays a text, which no score can be.</summary>
+    /// <summary>Parses an integer score. Any other value stays a string, so that it matches no written score.</summary>
     private static OperationValue Score(string text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var score) && Math.Abs(score) < (1L << 53) && Math.Truncate(score).Equals(score)
             ? OperationValue.Of((long)score)
@@ -110,7 +110,7 @@ public sealed class SortedSetsWorkload(WorkloadTools tools) : RedisWorkload
 
     private OperationValue Member() => OperationValue.Of($"m{tools.Random.Next(Members)}");
 
-    /// <summary>A range that some of the scores are in which are there now: <c>5 25</c>.</summary>
+    /// <summary>Returns a random range of recently written scores, such as <c>5 25</c>.</summary>
     private OperationValue RecentScores()
     {
         var least = Math.Max(0, _lastScore - tools.Random.Next(100));

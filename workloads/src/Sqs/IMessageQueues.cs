@@ -2,21 +2,28 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>FIFO queues as one process uses them: one request at a time, each sent once. Trouble is an answer and no exception. A queue is made when it is first used.</summary>
+/// <summary>
+/// One client's access to FIFO queues, which are created on first use. Requests are sent one at a time without retries,
+/// and errors are returned instead of thrown.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IMessageQueues : IAsyncDisposable
 {
-    /// <summary>False once every further request would fail.</summary>
+    /// <summary>Whether the client can still send requests.</summary>
     bool IsUsable { get; }
 
     Task<MessageAnswer> SendAsync(string queue, string group, string body, CancellationToken cancellationToken);
 
-    /// <summary>The first message of some group, with its receipt; for a while nobody else gets it. That there is none may also mean that others have the first of every group.</summary>
+    /// <summary>
+    /// Receives the first message of any group and hides it for the visibility timeout. The result is also empty if
+    /// every group's first message is in flight.
+    /// </summary>
     Task<MessageAnswer> ReceiveAsync(string queue, CancellationToken cancellationToken);
 
-    /// <summary>Deletes the message of a receipt.</summary>
     Task<MessageAnswer> DeleteAsync(string queue, string receipt, CancellationToken cancellationToken);
 
-    /// <summary>How many messages are left, those that somebody has included; null for none.</summary>
+    /// <summary>
+    /// Counts the remaining messages, including those in flight. The result's text is null if there are none.
+    /// </summary>
     Task<MessageAnswer> CountAsync(string queue, CancellationToken cancellationToken);
 }

@@ -4,19 +4,19 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>What is known about a request once it is over.</summary>
+/// <summary>The outcome of an SQS request.</summary>
 /// <param name="Type">Any type but <see cref="OperationType.Invoke"/>.</param>
-/// <param name="Error">Why it is not ok.</param>
-/// <param name="Text">What came; null for nothing.</param>
+/// <param name="Error">The error message, or null on success.</param>
+/// <param name="Text">The returned message body, count or URL, if any.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record MessageAnswer(OperationType Type, string? Error, string? Text)
 {
-    /// <summary>By what the message that came is deleted.</summary>
+    /// <summary>The receipt handle needed to delete the received message.</summary>
     public string? Receipt { get; init; }
 
     public bool IsOk => Type == OperationType.Ok;
 
-    /// <summary>Null if it has no error.</summary>
+    /// <summary>The category of the error, or null on success.</summary>
     internal Failure? Failure { get; init; }
 
     internal Completion Complete(OperationValue value) => new(Type, value, Error) { Failure = Failure };

@@ -4,8 +4,6 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>Sends messages to queues, receives and deletes them, and empties queues.</summary>
-/// <param name="queues">The queues as the process reaches them.</param>
-/// <param name="shared">What it knows of other processes.</param>
 internal sealed class MessageClient(IMessageQueues queues, SharedQueues shared) : IClient
 {
     public bool IsUsable => queues.IsUsable;

@@ -12,16 +12,15 @@ using Elastickv.Jepsen.Workloads.Aws;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>The queues at one node, by the SDK that applications use, which here tries everything once.</summary>
-/// <param name="server">Where the node speaks SQS.</param>
-/// <param name="limit">How long it waits for an answer.</param>
-/// <param name="addresses">The addresses of queues that somebody has made already, by name.</param>
+/// <summary>Accesses one node's queues through the AWS SDK, with retries disabled.</summary>
+/// <param name="limit">The request timeout.</param>
+/// <param name="addresses">The URLs of the queues that any client has created, by name.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> addresses) : IMessageQueues
 {
     private readonly AmazonSQSClient _client = AwsClients.Create((credentials, config) => new AmazonSQSClient(credentials, config), new AmazonSQSConfig(), server, limit);
 
-    /// <summary>Every request finds a connection for itself.</summary>
+    /// <summary>Always true, because each request obtains its own connection.</summary>
     public bool IsUsable => true;
 
     internal bool IsPartitioned { get; init; }
@@ -39,7 +38,7 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
         return attributes;
     }
 
-    /// <summary>Makes a queue, unless it is there.</summary>
+    /// <summary>Creates a FIFO queue if it does not exist, and records its URL.</summary>
     public Task<MessageAnswer> CreateAsync(string queue, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
     {
         var attributes = CreateAttributes(IsPartitioned);
@@ -55,7 +54,7 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     public async Task<MessageAnswer> ReceiveAsync(string queue, CancellationToken cancellationToken)
     {
         Message? message = null;
-        // What was received comes again: whatever went wrong, nothing is lost.
+        // A receive counts as a read: a message is redelivered if the response is lost.
         var answer = await AtAsync(queue, isRead: true, async (address, stop) =>
         {
             var received = await _client.ReceiveMessageAsync(new ReceiveMessageRequest { QueueUrl = address, MaxNumberOfMessages = 1, VisibilityTimeout = (int)MessageVisibility.Promised.TotalSeconds }, stop);
@@ -85,10 +84,13 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>As SQS makes it of a body itself where a queue says so. The body as it stands would be part of a key in the store, and keys are never sealed.</summary>
+    /// <summary>
+    /// Hashes a body into a deduplication ID, as SQS's content-based deduplication does. The ID is stored in an
+    /// unencrypted key, so it must not contain the body.
+    /// </summary>
     private static string IdOf(string body) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(body)));
 
-    /// <summary>Asks something of a queue, which is made first if nobody has used it yet.</summary>
+    /// <summary>Sends a request to a queue, first creating the queue if necessary.</summary>
     private async Task<MessageAnswer> AtAsync(string queue, bool isRead, Func<string, CancellationToken, Task<string?>> ask, CancellationToken cancellationToken)
     {
         if (!addresses.ContainsKey(queue) && await CreateAsync(queue, cancellationToken) is { Type: not OperationType.Ok } failed)

@@ -5,17 +5,21 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>
-/// Empties a queue, for one process at a time: whoever finds it empty names everything that was deleted since the last one did. So it looks as if all had been taken at once.
+/// Drains a queue, one client at a time. The drain that finds the queue empty reports all messages removed since the
+/// last successful drain, so they appear in the history as one operation.
 /// </summary>
 internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
 {
-    /// <summary>How long to wait for a message that somebody has and does not delete.</summary>
+    /// <summary>The polling interval while undeleted messages are in flight.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>More than twice as long as somebody may have it.</summary>
+    /// <summary>The maximum number of polls, which together last more than twice the visibility timeout.</summary>
     private const int MostPauses = 50;
 
-    /// <summary>A busy node ends a receive early. With so many, each partition is the first one twice.</summary>
+    /// <summary>
+    /// The number of consecutive empty receives that end the drain of a partitioned queue. A busy node ends a receive
+    /// early, so each partition gets two turns at being scanned first.
+    /// </summary>
     private const int EmptyReceives = 8;
 
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(10);
@@ -23,7 +27,7 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     private readonly SemaphoreSlim _turn = new(1);
     private readonly List<string> _taken = [];
 
-    /// <summary>Messages whose deletion was not acknowledged: they may come again.</summary>
+    /// <summary>The messages whose deletion was not acknowledged, and which may be redelivered.</summary>
     private readonly HashSet<string> _open = new(StringComparer.Ordinal);
 
     public async Task<Completion> RunAsync(IMessageQueues queues, string queue, CancellationToken cancellationToken)
@@ -56,7 +60,8 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     public void Dispose() => _turn.Dispose();
 
     /// <summary>
-    /// elastickv counts no messages in a partitioned queue, so only receives can show that it is empty.
+    /// Checks that repeated receives return nothing. This is needed because elastickv does not count the messages of
+    /// partitioned queues.
     /// </summary>
     private async Task<bool> StaysEmptyAsync(IMessageQueues queues, CancellationToken cancellationToken)
     {

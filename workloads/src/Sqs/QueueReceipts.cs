@@ -15,7 +15,10 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
     private readonly HashSet<Task> _openReceives = [];
     private readonly HashSet<Receipt> _used = [];
 
-    /// <summary>When a receive last ended that may have taken a message unnoticed, or may still do so.</summary>
+    /// <summary>
+    /// The end timestamp of the last receive with an unknown outcome, which may have hidden a message or may still do
+    /// so.
+    /// </summary>
     private long? _lostAt;
 
     /// <summary>
@@ -91,6 +94,9 @@ internal sealed class QueueReceipts(string queue, TimeProvider time)
         }
     }
 
-    /// <summary>A receipt is not known to be the latest if its receive overlapped another that got the same message.</summary>
+    /// <summary>
+    /// A receipt handle with the timestamps of its receive. <c>IsLatest</c> is false if an overlapping receive returned
+    /// the same message.
+    /// </summary>
     private sealed record Receipt(string Handle, long Start, long End, bool IsLatest);
 }

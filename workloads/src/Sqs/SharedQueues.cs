@@ -3,19 +3,19 @@ using System.ComponentModel;
 
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
-/// <summary>What the clients of a run tell each other about its queues.</summary>
+/// <summary>The queue state that all clients of a run share.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SharedQueues : IDisposable
 {
     private readonly ConcurrentDictionary<string, QueueReceipts> _receipts = new(StringComparer.Ordinal);
 
-    /// <summary>The addresses of queues that somebody has made already, by name.</summary>
+    /// <summary>The URLs of the queues that any client has created, by name.</summary>
     public ConcurrentDictionary<string, string> Addresses { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The last receipt of each message that was received, by its body.</summary>
     public ConcurrentDictionary<string, string> Receipts { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Those that are being emptied, by name.</summary>
+    /// <summary>The drain state of each queue, by queue name.</summary>
     internal ConcurrentDictionary<string, QueueDrain> Drains { get; } = new(StringComparer.Ordinal);
 
     public void Dispose()

@@ -11,7 +11,8 @@ using Elastickv.Jepsen.Workloads.Mixes;
 namespace Elastickv.Jepsen.Workloads.Sqs;
 
 /// <summary>
-/// FIFO queues of several message groups. Whoever receives a message leaves it to any process to delete it by its receipt; a few are forgotten, and come again. In the end each queue is emptied.
+/// A workload on SQS FIFO queues with several message groups. Any client may delete a received message, and a few are
+/// left to be redelivered. Every queue is drained at the end.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDisposable
@@ -38,11 +39,14 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
         NeedsRightClocks = true,
     };
 
-    /// <summary>elastickv creates a partitioned queue only while all nodes run, so a few are made in advance.</summary>
+    /// <summary>
+    /// The number of partitioned queues created during setup, because elastickv can create them only while all nodes
+    /// are up.
+    /// </summary>
     private const int PreparedQueues = 10;
     private const int UsesOfQueue = 200;
 
-    /// <summary>One of so many received messages is not deleted.</summary>
+    /// <summary>One in this many received messages is not deleted.</summary>
     private const int ReceivedForOneForgotten = 20;
 
     private readonly HotKeys _queues = new(tools.Random.Fork()) { MaxUses = UsesOfQueue };
@@ -127,8 +131,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
 
     public override IClient Open(INode node, TimeSpan limit) => Over(Connect(node, limit));
 
-    /// <summary>A client of one process.</summary>
-    /// <param name="queues">The queues as it reaches them; its own from then on.</param>
+    /// <summary>Creates a client that takes ownership of <c>queues</c>.</summary>
     public IClient Over(IMessageQueues queues) => new MessageClient(queues, _shared);
 
     private MessageQueues Connect(INode node, TimeSpan limit) =>

@@ -9,18 +9,18 @@ using Elastickv.Jepsen.Workloads.Services;
 namespace Elastickv.Jepsen.Workloads.SqsModel;
 
 /// <summary>
-/// SQS at one node. A request has the name of its queue as <c>QueueUrl</c>; the queue is created on first use.
+/// Sends SQS requests to one node. A request gives a queue name as its <c>QueueUrl</c>, and the queue is created on
+/// first use.
 /// </summary>
-/// <param name="server">Where the node speaks SQS.</param>
-/// <param name="limit">How long it waits for an answer.</param>
-/// <param name="urls">The queues that any client has created, by name.</param>
+/// <param name="limit">The request timeout.</param>
+/// <param name="urls">The URLs of the queues that any client has created, by name.</param>
 internal sealed class SqsApi(IPEndPoint server, TimeSpan limit, ConcurrentDictionary<string, string> urls) : IServiceApi
 {
     private const string Url = "QueueUrl";
 
     private readonly JsonEndpoint _endpoint = new(server, RequestTable.Sqs, limit);
 
-    /// <summary>The objects in a list of a reply.</summary>
+    /// <summary>Returns the objects in a JSON array, or none if the node is not an array.</summary>
     public static IEnumerable<JsonObject> Objects(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
     public static Request DefineQueue(string queue) => new("CreateQueue", new JsonObject

@@ -46,12 +46,13 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     private readonly Dictionary<string, string[]> _receipts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OperationValue> _lastSend = new(StringComparer.Ordinal);
 
-    /// <summary>A queue's first message is soon deleted, and its deduplication id must outlive it.</summary>
+    /// <summary>
+    /// The first successful send to each queue. It is repeated to check that deduplication outlasts the message's
+    /// deletion.
+    /// </summary>
     private readonly Dictionary<string, OperationValue> _firstSend = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// The queue of the last send, and the last receipt with the longest timeout, until they are used.
-    /// </summary>
+    /// <summary>The queue of the latest send, until <c>Approach</c> uses it.</summary>
     private string? _filled;
     private (string Queue, string Receipt)? _held;
 
@@ -157,7 +158,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     }
 
     /// <summary>
-    /// The deduplication id becomes part of a row's key, which is never encrypted, so it is no canary.
+    /// Generates a message with a canary as its body. The deduplication ID is not a canary, because it is stored in an
+    /// unencrypted key.
     /// </summary>
     private JsonObject Message(OperationSlot slot, int number) => new()
     {
@@ -167,8 +169,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     };
 
     /// <summary>
-    /// The life of a queue, and of another one with its name. Two groups get the same id, which is a duplicate only
-    /// without partitions. Some queues take a missing id from the body.
+    /// Generates a sequence that creates, uses, purges, deletes and recreates a queue. Two message groups share a
+    /// deduplication ID, which is a duplicate only without partitions. Some queues use content-based deduplication.
     /// </summary>
     private Invocation Sequence(OperationSlot slot)
     {
@@ -206,7 +208,8 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
         new() { ["MaxNumberOfMessages"] = most, ["VisibilityTimeout"] = timeout, ["WaitTimeSeconds"] = 0 };
 
     /// <summary>
-    /// The next step towards a use of a valid receipt, which a drawn one seldom is.
+    /// Generates the next step (send, receive, then <c>operation</c>) towards using a valid receipt. Randomly chosen
+    /// receipts are seldom valid.
     /// </summary>
     private Invocation Approach(OperationSlot slot, string operation)
     {

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Workloads.Streams;
 
 /// <summary>
-/// Streams that entries are added to, read as a whole: lists, whose order is that of the ids that the node gives. An id that is not greater than all before shows as an entry that
-/// was inserted before others. Some reads go on to wait for the next entry; they are invoked as <c>[r x3 "wait"]</c>.
+/// A workload that checks Redis streams as append-only lists ordered by entry ID. A non-increasing ID appears as an
+/// insertion before other entries. Some reads, recorded as <c>[r x3 "wait"]</c>, also block for the next entry.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
@@ -32,10 +32,10 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
     private const string WaitMark = "wait";
     private const int ReadsPerBlockingRead = 2;
 
-    /// <summary>A stream that is never written.</summary>
+    /// <summary>The key number of a stream that is never written.</summary>
     private const int IdleStream = 1_000_000;
 
-    /// <summary>Far less than a client's timeout.</summary>
+    /// <summary>The XREAD BLOCK timeout, which is far below the request timeout.</summary>
     private static readonly TimeSpan Wait = TimeSpan.FromMilliseconds(200);
 
     private readonly HotKeys _keys = new(tools.Random.Fork()) { MaxUses = UsesOfKey };
@@ -103,8 +103,8 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
     private static bool IsTail(Invocation invocation) => invocation.Value[0][2].Text == WaitMark;
 
     /// <summary>
-    /// Reads a stream and then waits for entries after its last one. Both together are the stream at one moment. Like
-    /// most applications it sends no COUNT.
+    /// Reads a stream, waits for later entries, and combines both replies into one snapshot. Like most applications, it
+    /// sends no COUNT.
     /// </summary>
     private static async Task<Completion> TailAsync(RedisSession session, Invocation invocation, CancellationToken cancellationToken)
     {
@@ -140,7 +140,10 @@ public sealed class StreamsWorkload(WorkloadTools tools) : RedisWorkload
         }
     }
 
-    /// <summary>What the entries hold, each <c>[id [field value]]</c>.</summary>
+    /// <summary>
+    /// Extracts the values from stream entries of the form <c>[id [field value]]</c>. Returns null if the reply is
+    /// malformed.
+    /// </summary>
     private static OperationValue? Entries(RespReply reply)
     {
         if (reply.Kind != RespKind.Array || reply.IsNil)

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Follows what becomes of the rows in users' files.</summary>
+/// <summary>Tracks whether each request from user-supplied files was sent and succeeded.</summary>
 internal sealed class AddedRows(IReadOnlyList<RowOrigin> rows)
 {
-    /// <summary>The best reply that each row has got.</summary>
+    /// <summary>The first successful reply to each request, or else its latest reply.</summary>
     private readonly ConcurrentDictionary<RowOrigin, Reply> _replies = new();
 
     public void Count(Trial trial)

@@ -6,15 +6,20 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Takes two builds through the lifecycles of the admin table. An admin call acts on the whole cluster, so every replay
-/// needs new clusters, and all differences of a lifecycle are replayed together.
+/// Compares two builds by running the admin table's lifecycles on both. Admin calls affect the whole cluster, so every
+/// replay needs new clusters, and all differences of a lifecycle are replayed together.
 /// </summary>
 internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimeProvider time)
 {
-    /// <summary>With the two trials before, a reply that is a toss of a coin passes about once in 1,000.</summary>
+    /// <summary>
+    /// The replays that confirm a difference, and the maximum trials per lifecycle. A random two-valued reply survives
+    /// two trials and the replays about once in 1,000.
+    /// </summary>
     private const int Replays = 4, MaxTrials = 3;
 
-    /// <summary>A replay waits for background work, so that it does not measure which build is faster.</summary>
+    /// <summary>
+    /// A sleep that lets background work finish, so that a replay does not depend on which build is faster.
+    /// </summary>
     private static readonly Request Pause = new(Request.Sleep, "1500");
 
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10);
@@ -70,7 +75,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
     private static bool ChangesState(Reply reply) =>
         !AdminRow.IsCall(reply.Sent) || (!AdminRow.IsRead(reply.Sent) && !reply.IsError);
 
-    /// <summary>After a change that only one side made, further differences say nothing new.</summary>
+    /// <summary>
+    /// Checks whether a state change succeeded on only one build, which makes later differences meaningless.
+    /// </summary>
     private static bool Diverges(Suspect suspect) =>
         !AdminRow.IsRead(suspect.Actual.Sent) && suspect.Expected.IsSuccess != suspect.Actual.IsSuccess;
 
@@ -78,7 +85,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
         && SuspectList.ShowFields([new(trial, at)], suspect);
 
-    /// <summary>Whether differences of its kind have been reported with all the fields that it changes.</summary>
+    /// <summary>
+    /// Checks whether reported differences of the same kind already cover every field that this one changes.
+    /// </summary>
     private bool IsFound(Suspect suspect) =>
         _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind).ToList() is [_, ..] same
         && (suspect.Expected.IsSuccess != suspect.Actual.IsSuccess || SuspectList.ShowFields(same, suspect));
@@ -135,7 +144,9 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             _ledger.Omit($"admin: {lifecycle.Name} after {lost.Sent.Name}, to which the base gave {lost.Text}");
     }
 
-    /// <summary>Tries the suspects after only the requests that changed something, and then after all.</summary>
+    /// <summary>
+    /// Replays the differences, first with only the state-changing requests before them, and then with all requests.
+    /// </summary>
     private async Task ConfirmAsync(List<Suspect> suspects, CancellationToken stop)
     {
         if (suspects is not [{ Trial: var trial }, ..])
@@ -174,7 +185,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             var judged = suspect with { Opinion = await Judge.AskAsync(suspect, stop) };
             var shrunk = await ShrinkAsync(new(trial with { Sequence = trial.Sequence.Take(at + 1) }, at), stop);
 
-            // How far it shrinks depends on the time, so the approval is that of the whole lifecycle.
+            // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
             var (whole, shown) = (Judge.Describe(judged, trial.Candidate[at]), Judge.Describe(shrunk, again: null));
             _found.Add((suspect, shown with
             {
@@ -185,7 +196,10 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         }
     }
 
-    /// <summary>Each try takes new clusters, so the likeliest come first.</summary>
+    /// <summary>
+    /// Removes requests that the difference does not need. Each attempt starts new clusters, so the likeliest
+    /// reductions come first.
+    /// </summary>
     private async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
     {
         var (began, original) = (time.GetTimestamp(), suspect);

@@ -17,7 +17,7 @@ internal sealed class DifferenceJudge
     /// <summary>The issues that the node under test is known to have.</summary>
     public IReadOnlyList<KnownIssue> Known { get; init; } = [];
 
-    /// <summary>The issues that the base may have, with those that are marked as fixed.</summary>
+    /// <summary>The issues that the baseline may have, including those marked as fixed.</summary>
     public IReadOnlyList<KnownIssue> Listed { get; init; } = [];
 
     /// <summary>The request file of a listed issue; null if it has none.</summary>
@@ -31,19 +31,24 @@ internal sealed class DifferenceJudge
 
     public ReproductionWriter Writer { get; init; } = new();
 
-    /// <summary>Returns a real Redis's replies to a sequence, or none if it cannot be asked.</summary>
+    /// <summary>Returns a real Redis server's replies to a sequence, or an empty list if none is available.</summary>
     public Func<RequestSequence, CancellationToken, Task<List<Reply>>> AskRedis { get; init; } =
         (_, _) => Task.FromResult<List<Reply>>([]);
 
-    /// <summary>The id of the issue for which both nodes ended. An exit of the candidate alone has none.</summary>
+    /// <summary>
+    /// Returns the ID of the known issue that made both nodes exit, or null. An exit of the candidate alone never
+    /// matches.
+    /// </summary>
     public string? FindKnownExit(Suspect suspect) =>
         suspect.EndsBoth ? FindIssue(suspect.Actual.Exit, Known) : null;
 
-    /// <summary>The id of the issue that has an exit among its signatures.</summary>
+    /// <summary>Returns the ID of the first issue that matches a node's exit, or null.</summary>
     public static string? FindIssue(NodeError? exit, IEnumerable<KnownIssue> issues) =>
         exit is null ? null : issues.FirstOrDefault(issue => Lists(issue, exit))?.Id;
 
-    /// <param name="again">The candidate's reply in another trial. One that varies is approved as any reply.</param>
+    /// <param name="again">
+    /// The candidate's reply in another trial. If it differs, the approval line records the reply as varying.
+    /// </param>
     public TwinDifference Describe(Suspect suspect, Reply? again)
     {
         var (old, now, name) = (suspect.Expected.Text, suspect.Actual.Text, suspect.Actual.Sent.Name);
@@ -101,7 +106,9 @@ internal sealed class DifferenceJudge
             : report with { Differences = report.Differences.Add(DescribeHang(hang, report.Candidate)) };
     }
 
-    /// <summary>Asks the model, and then Redis.</summary>
+    /// <summary>
+    /// Determines which build's reply is correct, using the protocol's model and then a real Redis server.
+    /// </summary>
     public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
     {
         if (suspect.Actual is { IsLost: true, Exit: var exit })
@@ -123,7 +130,10 @@ internal sealed class DifferenceJudge
             && Enumerable.Range(0, suspect.At + 1).All(at => Agrees(redis[at], side[at]));
     }
 
-    /// <summary>A field that varies must not make the approval cover the others.</summary>
+    /// <summary>
+    /// Describes a varying reply for an approval line. It lists the changed fields, so that the approval covers no
+    /// others.
+    /// </summary>
     private static string DescribeVarying(Suspect suspect, Reply again)
     {
         var others = FieldChange.List(suspect.Expected.Value, again.Value).Select(one => one.Field);
@@ -147,17 +157,26 @@ internal sealed class DifferenceJudge
 
     private static string FormatSignature(NodeError exit) => Signatures.Join(Cause.NodeDown, exit.Signature);
 
-    /// <summary>A pattern that needs a proof from the disk is too wide without it.</summary>
+    /// <summary>
+    /// Checks whether an exit matches an issue. Patterns that require on-disk evidence are skipped, because alone they
+    /// match too much.
+    /// </summary>
     private static bool Lists(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
         || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Lists(FormatSignature(exit))
             || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
 
-    /// <summary>A listed bug that strikes by chance must not fail a change, even without its proof.</summary>
+    /// <summary>
+    /// Checks whether an exit other than a crash matches an issue's pattern, without on-disk evidence. This keeps
+    /// intermittent known bugs from failing a comparison.
+    /// </summary>
     private static bool Resembles(KnownIssue issue, NodeError exit) => !exit.IsCrash
         && issue.Explanations.OfType<NodeDownExplanation>()
             .Any(down => down.Error is { } error && KnownIssue.Pattern(error).IsMatch(exit.Text));
 
-    /// <summary>Servers word their errors differently, and Redis has no view on a command that it lacks.</summary>
+    /// <summary>
+    /// Checks whether a node's reply matches Redis's. Errors are compared by code only, and Redis's "unknown" errors
+    /// never match.
+    /// </summary>
     private static bool Agrees(Reply redis, Reply node) => redis.IsError && node.IsError
         ? Trial.ReadCode(redis) == Trial.ReadCode(node)
             && !redis.Text.Contains("unknown", StringComparison.OrdinalIgnoreCase)

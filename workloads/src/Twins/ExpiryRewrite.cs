@@ -3,13 +3,15 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>The models have no clock. For them, a key that expires during a pause is deleted in that pause.</summary>
+/// <summary>
+/// Rewrites key expiry during a sleep as an explicit deletion, so that a model can check it without a clock.
+/// </summary>
 internal static class ExpiryRewrite
 {
     private static readonly string[] Lifetimes =
         ["EX", "PX", "EXAT", "PXAT", "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT", "SETEX", "PSETEX"];
 
-    /// <summary>The same Redis exchanges without pauses; null if it is not certain what a pause does.</summary>
+    /// <summary>Returns equivalent Redis exchanges without sleeps, or null if a sleep's effect is uncertain.</summary>
     public static List<Reply>? RemovePauses(List<Reply> replies)
     {
         var (rewritten, lastPause) = (new List<Reply>(), replies.FindLastIndex(reply => reply.Sent.IsSleep));

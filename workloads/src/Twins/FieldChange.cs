@@ -4,9 +4,9 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>One way in which two replies differ, without their data.</summary>
+/// <summary>A field in which two replies differ, described without its values.</summary>
 /// <param name="Field">The innermost name, and whether its type, its count, its id or its value changed.</param>
-/// <param name="Trend">The sign of the growth of its number or length.</param>
+/// <param name="Trend">The sign of the change in the field's numeric value or length.</param>
 internal sealed record FieldChange(string Field, int Trend)
 {
     private const string Id = "id of ";

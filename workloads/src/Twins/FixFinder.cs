@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Names the listed bug behind an answer that became right, where the model has no name for it. That is the bug whose
-/// request file has a row of the same operation that is wrong on the base, and right on the candidate.
+/// Identifies the known issue that a corrected reply fixes, when the model cannot. It looks for an issue whose request
+/// file has a similar request that is wrong on the baseline and right on the candidate.
 /// </summary>
 /// <param name="isReversed">Whether the builds change places, to name a bug that the candidate brings back.</param>
 internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isReversed)
@@ -60,7 +60,10 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
         return found.Where(one => one.Score > 0).OrderByDescending(one => one.Score).FirstOrDefault().Id;
     }
 
-    /// <summary>A row resembles a difference by its own operation, or by the write that it checks.</summary>
+    /// <summary>
+    /// Scores a request's similarity to a difference: 2 for a matching operation, plus 1 for a matching preceding
+    /// write.
+    /// </summary>
     private static int Score(List<RequestRow> rows, int at, Suspect suspect)
     {
         var write = rows[..at].FindLast(row => row.Right.Count == 0 && !row.Sides[0][0].IsSleep);

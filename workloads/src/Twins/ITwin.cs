@@ -3,13 +3,16 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>One side of a comparison. It starts a cluster whenever it has none that runs.</summary>
+/// <summary>One of the two builds in a comparison. It starts clusters on demand.</summary>
 internal interface ITwin
 {
     /// <summary>Returns a reply for each request, up to the first that got none.</summary>
     Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop);
 
-    /// <summary>The same for sequences of one route, which may overlap. A lost reply need not name an exit.</summary>
+    /// <summary>
+    /// Sends sequences that share a cluster topology, possibly concurrently. A lost reply might not identify the node
+    /// exit that caused it.
+    /// </summary>
     async Task<List<Reply>[]> SendTogetherAsync(
         IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
     {
@@ -19,12 +22,12 @@ internal interface ITwin
         return replies;
     }
 
-    /// <summary>The errors of the nodes that have ended by themselves since the last call.</summary>
+    /// <summary>Returns the errors of the nodes that exited unexpectedly since the last call.</summary>
     List<NodeError> TakeExits() => [];
 
     /// <summary>Removes the cluster, so that the next sequence goes to a new one.</summary>
     Task DiscardAsync();
 
-    /// <summary>The same for the cluster of one route.</summary>
+    /// <summary>Removes the cluster that has the given topology.</summary>
     Task DiscardAsync(Route route) => DiscardAsync();
 }

@@ -13,7 +13,7 @@ internal sealed partial class LogKinds
 
     private List<string> _latest = [];
 
-    /// <summary>The kinds that the last cluster logged.</summary>
+    /// <summary>The kinds of log line from the most recent cluster, separated by newlines.</summary>
     public string Latest => string.Join('\n', _latest);
 
     /// <summary>Lines that depend on timing: the Raft library's, Pebble's, and those about absent peers.</summary>

@@ -12,13 +12,17 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Asks the model of a protocol which side is right.</summary>
+/// <summary>Uses a protocol's model to determine which build's reply is correct.</summary>
 internal static class ModelOpinion
 {
-    /// <summary>The S3 model knows longer bodies only if it has generated them.</summary>
+    /// <summary>
+    /// The maximum length of a checked S3 body. The model supports longer bodies only if they are generated.
+    /// </summary>
     private const int MaxBody = 128;
 
-    /// <summary>The AWS models do not validate requests, so they judge only refusals that follow from data.</summary>
+    /// <summary>
+    /// The data-dependent error codes that the AWS models can check. The models do not validate requests.
+    /// </summary>
     private static readonly string[] ModelledErrors =
         ["ConditionalCheckFailedException", "TransactionCanceledException", "NoSuchKey", "PreconditionFailed"];
 
@@ -89,7 +93,9 @@ internal static class ModelOpinion
         return check.Decide(SearchLimits.Default, CancellationToken.None).Result;
     }
 
-    /// <summary>Empty if the history format cannot express the exchange.</summary>
+    /// <summary>
+    /// Converts a request and its reply to a history step. Returns an empty array if the format cannot express them.
+    /// </summary>
     internal static OperationValue[] CreateStep(string protocol, Reply reply)
     {
         if (protocol == RequestTable.Redis)

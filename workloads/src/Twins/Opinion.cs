@@ -1,18 +1,20 @@
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>What a model or Redis says about a difference. It is empty if neither can judge it.</summary>
+/// <summary>
+/// The assessment of a difference by a model or a real Redis server. It is empty if neither can decide.
+/// </summary>
 internal sealed record Opinion
 {
     /// <summary>Why the candidate is wrong where the base is right.</summary>
     public string? Wrong { get; init; }
 
-    /// <summary>Whether the candidate makes a mistake of its own, even if the base makes another.</summary>
+    /// <summary>Whether the candidate's reply is wrong in a new way, even if the baseline's is also wrong.</summary>
     public bool IsRejected { get => field || Wrong is not null; init; }
 
-    /// <summary>The referee that sides with the candidate.</summary>
+    /// <summary>The model or server that confirms the candidate's reply, if any.</summary>
     public string? ConfirmedBy { get; init; }
 
-    /// <summary>The listed bug that gave the base its wrong answer.</summary>
+    /// <summary>The ID of the known issue that caused the baseline's wrong reply, if any.</summary>
     public string? Fixes { get; init; }
 
     /// <summary>The bug that is marked as fixed, and gives the candidate its wrong answer.</summary>

@@ -5,19 +5,24 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Sends each request beside itself, and reports an outcome that the candidate has and the baseline never has. What
-/// either gives for the two requests in turn is always allowed, so a fixed race is no difference.
+/// Sends two copies of each request concurrently, and reports outcomes that only the candidate produces. The outcome of
+/// sending them sequentially is always allowed, so fixing a race is not reported.
 /// </summary>
 internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
 {
     private const int Rounds = 2, MaxReplays = 300, MaxDifferences = 5;
 
-    /// <summary>If the candidate has an outcome twice as often, that passes for new once in 190,000 times.</summary>
+    /// <summary>
+    /// The candidate-only occurrences needed to report an outcome as new. An outcome that is merely twice as frequent
+    /// there passes once in 190,000 times.
+    /// </summary>
     private const int Hits = 30;
 
     public List<TwinDifference> Differences { get; } = [];
 
-    /// <summary>Each form of a request, in its own state and without any data.</summary>
+    /// <summary>
+    /// Builds races for each distinct form of request, both after its original setup and on empty data.
+    /// </summary>
     public static List<RequestSequence> List(IEnumerable<RequestSequence> originals)
     {
         var all =
@@ -58,7 +63,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
         if (Differences.Count >= MaxDifferences || Differences.Exists(one => one.Operation == row.Operation))
             return;
 
-        // What differs without a race is for the other comparisons.
+        // Other comparisons report differences that need no race.
         var inTurn = await pair.SendAsync(race with { Requests = [.. race.Requests[..^1], row, row] }, stop);
         if (!inTurn.IsEqual || $"{Reply.Join(inTurn.Baseline[^2..]).Value}" == outcome
             || await ReplayAsync(race, outcome, stop) is null)
@@ -82,7 +87,10 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
         static bool IsServerError(string text) => text.Contains("error 500", StringComparison.Ordinal);
     }
 
-    /// <summary>A sign test. Returns the baseline's outcomes if only the candidate keeps having this one.</summary>
+    /// <summary>
+    /// Replays a race as a sign test. Returns the baseline's outcomes if only the candidate repeatedly produces
+    /// <c>outcome</c>; otherwise null.
+    /// </summary>
     private async Task<SortedSet<string>?> ReplayAsync(RequestSequence race, string outcome, CancellationToken stop)
     {
         var (usual, hits) = (new SortedSet<string>(StringComparer.Ordinal), 0);

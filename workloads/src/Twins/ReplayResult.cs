@@ -1,11 +1,11 @@
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>What became of a difference when it was replayed.</summary>
+/// <summary>The result of replaying a difference between two builds.</summary>
 internal enum ReplayResult
 {
     Repeated,
     NotRepeated,
 
-    /// <summary>The baseline disagreed with itself, so the reply proves nothing.</summary>
+    /// <summary>The baseline's own reply changed between trials, so the comparison is inconclusive.</summary>
     BaselineVaries,
 }

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// Checks a round of a reproduction with the model of its protocol. A row that allows several replies cannot say which
-/// of them fits the replies before it; the model can. It sees the round up to the first row that it does not cover.
+/// Checks one round of a request file against its protocol's model, up to the first unsupported request. This catches
+/// replies that the file allows individually but that contradict earlier ones.
 /// </summary>
 /// <param name="space">The round's namespace. The model knows nothing about keys outside it.</param>
 /// <param name="otherBugs">The signatures of the other bugs that the build is known to have.</param>
@@ -49,7 +49,10 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
         _rows.Add((sent.Row, _history.Count));
     }
 
-    /// <summary>What the model rejects; null for nothing. A row that allows only one reply overrules it.</summary>
+    /// <summary>
+    /// Returns the model's first violation, or null. A violation is ignored if the file specifies exactly one reply for
+    /// that request.
+    /// </summary>
     public string? FindViolation()
     {
         if (Check(_history.Count) is null)
@@ -88,7 +91,7 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
             OperationValue.Of([.. step[..^1], type == OperationType.Ok ? step[^1] : OperationValue.Nil]))]),
     });
 
-    /// <summary>Null stands for what the model does not cover.</summary>
+    /// <summary>Converts one client's replies to model operations, with null for each unsupported one.</summary>
     private List<Exchange?> ListCalls(List<Reply> side) => side switch
     {
         _ when _protocol != RequestTable.Redis => side.ConvertAll(ConvertAws),
@@ -104,7 +107,10 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
         _ => side.ConvertAll(one => ConvertRedis(RedisHistory.Command, [one])),
     };
 
-    /// <summary>After an error that does not follow from the data, a write may or may not have happened.</summary>
+    /// <summary>
+    /// Converts Redis replies to a model operation, or null if unsupported. Any error except WRONGTYPE makes the
+    /// outcome unknown.
+    /// </summary>
     private Exchange? ConvertRedis(string function, List<Reply> replies)
     {
         var isCovered = replies.Select(reply => new RedisCommand([.. RedisWords.List(reply.Sent)]))

@@ -2,35 +2,39 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Compares sequences, alone or together, and keeps from sending what is known to get no answer.</summary>
+/// <summary>
+/// Compares two builds on request sequences, singly or in batches, and skips requests known to get no reply.
+/// </summary>
 internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, SuspectList suspects)
 {
-    /// <summary>Larger clusters that keep failing would take all the time.</summary>
+    /// <summary>
+    /// The number of unanswered trials after which a cluster topology is skipped, to limit the time spent on restarts.
+    /// </summary>
     private const int MaxRouteLosses = 2;
 
     private readonly HashSet<Request> _unanswered = [];
     private readonly Dictionary<Route, int> _losses = [];
     private readonly OverlapCheck _overlaps = new(pair, ledger);
 
-    /// <summary>Operations that are never sent, with the known issue that says so.</summary>
+    /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
     public required ILookup<string, string> Avoided { get; init; }
 
-    /// <summary>What the report calls the baseline.</summary>
+    /// <summary>The baseline's name in the report.</summary>
     public required string Baseline { get; init; }
 
     public required Action<string> Progress { get; init; }
 
-    /// <summary>Gets each trial that counts.</summary>
+    /// <summary>The callback that records a trial in the statistics.</summary>
     public required Action<Trial> Count { get; init; }
 
-    /// <summary>Gives the routes another chance with other requests.</summary>
+    /// <summary>Resets the counts of unanswered trials, so that skipped cluster topologies are tried again.</summary>
     public void ForgetLosses() => _losses.Clear();
 
     public RequestSequence Reduce(RequestSequence sequence) =>
         sequence.Without(request => IsLeftOut(sequence.Table, request));
 
     /// <summary>Sends the sequences of each route together, and those that differ again to the same clusters.</summary>
-    /// <param name="hasTime">Is asked after each loss, which takes new clusters.</param>
+    /// <param name="hasTime">Checked after each lost reply, because recovery needs new clusters.</param>
     /// <returns>How many sequences were left out for lack of time.</returns>
     public async Task<int> CompareTogetherAsync(List<RequestSequence> batch, Func<bool> hasTime, CancellationToken stop)
     {
@@ -92,7 +96,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
                 end += group.Count;
             var suspect = new Suspect(trial with { Sequence = trial.Sequence.Take(end) }, at);
 
-            // After a request that only one side carried out, further differences say nothing new.
+            // Later differences are meaningless once only one build has executed a request.
             if (await suspects.ExamineAsync(suspect, stop) == ReplayResult.NotRepeated
                 || suspect.Expected.IsError != suspect.Actual.IsError || suspect.Actual.IsLost)
                 break;

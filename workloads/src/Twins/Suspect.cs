@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>A difference at one request of a trial.</summary>
+/// <summary>An unconfirmed difference between two builds' replies, at request index <c>At</c> of a trial.</summary>
 internal sealed record Suspect(Trial Trial, int At)
 {
     /// <summary>The operation after which the contents differ, if other reads show that.</summary>
@@ -10,7 +10,7 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public Opinion Opinion { get; init; } = new();
 
-    /// <summary>The cause of an earlier difference under which it is shown.</summary>
+    /// <summary>The cause of the earlier difference under which the report groups this one, if any.</summary>
     public string? Like { get; init; }
 
     /// <summary>The changes that shrinking must keep; null if any of its kind will do.</summary>
@@ -26,7 +26,9 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public string Symptom => Trial.NameSymptom(At);
 
-    /// <summary>The symptom, and the words that an error lost and gained, so one rewording hides no other.</summary>
+    /// <summary>
+    /// The key for grouping differences: the symptom, plus the removed and added words of a reworded error.
+    /// </summary>
     public string Kind => Symptom == Trial.Reworded
         ? $"{Symptom}: {Subtract(Expected, Actual)} > {Subtract(Actual, Expected)}"
         : Symptom;
@@ -38,12 +40,14 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public bool EndsBoth => Trial.EndsBoth(At);
 
-    /// <summary>Names the mechanism as far as requests show it.</summary>
+    /// <summary>
+    /// The description of the difference in the report: protocol, symptom, triggering operation and topology.
+    /// </summary>
     public string Cause => Writer == Actual.Sent.Operation
         ? $"{Sequence.Table.Protocol}: {Symptom}{Sequence.Route.Description}"
         : ApprovedCause;
 
-    /// <summary>The cause in the digest of an approval, which is a stored format.</summary>
+    /// <summary>The cause text that is hashed into approvals. Changing it invalidates stored approvals.</summary>
     public string ApprovedCause => $"{Sequence.Table.Protocol}: " + (Writer, Previous) switch
     {
         _ when Sequence.Table.Protocol == RequestTable.Admin => Symptom,
@@ -54,7 +58,7 @@ internal sealed record Suspect(Trial Trial, int At)
 
     public string? Previous => Sequence.Requests[..At].LastOrDefault(request => !request.IsSleep)?.Operation;
 
-    /// <summary>Whether another difference is probably this one again.</summary>
+    /// <summary>Checks whether another difference probably has the same cause.</summary>
     public bool Explains(Suspect other)
     {
         var sent = other.Sequence.Requests[..(other.At + 1)].Select(request => request.Operation).ToList();
@@ -63,7 +67,9 @@ internal sealed record Suspect(Trial Trial, int At)
             : sent.Contains(Writer));
     }
 
-    /// <summary>Whether another difference has this one's operations in their order, and no further change.</summary>
+    /// <summary>
+    /// Checks whether another difference contains this one's operations in order, and changes no additional field.
+    /// </summary>
     public bool RecursIn(Suspect other)
     {
         if (Sequence.Table != other.Sequence.Table || Kind != other.Kind
@@ -88,7 +94,9 @@ internal sealed record Suspect(Trial Trial, int At)
             && !trigger.Select(ReadForm).Except(other.Sequence.Requests.Select(ReadForm), StringComparer.Ordinal).Any();
     }
 
-    /// <summary>The form of a Redis command is which of its words are equal.</summary>
+    /// <summary>
+    /// Returns a request's form for matching. Redis arguments are reduced to the pattern of which ones are equal.
+    /// </summary>
     private string ReadForm(Request row)
     {
         var words = Sequence.Table.Protocol == RequestTable.Redis ? RedisWords.List(row) : null;

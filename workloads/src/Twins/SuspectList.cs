@@ -5,15 +5,18 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// The differences of a comparison, each shrunk and judged. One example stands for a similar difference only if that
-/// changes no further field, and no referee rejects it for another reason.
+/// Collects, shrinks and classifies the differences of a comparison. A difference is merged into a similar one only if
+/// it changes no additional field and is not wrong for another reason.
 /// </summary>
 internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedger ledger, Action<string> progress)
 {
-    /// <summary>Together, a chance of one in a million for a reply that is random on both sides.</summary>
+    /// <summary>
+    /// The reproductions required initially and on new clusters. A reply that is random on both builds passes all of
+    /// them once in a million.
+    /// </summary>
     private const int FirstReplays = 4, FinalReplays = 16;
 
-    /// <summary>Each replay of a crash or a hang takes seconds.</summary>
+    /// <summary>The reproductions required for a crash or hang. They are few because each takes seconds.</summary>
     private const int FirstLossReplays = 1, FinalLossReplays = 2;
 
     private const int MaxCausesPerSymptom = 3;
@@ -27,7 +30,9 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// <summary>The operations that were grouped under the example of each <see cref="Suspect.ErrorChange"/>.</summary>
     private readonly HashSet<(string? Change, string Operation)> _grouped = [];
 
-    /// <summary>The first example of each cause; all that are reported; and all that were shrunk.</summary>
+    /// <summary>
+    /// The first difference of each cause, the reported differences, and the shrunk differences, respectively.
+    /// </summary>
     private readonly List<Suspect> _leaders = [], _reported = [], _shrunk = [];
 
     private int _failures;
@@ -69,7 +74,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         return replay;
     }
 
-    /// <summary>Adds the differences that two new clusters repeat.</summary>
+    /// <summary>Replays the differences on new clusters, and adds those that reproduce to the report.</summary>
     public async Task<TwinReport> ConfirmAsync(TwinReport report, CancellationToken stop)
     {
         if (_reported.Count > 0)
@@ -109,7 +114,9 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         !suspect.Changes.Select(change => change.Field)
             .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
 
-    /// <summary>Whether a shrunk difference needs no report, and no approval, beside those of similar ones.</summary>
+    /// <summary>
+    /// Checks whether similar differences cover this one, so that it needs no separate report or approval.
+    /// </summary>
     private bool IsCovered(Suspect suspect, List<Suspect> similar)
     {
         if (suspect.Opinion.Fixes is { } id)
@@ -121,14 +128,16 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
                 && one.Changes.IsSupersetOf(suspect.Changes));
         }
 
-        // No referee knows some commands, through which a confirmed correction shows too.
+        // A confirmed fix can also affect commands that neither the model nor Redis can check.
         var confirmed = _shrunk.FindAll(one => one.Opinion.ConfirmedBy is not null && one.SharesTrigger(suspect));
         var changes = similar.FindAll(one => one.Opinion.Fixes is null);
         return confirmed.Exists(one => one.Opinion.Fixes is not null)
             || (changes.Count > 0 && (confirmed.Count > 0 || ShowFields(changes, suspect)));
     }
 
-    /// <summary>Shrinking each of thousands of equal differences would take all the time.</summary>
+    /// <summary>
+    /// Checks whether a difference repeats one that was already shrunk, to avoid shrinking thousands of duplicates.
+    /// </summary>
     private bool IsRecurrence(Suspect suspect)
     {
         if (suspect.Symptom == Trial.Reworded)

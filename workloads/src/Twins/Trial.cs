@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>What both sides answered to one sequence.</summary>
+/// <summary>The replies of the baseline and the candidate to one request sequence.</summary>
 internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, List<Reply> Candidate)
 {
     public const string Reworded = "an error is reworded";
@@ -11,10 +11,10 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     /// <summary>How many requests the baseline answered and the candidate was sent.</summary>
     public int Comparable { get; } = Math.Min(Baseline.Count(reply => !reply.IsLost), Candidate.Count);
 
-    /// <summary>The requests that got different replies, or ended both nodes.</summary>
+    /// <summary>The indexes of the requests that got different replies or made both nodes exit.</summary>
     public IEnumerable<int> Findings => Enumerable.Range(0, Baseline.Count).Where(at => Differs(at) || EndsBoth(at));
 
-    /// <summary>Whether both sides answered every request, and alike.</summary>
+    /// <summary>Whether both builds gave matching replies to every request, with no busy or conflict errors.</summary>
     public bool IsEqual =>
         Comparable == Sequence.Requests.Length && !Findings.Any() && !Baseline.Exists(reply => reply.IsTurnedAway);
 
@@ -27,12 +27,14 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
     public bool EndsBoth(int at) =>
         Baseline.ElementAtOrDefault(at)?.Exit is not null && Candidate.ElementAtOrDefault(at)?.Exit is not null;
 
-    /// <summary>The first request that differs in the same way as another one did.</summary>
+    /// <summary>Returns the first difference of the same kind as <c>like</c>, or null.</summary>
     public Suspect? Find(Suspect like) => Findings
         .Select(at => new Suspect(this, at) { Sought = like.Sought })
         .FirstOrDefault(one => one.Kind == like.Kind && one.Changes.IsSupersetOf(like.Sought ?? []));
 
-    /// <summary>Says how two replies differ, without their data. Reworded errors are all one symptom.</summary>
+    /// <summary>
+    /// Describes how two replies differ, without their values. All reworded errors share one description.
+    /// </summary>
     public string NameSymptom(int at)
     {
         var (request, one, other) = (Sequence.Requests[at], Baseline[at], Candidate[at]);
@@ -48,7 +50,6 @@ internal sealed record Trial(RequestSequence Sequence, List<Reply> Baseline, Lis
         return $"{request.Operation} answers differently{(path is "" ? "" : $" in {path}")}";
     }
 
-    /// <summary>The code of an error, or nothing if it has none.</summary>
     public static string ReadCode(Reply reply) => reply.Code;
 
     private static IEnumerable<string> Locate(JsonNode? one, JsonNode? other) =>

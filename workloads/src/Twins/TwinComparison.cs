@@ -5,13 +5,19 @@ using Elastickv.Jepsen.Workloads.Requests.Derived;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Sends the tables to two clusters, and reports the differences that two new clusters repeat.</summary>
+/// <summary>
+/// Sends the request tables to two builds, and reports the differences that reproduce on new clusters.
+/// </summary>
+/// <remarks>
+/// Core sections are sent first, one sequence at a time. Further sections, other topologies, races and derived
+/// sequences follow in batches. <see cref="SuspectList"/> replays and shrinks the differences.
+/// </remarks>
 internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> tables, TimeProvider time)
 {
     private const int BatchRequests = 4000, NightlyBorders = 4;
     private const string Starved = "the time ran out before every row was sent";
 
-    /// <summary>Each draw of the rows as written has other values and another order.</summary>
+    /// <summary>The passes over the core sections in each round, each with new random values and order.</summary>
     private const int PassesPerRound = 6;
 
     private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(5);
@@ -21,7 +27,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private readonly List<string> _doubts = [];
     private readonly ErrorShares _errors = new();
 
-    /// <summary>Collects the requests that the baseline carries out, while that is of use.</summary>
+    /// <summary>The requests that succeeded on the baseline, or null while they are not being collected.</summary>
     private HashSet<Request>? _accepted;
 
     private SequenceComparer _comparer = null!;
@@ -29,31 +35,33 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     private long _began;
     private int _derived;
 
-    /// <summary>Whether everything has been sent once, so that nothing is missed when the time is up.</summary>
+    /// <summary>
+    /// Whether the first full pass is over, after which running out of time is not reported as an omission.
+    /// </summary>
     private bool _repeats;
 
-    /// <summary>Operations that are never sent, with the known issue that says so.</summary>
+    /// <summary>The operations to skip, mapped to the known issues that require it.</summary>
     public ILookup<string, string> Avoided { get; init; } = Array.Empty<string>().ToLookup(name => name);
 
-    /// <summary>Whether derived sequences follow the rows as they are written.</summary>
+    /// <summary>Whether to also send sequences derived from the tables' requests.</summary>
     public bool Derives { get; init; }
 
-    /// <summary>Whether the nightly sections and further borders are sent too.</summary>
+    /// <summary>Whether to also send the nightly sections and test additional shard boundaries.</summary>
     public bool SendsAll { get; init; }
 
     /// <summary>
-    /// How many derived sequences are sent even if the time is up, and so all sections before them. A busy machine
-    /// then takes longer, and does not test less.
+    /// The minimum number of derived sequences. They and all earlier sections may overrun the duration, so that a busy
+    /// machine does not test less.
     /// </summary>
     public int MinDerived { get; init; }
 
-    /// <summary>Whether it ends before its time once everything has been sent.</summary>
+    /// <summary>Whether the comparison stops early once everything has been sent.</summary>
     public bool EndsWhenSent { get; init; }
 
     /// <summary>The optional settings under each of which the sections are sent again.</summary>
     public IReadOnlyList<SettingRow> Settings { get; init; } = [];
 
-    /// <summary>The protocols that get most of the time.</summary>
+    /// <summary>The protocols affected by the change under test, which get most of the time.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];
 
     public DifferenceJudge Judge { get; init; } = new();
@@ -157,7 +165,9 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
     }
 
     /// <summary>Returns whether all were compared.</summary>
-    /// <param name="name">What the report calls those for which the time does not suffice.</param>
+    /// <param name="name">
+    /// The report's label for sequences skipped for lack of time, or null to not report them.
+    /// </param>
     private async Task<bool> SendTogetherAsync(
         string? name, List<RequestSequence> all, TimeSpan end, CancellationToken stop)
     {
@@ -198,7 +208,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
 
     private TimeSpan Extend(TimeSpan end) => !_repeats && _derived < MinDerived ? _deadline : end;
 
-    /// <summary>Also shows the progress.</summary>
+    /// <summary>Checks whether time remains before <c>end</c>, and periodically reports progress.</summary>
     private bool HasTime(TimeSpan end)
     {
         var elapsed = time.GetElapsedTime(_began);

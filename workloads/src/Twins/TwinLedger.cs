@@ -8,7 +8,9 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
 {
     private const int MaxOddReplies = 8;
 
-    /// <summary>A node may lack some of the shipped operations of a protocol, but not most.</summary>
+    /// <summary>
+    /// The largest fraction of a protocol's built-in operations that may always fail before the result is inconclusive.
+    /// </summary>
     private const double MaxRefusedShare = 0.5;
 
     private readonly Dictionary<(RequestTable Table, string Name), (int Equal, int Accepted, int Read)> _counts = [];
@@ -18,7 +20,9 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
     private readonly List<string> _unconfirmed = [];
     private int _oddReplies;
 
-    /// <summary>Chance strikes both sides alike, so far more odd replies from the candidate are not chance.</summary>
+    /// <summary>
+    /// Whether the candidate gave too many more unreproducible replies than the baseline to be chance.
+    /// </summary>
     public bool IsCandidateErratic => _oddReplies >= MaxOddReplies;
 
     public SortedSet<string> Omissions { get; } = new(StringComparer.Ordinal);
@@ -96,7 +100,9 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
             counts.Count,
             [.. refused.Order(StringComparer.Ordinal)]);
 
-    /// <summary>Equal errors show little if the nodes carry out too little.</summary>
+    /// <summary>
+    /// Lists the reasons why the comparison is inconclusive because operations failed on both builds.
+    /// </summary>
     public IEnumerable<string> ListDoubts()
     {
         foreach (var sent in _shipped.GroupBy(key => key.Table.Protocol, StringComparer.Ordinal))

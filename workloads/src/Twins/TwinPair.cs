@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Sends sequences to both sides, each time on unused names, and replays and shrinks differences.</summary>
+/// <summary>Sends sequences to both builds, each in a fresh namespace, and replays and shrinks differences.</summary>
 internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider time)
 {
     /// <summary>A replay gives up after this many requests without the difference.</summary>
@@ -21,7 +21,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
 
     public StoredAnswers? Stored { get; init; }
 
-    /// <summary>How many sequences were compared with stored answers.</summary>
+    /// <summary>The number of sequences that matched cached baseline replies.</summary>
     public int Recalled { get; private set; }
 
     /// <summary>The first request at which only the candidate stopped answering, without an exit.</summary>
@@ -47,8 +47,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// For a sequence that starts its own cluster. If its answers are stored, the baseline gets it only after the
-    /// candidate has departed from them, or from the kinds of line that were logged.
+    /// Sends a sequence that starts its own cluster. The baseline is skipped if the candidate's replies and kinds of
+    /// log line match the cache.
     /// </summary>
     public async Task<Trial> SendOrRecallAsync(
         RequestSequence sequence, (LogKinds Baseline, LogKinds Candidate) logs, CancellationToken stop)
@@ -66,7 +66,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         RecordExits(trial);
         return Keep(trial);
 
-        // A time-out or an exit may be chance, and must not later excuse a candidate that always has it.
+        // Do not cache a timeout or exit: it may be chance, and would hide a candidate that always has it.
         Trial Keep(Trial done)
         {
             if (!done.Baseline.Exists(reply => reply.IsLost))
@@ -76,11 +76,11 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// Faster than one by one, but a difference or a loss may be the doing of another sequence. The baseline gets only
-    /// those whose answers are not stored. Where the candidate departs from stored ones, the baseline has no replies.
+    /// Sends sequences concurrently, so one may cause a difference or lost reply in another. Cached sequences are not
+    /// sent to the baseline; if the candidate differs from the cache, the trial has no baseline replies.
     /// </summary>
-    /// <param name="sequences">They have one route.</param>
-    /// <param name="usesStore">False if their replies vary by design.</param>
+    /// <param name="sequences">The sequences, which must share a cluster topology.</param>
+    /// <param name="usesStore">Whether to use the cache. Pass false if the replies vary by design.</param>
     public async Task<List<Trial>> SendTogetherAsync(
         IReadOnlyList<RequestSequence> sequences, bool usesStore, CancellationToken stop)
     {
@@ -122,7 +122,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         RecordExits(trial: null);
     }
 
-    /// <summary>Both clusters are replaced, so that they keep equal contents.</summary>
+    /// <summary>Discards both builds' clusters of a topology, so that their contents stay equal.</summary>
     public async Task DiscardAsync(Route route)
     {
         await Task.WhenAll(baseline.DiscardAsync(route), candidate.DiscardAsync(route));
@@ -131,8 +131,8 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     }
 
     /// <summary>
-    /// A sign test: the candidate must depart from the expected reply so many times before the baseline does once.
-    /// If both draw their replies alike, the chance of that is at most one in two to that power.
+    /// Replays a difference as a sign test: the candidate must deviate from the expected reply <c>times</c> times
+    /// before the baseline does once. For identical builds, that has a probability of at most 2^-times.
     /// </summary>
     public async Task<ReplayResult> ReplayAsync(Suspect suspect, int times, CancellationToken stop)
     {
@@ -168,7 +168,9 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         return true;
     }
 
-    /// <summary>Removes the other nodes, then requests, then transactions and scripts, while it differs.</summary>
+    /// <summary>
+    /// Minimizes a difference by removing extra nodes, then requests, then transaction and script wrappers.
+    /// </summary>
     public async Task<Suspect> ShrinkAsync(Suspect suspect, CancellationToken stop)
     {
         var began = time.GetTimestamp();
@@ -232,7 +234,10 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
             Hang = new(again, again.Candidate.Count - 1);
     }
 
-    /// <summary>Returns whether there was any. If one sequence ends both sides, their words may differ.</summary>
+    /// <summary>
+    /// Records both builds' node exits, and returns whether there were any. If one sequence stops both builds, the exit
+    /// counts as shared even if the messages differ.
+    /// </summary>
     private bool RecordExits(Trial? trial)
     {
         var (old, now) = (List(baseline, trial?.Baseline), List(candidate, trial?.Candidate));

@@ -7,12 +7,12 @@ using Elastickv.Jepsen.Workloads.Requests.Derived;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// What a comparison sends. A protocol's own order depends only on the seed and the base, so a difference is found, and
-/// approved, by the same example whatever else is compared.
+/// Selects and orders the sequences of a comparison. Each protocol's order depends only on the seed and the baseline,
+/// so examples and approvals do not depend on which other protocols are compared.
 /// </summary>
 internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, ulong seed)
 {
-    /// <summary>How many requests a protocol that the change touches gets for one of each other.</summary>
+    /// <summary>The factor by which a protocol affected by the change gets more requests.</summary>
     private const int TouchedWeight = 10;
 
     private readonly Dictionary<RequestTable, SeededRandom> _randoms =
@@ -25,30 +25,36 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
     [GeneratedRegex(@"\$\{(fill|noise):[0-9]{6}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LargeValue { get; }
 
-    /// <summary>The protocols that the paths of changed files name.</summary>
+    /// <summary>Returns the protocols whose names occur in the paths of changed files.</summary>
     public static List<string> FindTouched(IEnumerable<string> paths) =>
     [
         .. RequestTable.Protocols.Where(protocol => paths.Any(path =>
             path.Contains(protocol == RequestTable.Dynamo ? "dynamo" : protocol, StringComparison.OrdinalIgnoreCase))),
     ];
 
-    /// <summary>Whether it would destroy the data of sequences beside it.</summary>
+    /// <summary>
+    /// Checks whether a sequence contains a FLUSH command, which would destroy the data of concurrent sequences.
+    /// </summary>
     public static bool Flushes(RequestSequence sequence) =>
         sequence.Requests.Any(row => row.Operation.StartsWith("FLUSH", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Whether it stores values that slow every later request to its node.</summary>
+    /// <summary>Checks whether a sequence stores values large enough to slow all later requests to the node.</summary>
     public static bool IsLarge(RequestSequence sequence) =>
         sequence.Requests.Any(row => LargeValue.IsMatch(row.Arguments));
 
-    /// <summary>The core sections as they are written.</summary>
+    /// <summary>Returns the sequences of the core sections, without derived variations.</summary>
     public List<RequestSequence> ListCore() =>
     [
         .. tables.SelectMany(table =>
             RequestSequence.DrawPass([table], new SeededRandom(seed), section => section.Tier == SectionTier.Core)),
     ];
 
-    /// <summary>A new draw of the sections of some tiers. Those that disturb others come last.</summary>
-    /// <param name="route">Null for each section's own. Sections that name their routes take no other.</param>
+    /// <summary>
+    /// Generates new sequences for the sections in a range of tiers. Those that flush or store large values come last.
+    /// </summary>
+    /// <param name="route">
+    /// The topology, or null for each section's own. If given, sections that specify their own are skipped.
+    /// </param>
     public List<RequestSequence> DrawSections(SectionTier lowest, SectionTier highest, Route? route = null)
     {
         var drawn = tables.Where(table => route?.Name != Route.TwoGroups.Name || table.Protocol == RequestTable.Redis)
@@ -64,7 +70,7 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
             && !row.Arguments.Contains("BLOCK", StringComparison.Ordinal);
     }
 
-    /// <summary>The routes that every section takes, beside the direct one.</summary>
+    /// <summary>Returns the additional cluster topologies and settings on which the sections are repeated.</summary>
     public List<Route> ListRoutes(int borders, IEnumerable<SettingRow> settings)
     {
         var random = new SeededRandom(seed);
@@ -78,19 +84,24 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
         ];
     }
 
-    /// <summary>Begins a round of derived sequences: the rows whose arguments it will change.</summary>
+    /// <summary>
+    /// Starts a round of derivation, and returns the original sequences whose arguments will be varied.
+    /// </summary>
     public List<RequestSequence> DrawOriginals()
     {
         _derivations = [.. tables.SelectMany(table => Derivation.Begin(table, _randoms[table]))];
         return Mix(_derivations.SelectMany(section => section.ListOriginals()));
     }
 
-    /// <summary>The rest of that round.</summary>
-    /// <param name="isAccepted">Whether the base carried out a request of the originals.</param>
+    /// <summary>Returns the sequences derived from the last result of <c>DrawOriginals</c>.</summary>
+    /// <param name="isAccepted">Whether an original request succeeded on the baseline.</param>
     public List<RequestSequence> Derive(Predicate<Request> isAccepted) => Mix(_derivations.GroupBy(one => one.Table)
         .SelectMany(same => Derivation.List(same, isAccepted, _randoms[same.Key])));
 
-    /// <summary>The protocols take turns. Redis has more operations than the others together.</summary>
+    /// <summary>
+    /// Interleaves the protocols' sequences by weight. Redis gets a triple share, because it has more operations than
+    /// the others combined.
+    /// </summary>
     private List<RequestSequence> Mix(IEnumerable<RequestSequence> sequences)
     {
         var spent = tables.ToDictionary(table => table, _ => 0.0);

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
-/// <summary>The steps and admin calls that one cluster gets, from its start on.</summary>
+/// <summary>A sequence of cluster steps and admin calls that runs on its own fresh cluster.</summary>
 /// <param name="Name">Its section of the table.</param>
 /// <param name="IsOptional">Whether it is left out when the time is up.</param>
 internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsOptional)
@@ -10,8 +10,8 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
     public SectionTier Tier => Sequence.Table.Sections[Name].Tier;
 
     /// <summary>
-    /// Each <c>any</c> row of a section with <c>START</c> gets a cluster of its own. Other sections are sets of calls
-    /// for <c>SEND</c>; one that is never named goes to a single node.
+    /// Builds the admin sequences of a table. In a <c>START</c> section, each <c>any</c> line gets its own cluster.
+    /// Other sections run through <c>SEND</c> or, if unreferenced, on a single node.
     /// </summary>
     public static List<Lifecycle> List(RequestTable table, SeededRandom random, bool sendsAll = false)
     {
@@ -38,7 +38,9 @@ internal sealed record Lifecycle(string Name, RequestSequence Sequence, bool IsO
         }
     }
 
-    /// <summary>Cases share their cluster. One that names <c>${flag}</c> is repeated for each flag.</summary>
+    /// <summary>
+    /// Concatenates a section's cases for one cluster, repeating those that use <c>${flag}</c> for each flag.
+    /// </summary>
     private static IEnumerable<Request> ListCases(RequestTable table, RequestSection section)
     {
         const string Flag = $"${{{RequestTable.Flag}}}";

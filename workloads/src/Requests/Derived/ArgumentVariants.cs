@@ -5,14 +5,16 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
 /// <summary>
-/// Changes one argument at a time: to a boundary value or another spelling, dropped or repeated. Names with the
-/// namespace stay, so that a sequence touches no other's data.
+/// Mutates one request argument at a time: to a boundary value, another spelling, omitted or repeated. Namespaced names
+/// are kept, so that sequences stay isolated.
 /// </summary>
 internal sealed partial class ArgumentVariants(RequestTable table)
 {
     private const string Namespace = "${ns}", Dropped = "dropped", Repeated = "repeated";
 
-    /// <summary>None is a lifetime that would run out during a sequence.</summary>
+    /// <summary>
+    /// Boundary values for numeric arguments. None is a TTL that would expire in the middle of a sequence.
+    /// </summary>
     private static readonly string[] Boundaries =
         ["0", "-1", "999999999", "2147483647", "9223372036854775807", "-9223372036854775808", "18446744073709551615"];
 
@@ -27,7 +29,7 @@ internal sealed partial class ArgumentVariants(RequestTable table)
     /// <summary>The arguments of a Redis row, as they are written.</summary>
     public static string[] ListWords(Request row) => [.. Word.Matches(row.Arguments).Select(match => match.Value)];
 
-    /// <param name="row">Its variables are drawn.</param>
+    /// <param name="row">A request whose variables are already filled.</param>
     public IEnumerable<Variant> List(Request row)
     {
         if (row.IsSleep || row.IsRawHttp)

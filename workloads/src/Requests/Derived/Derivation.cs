@@ -3,17 +3,20 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
 /// <summary>
-/// Derives short sequences from one section. Together they have every pair of an operation, a prior state, a context
-/// and a changed argument. A wrong argument would hide the other dimensions, so those are covered with unchanged rows.
+/// Generates short sequences from a table section, for pairwise coverage of operation, initial state, sending context
+/// and argument mutation. States and contexts are also crossed without mutations, since an invalid argument would mask
+/// them.
 /// </summary>
 internal sealed class Derivation(RequestTable table, RequestSection section, SeededRandom random)
 {
-    /// <summary>How many of the following rows of a script show the effect of a changed one.</summary>
+    /// <summary>The number of requests kept after a mutated one, to show its effect.</summary>
     private const int FollowingRows = 3;
 
     private readonly ArgumentVariants _variants = new(table);
 
-    /// <summary>The rows that lead to each state: as written, absent, and those of the section and the table.</summary>
+    /// <summary>
+    /// The setup requests of each initial state: the default, none, and the section's and table's named states.
+    /// </summary>
     private readonly List<List<Request>> _states =
     [
         section.First,
@@ -22,7 +25,7 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
             .Concat(rows.SelectMany(row => row.Operation == Request.First ? section.First : [row])).ToList()),
     ];
 
-    /// <summary>The rows whose arguments are changed, with their variables drawn.</summary>
+    /// <summary>The unmutated requests, with their variables filled.</summary>
     private readonly List<(RequestDraw Draw, Request Row)> _originals = DrawOriginals(table, section, random);
 
     public RequestTable Table => table;
@@ -34,9 +37,10 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
     ];
 
     /// <summary>
-    /// Each operation first meets each state and each route once. The rest follows, and the slower routes come last.
+    /// Lists derived sequences by priority: each operation once per state and topology, then the rest, with slower
+    /// topologies last.
     /// </summary>
-    /// <param name="isAccepted">Whether the base carried out a row of the originals. No other is changed.</param>
+    /// <param name="isAccepted">Whether the base build accepted an original request. Only those are mutated.</param>
     public static List<RequestSequence> List(
         IEnumerable<Derivation> sections, Predicate<Request> isAccepted, SeededRandom random)
     {
@@ -46,7 +50,7 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
         return [.. ordered.Select(one => one.Sequence)];
     }
 
-    /// <summary>Sends each row unchanged, in the state in which its arguments will be changed.</summary>
+    /// <summary>Lists sequences that send each request unmutated, in the state later used for its mutations.</summary>
     public IEnumerable<RequestSequence> ListOriginals() => (section.Any is []
             ? _originals.Take(1).Select(first => CreateScript(first.Draw, _originals.ConvertAll(one => one.Row)))
             : _originals.Select(one => Create(one.Draw, section.First, one.Row, SendContext.All[0])))
@@ -78,7 +82,9 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
         Route = section.Routes is [] || section.Routes.Contains(sequence.Route) ? sequence.Route : section.Routes[0],
     };
 
-    /// <summary>Gives the keys names like those of internal rows, also where their names decide their group.</summary>
+    /// <summary>
+    /// Generates sequences whose keys start with elastickv's internal prefixes, on one and on two Raft groups.
+    /// </summary>
     private IEnumerable<RequestSequence> VaryNames(Predicate<Request> isAccepted)
     {
         var rows = _originals.FindAll(one => table.Protocol == RequestTable.Redis && isAccepted(one.Row));
@@ -132,7 +138,9 @@ internal sealed class Derivation(RequestTable table, RequestSection section, See
         }
     }
 
-    /// <summary>In a section without <c>any</c> rows, each row's state is what the rows before it leave.</summary>
+    /// <summary>
+    /// Generates variants of a section without <c>any</c> lines, mutating each request after running those before it.
+    /// </summary>
     private IEnumerable<(RequestSequence, bool)> VaryScript(Predicate<Request> isAccepted)
     {
         foreach (var route in (Route[])[Route.Follower, Route.OwnKeys])

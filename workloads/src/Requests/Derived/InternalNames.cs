@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Workloads.Names;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
-/// <summary>Keys, and borders between groups, that lie among elastickv's own rows of Redis data.</summary>
+/// <summary>Generates key names and shard boundaries that fall among elastickv's internal Redis row keys.</summary>
 internal static class InternalNames
 {
     private static readonly string[] Prefixes =
@@ -13,7 +13,7 @@ internal static class InternalNames
         "!hs|meta|", "!st|meta|", "!zs|meta|", "!zs|mem|", "!stream|entry|",
     ];
 
-    /// <summary>Each prefix alone, and followed by the length of the usual key, as in a valid row.</summary>
+    /// <summary>Each internal row prefix, alone and followed by a typical key length, as in a real row key.</summary>
     public static IEnumerable<string> Beginnings =>
         Prefixes.SelectMany(prefix => (string[])[prefix, $@"{prefix}\x00\x00\x00\x0b"]);
 
@@ -30,8 +30,8 @@ internal static class InternalNames
     }
 
     /// <summary>
-    /// A node with two groups, which get the prefixes at random. A row that is placed by its own name, and not by that
-    /// of its key, is then likely to be in the wrong group. All other internal rows stay in the first.
+    /// Creates a two-group topology that assigns the internal data prefixes at random, to expose rows routed by their
+    /// own name instead of their user key.
     /// </summary>
     public static Route DrawBorders(SeededRandom random)
     {

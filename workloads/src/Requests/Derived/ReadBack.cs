@@ -2,10 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
-/// <summary>Ends a sequence with the existence, type, lifetime and contents of each thing that it named.</summary>
+/// <summary>
+/// Appends reads of the existence, type, TTL and contents of every key, table, bucket or queue that a sequence used.
+/// </summary>
 internal static partial class ReadBack
 {
-    /// <summary>The commands that create a type, and its reads without the key. The first has the contents.</summary>
+    /// <summary>
+    /// For each Redis type, the commands that create it and those that read it. The first read returns the contents.
+    /// </summary>
     private static readonly (string[] Writers, string[] Reads)[] Types =
     [
         (["SET", "SETEX", "SETNX", "INCR", "RawPut"], ["GET"]),
@@ -38,7 +42,10 @@ internal static partial class ReadBack
         };
     }
 
-    /// <summary>A derived sequence already has the counts of its own type.</summary>
+    /// <summary>
+    /// Lists reads of every Redis key that the requests use. Derived sequences skip the length reads, which they
+    /// already have.
+    /// </summary>
     private static IEnumerable<Request> ListRedis(List<Request> rows, bool isDerived)
     {
         var commands = rows.Where(row => row.Operation is not ("KEYS" or "SCAN" or "RawScanAt"))

@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Workloads.Requests.Derived;
 
-/// <summary>How a derived request is sent.</summary>
+/// <summary>
+/// The cluster topology and the enclosing transaction or script in which a generated request is sent.
+/// </summary>
 /// <param name="Inside">The <see cref="Request.Inside"/> of the request.</param>
 /// <param name="IsBatch">Whether the last write before, a repetition and the reads share its transaction.</param>
 internal sealed record SendContext(Route Route, string? Inside = null, bool IsBatch = false)
