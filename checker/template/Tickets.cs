@@ -3,15 +3,18 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace TicketModel;
 
-/// <summary>A machine that gives out tickets: <c>take</c> returns the next number, from 1 on, and <c>reset</c> begins anew.</summary>
+/// <summary>
+/// An example model of a ticket dispenser: <c>take</c> returns the next number, starting at 1, and <c>reset</c>
+/// restarts the sequence.
+/// </summary>
 public sealed class Tickets : IModel<long>
 {
     public string Name => "tickets";
 
-    /// <summary>The last ticket that was given out.</summary>
+    /// <summary>The initial state. The state is the last ticket issued, or 0 for none.</summary>
     public long Initial => 0;
 
-    /// <summary>Whether a call may happen in a state, with what it answered; and the state it leaves.</summary>
+    /// <summary>Checks whether a call and its result are valid in <c>state</c>, and computes the next state.</summary>
     public bool Step(long state, in Call call, out long next)
     {
         next = call.Function == "reset" ? 0 : state + 1;

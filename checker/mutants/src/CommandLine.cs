@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Mutants;
 
-/// <summary>What <c>make mutants</c> calls once dotnet-stryker has planted the mutants.</summary>
+/// <summary>The command that <c>make mutants</c> runs after dotnet-stryker has generated the mutants.</summary>
 internal static class CommandLine
 {
     private const int BadInput = 254;
 
-    /// <returns>0 if every bar is kept, 1 if not, 2 if it was ended before, 254 for wrong input.</returns>
+    /// <returns>0 if every score meets its threshold, 1 if not, 2 if interrupted, 254 for invalid input.</returns>
     public static int Run(string[] arguments, TextWriter output, TextWriter error, CancellationToken stop)
     {
         var planted = new Option<DirectoryInfo>("--planted") { Description = "The folder with Stryker's mutated assembly and its reports.", Required = true };

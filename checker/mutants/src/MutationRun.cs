@@ -8,11 +8,11 @@ using Elastickv.Jepsen.Mutants.Workers;
 
 namespace Elastickv.Jepsen.Mutants;
 
-/// <summary>From planted mutants and built tests to scores and reports.</summary>
+/// <summary>Runs the tests against the generated mutants and writes the scores and reports.</summary>
 internal sealed class MutationRun(Settings settings, TextWriter output)
 {
-    /// <returns>Whether every bar is kept.</returns>
-    /// <exception cref="InvalidDataException">Something that was given cannot be used.</exception>
+    /// <returns>Whether every score meets its threshold.</returns>
+    /// <exception cref="InvalidDataException">An input is invalid.</exception>
     public bool Run(CancellationToken stop)
     {
         var report = JsonNode.Parse(File.ReadAllBytes(Path.Combine(settings.Planted, "reports", "mutation-report.json")))!;
@@ -48,7 +48,7 @@ internal sealed class MutationRun(Settings settings, TextWriter output)
             {
                 var (last, now) = (kept.Of(mutant.Id), trial.Run(worker, mutant, kept.Of(mutant.Id)?.By));
 
-                // That some of the tests do not reach it takes nothing from those that did.
+                // The selected tests may not cover a mutant that earlier tests did, so keep its earlier outcome.
                 kept.Add(settings.SurvivorsOnly && now.Fate == Fate.NoCoverage ? last ?? now : now);
             });
         }
@@ -70,7 +70,9 @@ internal sealed class MutationRun(Settings settings, TextWriter output)
         return rewired;
     }
 
-    /// <summary>Measured once for the same mutants, tests, filter and patience.</summary>
+    /// <summary>
+    /// Measures test coverage, or loads the cached result for the same mutants, tests, filter and time budget.
+    /// </summary>
     private Coverage Covered(Crew crew, string rewired)
     {
         var file = Path.Combine(settings.Output, "coverage.jsonl");

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Elastickv.Jepsen.Mutants;
 using Elastickv.Jepsen.Mutants.Workers;
 
-// A host outlives these signals, and is ended by who started it: its death would look like a mutant that was noticed.
+// A test host ignores these signals and is stopped by its parent. Otherwise its exit would look like a killed mutant.
 using var stop = new CancellationTokenSource();
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);

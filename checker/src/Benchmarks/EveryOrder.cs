@@ -3,22 +3,21 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Benchmarks;
 
 /// <summary>
-/// Decides reads and writes of one register by trying every order, without any memory of what was tried: what the definition says, and
-/// what the other procedures are measured against.
+/// A brute-force linearizability checker for one read/write register. It tries every order without memoization, as a
+/// baseline for the other procedures.
 /// </summary>
 public sealed class EveryOrder
 {
     private readonly Call[] _calls;
     private readonly bool[] _placed;
 
-    /// <param name="table">Reads and writes of one register.</param>
     public EveryOrder(CallTable table)
     {
         _calls = [.. table.Where(call => call.IsOk || (call.Outcome == OperationType.Info && !call.IsRead))];
         _placed = new bool[_calls.Length];
     }
 
-    /// <summary>How many steps were tried.</summary>
+    /// <summary>The number of search steps taken so far.</summary>
     public long Steps { get; private set; }
 
     public bool IsLinearizable() => Extend(OperationValue.Nil);
@@ -43,7 +42,7 @@ public sealed class EveryOrder
         return isDone;
     }
 
-    /// <summary>Whether a completed call that is not placed yet was over before this one began.</summary>
+    /// <summary>Checks whether some call that is not yet linearized completed before this one began.</summary>
     private bool MustWait(int next)
     {
         for (var i = 0; i < _calls.Length; i++)

@@ -4,21 +4,21 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Benchmarks;
 
-/// <summary>What the canary scan takes of time and memory.</summary>
+/// <summary>The timings and totals of one benchmark run of the canary scan.</summary>
 /// <param name="Prepare">Time to build its index of the values.</param>
 /// <param name="Scan">Time to search the disks.</param>
-/// <param name="ScanProcessor">Time of all processors in it, which other programs on the machine do not change as much.</param>
+/// <param name="ScanProcessor">The scan's CPU time, which is less sensitive to other load.</param>
 /// <param name="Bytes">How many bytes were searched.</param>
 /// <param name="Found">How many leaks were found.</param>
 public sealed record ScanMeasurement(TimeSpan Prepare, TimeSpan Scan, TimeSpan ScanProcessor, long Bytes, long Found)
 {
-    /// <summary>Searches the disks of a run once.</summary>
+    /// <summary>Runs and times one canary scan of a run's disks.</summary>
     public static ScanMeasurement Of(RunRecord run, CancellationToken cancellationToken)
     {
         var started = Stopwatch.GetTimestamp();
         var scan = new CanaryScan(run);
 
-        // What the index leaves behind belongs to making it.
+        // Count the index's garbage collection as preparation time.
         GC.Collect();
         var prepare = Stopwatch.GetElapsedTime(started);
         var processor = Environment.CpuUsage.TotalTime;

@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Benchmarks;
 
 /// <summary>
-/// Makes a history of any size by letting clients use registers that behave: each operation takes effect at a random moment between its
-/// invocation and its completion. Writes without known outcome may take effect much later, or never. From one seed always the same.
+/// Generates a deterministic history of linearizable registers. Each operation takes effect at a random point before
+/// its completion, and indeterminate writes much later or never.
 /// </summary>
 public sealed class SyntheticRegisters(int seed)
 {
@@ -18,7 +18,7 @@ public sealed class SyntheticRegisters(int seed)
     private long _index;
     private bool _planted;
 
-    /// <summary>How many operations (invocations) there shall be.</summary>
+    /// <summary>The number of operations to invoke.</summary>
     public required int Operations { get; init; }
 
     public int Keys { get; init; } = 1;
@@ -37,10 +37,15 @@ public sealed class SyntheticRegisters(int seed)
     /// <summary>The share of the other operations that are compare-and-sets.</summary>
     public double CasShare { get; init; }
 
-    /// <summary>Whether one read near the end shall see a value that was overwritten long ago; where values repeat, the last read one that was overwritten just before.</summary>
+    /// <summary>
+    /// Whether to inject a stale read near the end: of a long-overwritten value, or, if values repeat, of a wrong value
+    /// right after a write.
+    /// </summary>
     public bool PlantStaleRead { get; init; }
 
-    /// <summary>So many compare-and-sets are begun first and never end. They leave 3, 4 or 5.</summary>
+    /// <summary>
+    /// The number of compare-and-sets that are invoked first and never complete. They write 3, 4 or 5.
+    /// </summary>
     public int CrashedCas { get; init; }
 
     public IEnumerable<Operation> Make()
@@ -82,7 +87,7 @@ public sealed class SyntheticRegisters(int seed)
             yield return operation;
     }
 
-    /// <summary>A write, and after it a read of something else.</summary>
+    /// <summary>Generates a final write followed by a read of a different value.</summary>
     private IEnumerable<Operation> StaleEnd()
     {
         var client = new Client { Process = _nextProcess++, Value = 1 };
@@ -186,7 +191,7 @@ public sealed class SyntheticRegisters(int seed)
 
         public bool IsCas { get; set; }
 
-        /// <summary>Whether it was a compare-and-set that found another value.</summary>
+        /// <summary>Whether the current operation is a compare-and-set whose comparison failed.</summary>
         public bool Failed { get; set; }
 
         public bool IsIndeterminate { get; set; }

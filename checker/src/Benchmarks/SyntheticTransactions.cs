@@ -3,8 +3,8 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Benchmarks;
 
 /// <summary>
-/// Makes a history of list-append or rw-register transactions against a store that behaves: each takes effect at one moment between its
-/// invocation and its completion. A key is retired after so many writes and replaced by a fresh one. From one seed always the same.
+/// Generates a deterministic list-append or rw-register history of a correct store, strictly serializable by default.
+/// Each key is replaced by a fresh one after a fixed number of writes.
 /// </summary>
 public sealed class SyntheticTransactions(int seed)
 {
@@ -14,14 +14,14 @@ public sealed class SyntheticTransactions(int seed)
     private int _nextProcess;
     private long _index;
 
-    /// <summary>How many transactions (invocations) there shall be.</summary>
+    /// <summary>The number of transactions to invoke.</summary>
     public required int Transactions { get; init; }
 
     public int ActiveKeys { get; init; } = 30;
 
     public int Clients { get; init; } = 20;
 
-    /// <summary>How long a transaction is at most.</summary>
+    /// <summary>The maximum number of steps in a transaction.</summary>
     public int MaxLength { get; init; } = 4;
 
     /// <summary>After how many writes a key is retired.</summary>
@@ -34,8 +34,7 @@ public sealed class SyntheticTransactions(int seed)
     public bool Registers { get; init; }
 
     /// <summary>
-    /// Whether the store keeps snapshot isolation only: a transaction reads what there was at one moment and commits at a later one, unless
-    /// somebody wrote one of its keys between; then it fails.
+    /// Whether to simulate snapshot isolation, in which a transaction reads a snapshot and aborts on a write conflict.
     /// </summary>
     public bool Snapshots { get; init; }
 
@@ -183,7 +182,7 @@ public sealed class SyntheticTransactions(int seed)
         /// <summary>What each step writes; 0 for a read.</summary>
         public long[] Writes { get; set; } = [];
 
-        /// <summary>How many writes of the key of each step its snapshot has.</summary>
+        /// <summary>For each step, the number of writes to its key in the transaction's snapshot.</summary>
         public int[] Seen { get; set; } = [];
 
         public bool HasFailed { get; set; }

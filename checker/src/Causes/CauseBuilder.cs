@@ -6,10 +6,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Describes the clues of one signature as a cause.</summary>
+/// <summary>Builds a <c>Cause</c> from the findings that share a signature.</summary>
 internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf)
 {
-    /// <summary>Fewer may have met the same node by chance.</summary>
+    /// <summary>
+    /// The minimum number of stale keys on one node for it to be reported as lagging. Fewer may be a coincidence.
+    /// </summary>
     private const int KeysOfANodeBehind = 3;
 
     public Cause Build(List<Clue> clues)
@@ -25,7 +27,7 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         var shown = clues.FindAll(clue => !clue.IsConsequence || (IsAboutKeys(strongest) && IsAboutKeys(clue) && !clue.IsSummary));
         var mechanism = strongest.Title is null && IsOneNodeBehind(strongest, shown) ? MechanismCatalogue.NodeBehind : strongest.Mechanism;
 
-        // A place on a disk does not tell when; what clients saw of it does.
+        // A finding on a disk has no time, so use that of the earliest related violation.
         var time = first.Time
             ?? clues.Where(clue => clue.IsViolation && clue.Mechanism.Scope != MechanismScope.Service)
                 .Min(clue => clue.Time);
@@ -44,7 +46,10 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
         };
     }
 
-    /// <summary>The timeline says more about a stopped node than its log. Other added clues say more than the checkers.</summary>
+    /// <summary>
+    /// Selects the finding that represents a cause. For a node stop, the timeline is preferred to the node's log;
+    /// otherwise derived findings are preferred to those of checkers.
+    /// </summary>
     private static Clue FindFirst(List<Clue> proofs, Clue strongest)
     {
         var isStop = IsStop(strongest);
@@ -78,7 +83,10 @@ internal sealed class CauseBuilder(RunRecord run, Func<Operation, string> nameOf
     private static bool HaltedFirst(Mechanism mechanism, Clue first) =>
         mechanism.Name == MechanismCatalogue.NodeRefused && first.Mechanism.Name != mechanism.Name;
 
-    /// <summary>That a node which is down does not serve is the same fact, as are its exit and its later refusals.</summary>
+    /// <summary>
+    /// Checks whether a finding only restates the main one and so is not listed as a consequence, such as the
+    /// unavailability or refused restarts of a crashed node.
+    /// </summary>
     private static bool IsSameKind(Clue clue, Clue strongest) => clue.Mechanism.Scope switch
     {
         _ when clue.IsSummary || clue.Mechanism.Name == strongest.Mechanism.Name => true,

@@ -38,11 +38,16 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         : fault.Does(FaultActions.TransfersLeadership) ? "it handed over its leadership"
         : null;
 
-    /// <summary>A write that is repeated, lost or applied against its reply is wrong whichever node is asked.</summary>
+    /// <summary>
+    /// Checks whether an anomaly could depend on the node that served a read, unlike a write that was repeated, lost or
+    /// applied despite its reply.
+    /// </summary>
     private static bool IsWrongRead(Clue clue) =>
         MechanismCatalogue.Rank(clue.Mechanism) > MechanismCatalogue.Rank(MechanismCatalogue.Of(HistoryKinds.LostWrite));
 
-    /// <summary>Plain registers, which both the register checkers and the disk checks read.</summary>
+    /// <summary>
+    /// Checks whether a finding comes from a register checker or a disk check, both of which examine plain registers.
+    /// </summary>
     private static bool IsOfRegisters(Clue clue) => clue.Checker is "linearizable" or "durable" || clue.Finding.Capture is not null;
 
     private List<Clue> Open() => clues.FindAll(clue => clue.Mechanism.Scope == MechanismScope.Key && clue.IsViolation && !clue.IsExplained);
@@ -52,13 +57,19 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         _depositions.LastOrDefault(fault =>
             fault.Covers(operation.Time, StepDownTime) && Deposes(fault, operation.Node));
 
-    /// <summary>A transfer may be aimed at the successor. It deposes the node that led when it began.</summary>
+    /// <summary>
+    /// Checks whether a fault could have taken the leadership from a node. A transfer deposes the leader at its start,
+    /// because its target may be the successor.
+    /// </summary>
     private bool Deposes(Period fault, string? node) => !NodeStops.HasSpoiltDisk(run, node, fault.End ?? long.MaxValue)
         && (fault.Does(FaultActions.TransfersLeadership) && _leadership.IsKnown
             ? _leadership.MayLead(node, fault.Begin)
             : fault.Nodes.Contains(node ?? ""));
 
-    /// <summary>Where replies reach the wrong clients, nothing that clients saw can be trusted.</summary>
+    /// <summary>
+    /// Attributes all client anomalies to a reply that reached the wrong client, if there is one, because the history
+    /// is then unreliable.
+    /// </summary>
     private void FollowForeignReplies()
     {
         if (clues.Find(clue => clue.IsViolation && clue.Mechanism.Name == MechanismCatalogue.ForeignReply)
@@ -70,7 +81,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// A transaction that commits in only some Raft groups loses its other writes, or repeats those when it is retried.
+    /// Groups the anomalies of transactions that committed in only some Raft groups, which loses writes or repeats them
+    /// on retry.
     /// </summary>
     private void FindTornTransactions()
     {
@@ -86,7 +98,10 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         static bool IsNotAtomic(Clue clue) => clue.Mechanism.Name == MechanismCatalogue.NotAtomic;
     }
 
-    /// <summary>An acknowledged append that no later read has is a lost write, whatever cycle proves it.</summary>
+    /// <summary>
+    /// Reports a transaction anomaly as a lost write if one of its keys has an acknowledged append that the last reads
+    /// lack.
+    /// </summary>
     private void FindLostAppends()
     {
         var cycles = Open().FindAll(clue =>
@@ -108,7 +123,10 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         }
     }
 
-    /// <summary>An anomaly that only one data type shows is a bug of that type, so its signature names the workload.</summary>
+    /// <summary>
+    /// Adds the checker's name to the signature of an anomaly that only one non-register checker found, because the bug
+    /// is then specific to that data type.
+    /// </summary>
     private void NameWorkloads()
     {
         foreach (var group in Open().GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList())
@@ -118,7 +136,10 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         }
     }
 
-    /// <summary>A value that was written twice is also read stale, and hides newer ones.</summary>
+    /// <summary>
+    /// Attributes the anomalies of each key to its highest-ranked one. For example, a repeated write also causes stale
+    /// reads.
+    /// </summary>
     private void FollowStrongestOfKey(Predicate<Clue> explains)
     {
         foreach (var key in Open().Where(clue => clue.Finding.Key is not null).GroupBy(clue => clue.Finding.Key, StringComparer.Ordinal))
@@ -129,7 +150,10 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         }
     }
 
-    /// <summary>All wrong reads through a node just after it lost its leadership are stale reads.</summary>
+    /// <summary>
+    /// Groups wrong reads from a node that had just lost its leadership as stale reads, if they are at least half of
+    /// all wrong reads.
+    /// </summary>
     private void FindDeposedLeaders()
     {
         var wrong = Open().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
@@ -167,8 +191,8 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     }
 
     /// <summary>
-    /// Only for registers do the disks prove that a write was repeated. A key of another type that was written through
-    /// the same node at the same moment is taken to have met the same retry.
+    /// Attributes wrong reads of other data types to a repeated register write, if their key was written through the
+    /// same node within a second of it. The disks prove repetition only for registers.
     /// </summary>
     private void FollowRepeatedWrites()
     {
@@ -186,7 +210,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             clue.Follow(proofs[0]);
     }
 
-    /// <summary>Where nodes hold different data, what a client saw depends on the node that answered it.</summary>
+    /// <summary>
+    /// Attributes client anomalies other than lost or repeated writes to diverged replicas, if any were found.
+    /// </summary>
     private void FollowReplicas()
     {
         if (clues.Find(clue => clue.Mechanism.Scope == MechanismScope.Replicas && clue.IsViolation) is not { } replicas)
@@ -196,7 +222,9 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             clue.Follow(replicas);
     }
 
-    /// <summary>That a history has no order says nothing new where its checker also found out why.</summary>
+    /// <summary>
+    /// Attributes a generic linearizability violation to a more specific finding of the same checker.
+    /// </summary>
     private void FollowWorkload()
     {
         var open = Open();

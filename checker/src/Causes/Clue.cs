@@ -4,7 +4,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>A finding on its way to its cause. Clues that end with the same signature have one cause.</summary>
+/// <summary>
+/// A finding with the state used to group it into a cause. Findings with the same final signature and diagnosis share a
+/// cause.
+/// </summary>
 internal sealed class Clue
 {
     private Clue? _cause;
@@ -27,49 +30,49 @@ internal sealed class Clue
 
     public Finding Finding { get; }
 
-    /// <summary>Whether it proves that something went wrong, and is not inconclusive.</summary>
+    /// <summary>Whether the finding proves a violation, as opposed to being inconclusive.</summary>
     public bool IsViolation { get; }
 
-    /// <summary>The operations that prove it.</summary>
+    /// <summary>The history operations that the finding cites.</summary>
     public IReadOnlyList<Operation> Operations { get; }
 
-    /// <summary>When it could be seen: with the last of the operations that prove it. Null if nothing tells.</summary>
+    /// <summary>The finding's time, or else that of its last operation; null if it has neither.</summary>
     public long? Time { get; }
 
-    /// <summary>Whether no checker found it: it only says why others did.</summary>
+    /// <summary>Whether the finding was derived during cause analysis rather than reported by a checker.</summary>
     public bool IsAdded { get; init; }
 
     public Mechanism Mechanism { get; }
 
-    /// <summary>Its own signature, or that of the clue which it follows.</summary>
+    /// <summary>The signature of the finding that this one is attributed to, or else its own.</summary>
     public string Signature { get => _cause?.Signature ?? field; set; }
 
-    /// <summary>Keeps bugs with one signature apart.</summary>
+    /// <summary>The diagnosis of the root finding, which separates different bugs with the same signature.</summary>
     public string? Diagnosis => _cause is null ? Finding.Diagnosis : _cause.Diagnosis;
 
-    /// <summary>The heading of its cause, where a rule knows a better one than the mechanism's.</summary>
+    /// <summary>A heading for the cause that overrides the default of the failure mode; null for the default.</summary>
     public string? Title { get; set; }
 
-    /// <summary>The node that shows it. A rule may know better than the finding.</summary>
+    /// <summary>The affected node: that of the finding, unless a rule overrides it.</summary>
     public string? Node { get => field ?? Finding.Node; set; }
 
-    /// <summary>Whether it results from the bug and does not show the bug itself.</summary>
+    /// <summary>Whether this finding has been attributed to another.</summary>
     public bool IsConsequence => _cause is not null;
 
-    /// <summary>Whether it only repeats what another clue says, and so is no kind of violation of its own.</summary>
+    /// <summary>Whether this finding only restates another, and so is not listed as a separate consequence.</summary>
     public bool IsSummary { get; private set; }
 
-    /// <summary>Whether a rule has found its explanation. Later rules leave it alone.</summary>
+    /// <summary>Whether a rule has explained this finding, so that later rules skip it.</summary>
     public bool IsExplained => IsConsequence || Title is not null;
 
-    /// <summary>Lists this clue under the cause of another.</summary>
+    /// <summary>Attributes this finding to <c>cause</c>, unless that would form a cycle.</summary>
     public void Follow(Clue cause)
     {
         if (!cause.LeadsTo(this))
             _cause = cause;
     }
 
-    /// <summary>Counts this clue with another, of which it says nothing new.</summary>
+    /// <summary>Attributes this finding to <c>detail</c> and marks it as a restatement.</summary>
     public void SumUp(Clue detail)
     {
         Follow(detail);

@@ -6,15 +6,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// Lists under a bug what it does to nodes and their disks. A node that runs without its keys, for example, stores
-/// cleartext, differs from the others and halts, and all of that is one bug.
+/// Attributes node stops and disk findings to the bug that caused them. For example, a node that runs without its keys
+/// stores cleartext, diverges and halts, all from one bug.
 /// </summary>
 internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clue> clues)
 {
     /// <summary>A halt within this many nanoseconds of a forbidden call results from applying it.</summary>
     private const long ApplyTime = 10_000_000_000;
 
-    /// <summary>For each node that runs with wrong keys, the clue that says why.</summary>
+    /// <summary>The root finding of each node that runs with wrong keys.</summary>
     private readonly Dictionary<string, Clue> _damaged = new(StringComparer.Ordinal);
 
     public void Apply()
@@ -33,7 +33,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         FollowClearData();
     }
 
-    /// <summary>Explains the wrong results through damaged nodes that nothing else has explained.</summary>
+    /// <summary>Attributes still unexplained client anomalies to the nodes with wrong keys that served them.</summary>
     public void ApplyToClients() => FollowDamage(clue => clue.Mechanism.Scope == MechanismScope.Key);
 
     /// <summary>Whether a node's error says that it lacks a key or its sidecar.</summary>
@@ -41,7 +41,9 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private static bool IsStop(Clue clue) => clue.Mechanism.Scope == MechanismScope.Node;
 
-    /// <summary>A halt while running, as opposed to a refusal to start or a panic.</summary>
+    /// <summary>
+    /// Checks whether a finding is a halt of a running node, as opposed to a refusal to start or a panic.
+    /// </summary>
     private static bool IsHalt(Clue clue) =>
         IsStop(clue) && clue.Mechanism.Name != MechanismCatalogue.NodeRefused && clue.Finding.Frames.IsEmpty;
 
@@ -64,7 +66,10 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     private List<List<Clue>> OpenGroups(Predicate<Clue> matches) =>
         [.. Open(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
 
-    /// <summary>A node that starts without one flag also starts without several.</summary>
+    /// <summary>
+    /// Attributes a start that should have been refused to a more specific one: a node that starts without one flag
+    /// also starts without several.
+    /// </summary>
     private void FollowNarrowerStarts()
     {
         var starts = Open(clue => clue.Mechanism.Name == MechanismCatalogue.StartedInSpite);
@@ -76,8 +81,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     }
 
     /// <summary>
-    /// The suite gives a node that stays down a rebuilt sidecar. If it still does not start, its refusals are about
-    /// that file, and belong to the stop that began its outage.
+    /// Attributes a node's refusals to start after the suite rebuilt its sidecar to the stop that began the outage.
     /// </summary>
     private void FollowFailedRepairs()
     {
@@ -114,7 +118,10 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         }
     }
 
-    /// <summary>A node that got its state from a snapshot, and only such a node, lacks keys that the others have.</summary>
+    /// <summary>
+    /// Regroups findings about missing keys as a missed key change, if every affected node joined as a new member or
+    /// caught up by snapshot.
+    /// </summary>
     private void FindMissedKeys(Predicate<Clue> lacksKeys)
     {
         foreach (var group in OpenGroups(clue => lacksKeys(clue) && clue.Node is not null && !IsDamagedOtherwise(clue.Node)))
@@ -140,7 +147,10 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     private long? TimeOf(Clue clue) => clue.Time
         ?? run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.Capture && entry.Name == clue.Finding.Capture)?.Time;
 
-    /// <summary>A node that was replaced only after it had shown the damage did not get it as a newcomer.</summary>
+    /// <summary>
+    /// Returns <c>newcomer</c> if the node joined as a new member no later than <c>shown</c>, <c>snapshot</c> if it
+    /// installed one, and otherwise null.
+    /// </summary>
     private string? HowItCaughtUp(string node, long? shown = null)
     {
         var events = run.Timeline.Where(happened => happened.Nodes.FirstOrDefault() == node).ToList();
@@ -152,7 +162,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
         return installed || logs.FindRestoredSnapshots(node).Any() ? "snapshot" : null;
     }
 
-    /// <summary>The sidecar of a node that stopped for good lags behind its log and the others.</summary>
+    /// <summary>Attributes a lagging sidecar to the final stop of its node.</summary>
     private void FollowDeaths()
     {
         foreach (var clue in Open(clue => IsSidecarLag(clue) && !_damaged.ContainsKey(clue.Node ?? "")))
@@ -172,7 +182,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
             if (IsStop(group[0]) && !group.Exists(clue => IsHalt(clue) || IsAboutMissingKeys(clue.Finding) || IsAboutStaleSidecar(clue)))
                 continue;
 
-            // What intact nodes show as well is a bug of its own.
+            // A finding that also occurs on intact nodes is a separate bug.
             if (!isSpread && !group.TrueForAll(clue => _damaged.ContainsKey(clue.Node ?? "")))
                 continue;
             foreach (var clue in group)
@@ -183,14 +193,17 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     private bool CanResultFromDamage(Clue clue) =>
         !_damaged.ContainsValue(clue) && clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.KeysMissed);
 
-    /// <summary>A node without keys differs from the others, and as their leader it gives them entries that they cannot open.</summary>
+    /// <summary>
+    /// Checks whether a node without keys could cause this finding on other nodes, by diverging from them or by
+    /// replicating entries that they cannot decrypt.
+    /// </summary>
     private static bool SpreadsToOtherNodes(Clue clue) =>
         clue.Mechanism.Scope == MechanismScope.Replicas || clue.Finding.Kind == KeyStateKinds.SidecarDiffers || clue.Signature == Signatures.ClearLog
         || IsAboutEnvelopes(clue) || (clue.Mechanism.Name == MechanismCatalogue.KeepsFailing && IsAboutMissingKeys(clue.Finding));
 
     /// <summary>
-    /// Snapshots copy a store's cleartext, unless only the stores that were restored from one have any. Replicas halt at a
-    /// clear or corrupt entry in a sealed log.
+    /// Attributes cleartext in snapshots to cleartext in stores, or the reverse if only restored stores have any. Also
+    /// attributes envelope-related halts to a cleartext or corrupt log entry.
     /// </summary>
     private void FollowClearData()
     {

@@ -17,7 +17,10 @@ internal static class FailedWrites
         && halt.Message.Split(' ', ':', '"', '\'').Select(Places.Of).Any(place =>
             fault.FailingPlace is { } failing ? place == failing : place != Place.Other));
 
-    /// <summary>Whether a halt was the answer to such a fault, and the node ran again by the end of it.</summary>
+    /// <summary>
+    /// Checks whether a halt was caused by a fault that fails disk writes, and the node was restarted before the fault
+    /// ended.
+    /// </summary>
     public static bool Allow(RunRecord run, Finding halt) => FindFault(run, halt) is { } fault
         && run.Timeline.Any(entry => entry.Kind == RunEventKind.NodeStart && entry.Nodes.Contains(halt.Node!)
             && entry.Time >= halt.Time - Second && fault.Covers(entry.Time));

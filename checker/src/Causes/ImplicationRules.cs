@@ -12,7 +12,10 @@ internal static class ImplicationRules
 {
     private const string ReplicasDiffer = "replicas-differ";
 
-    /// <summary>In order: the root of an earlier line may itself follow from a later one.</summary>
+    /// <summary>
+    /// The implications among disk findings, in order of application. The root of one may itself be attributed by a
+    /// later one.
+    /// </summary>
     private static readonly ImmutableArray<Implication> OnDisks =
     [
         // A row that is missing or wrong differs from the other replicas, from the log and from what was written.
@@ -52,21 +55,26 @@ internal static class ImplicationRules
         new(MechanismCatalogue.WriteLost, SameKeyOrFamily, MechanismCatalogue.NotAtomic),
     ];
 
-    /// <summary>Applies to what the disks prove, before the anomalies that clients saw are grouped.</summary>
+    /// <summary>Applies the implications among disk findings. Call it before client anomalies are grouped.</summary>
     public static void ApplyToDisks(List<Clue> clues)
     {
         foreach (var implication in OnDisks)
             Apply(implication, clues, root => root.Finding.Capture is not null || root.Mechanism.Scope != MechanismScope.Key);
     }
 
-    /// <summary>Applies once the anomalies that clients saw are grouped.</summary>
+    /// <summary>
+    /// Attributes stale reads and atomicity violations to lost writes. Call it after client anomalies are grouped.
+    /// </summary>
     public static void ApplyToClients(List<Clue> clues)
     {
         foreach (var implication in OnClients)
             Apply(implication, clues, root => root.Signature == MechanismCatalogue.WriteLost);
     }
 
-    /// <summary>Checkers report only a sample of their findings, so one related pair decides for a whole signature.</summary>
+    /// <summary>
+    /// Attributes all findings of an implied signature to a root finding if any one is related to it, because checkers
+    /// report only a sample.
+    /// </summary>
     private static void Apply(Implication implication, List<Clue> clues, Predicate<Clue> isRoot)
     {
         var open = clues.FindAll(clue => clue.IsViolation && !clue.IsExplained);
@@ -89,7 +97,10 @@ internal static class ImplicationRules
 
     private static bool SameKey(Clue root, Clue other) => ClientKey(root) is { } key && key == ClientKey(other);
 
-    /// <summary>A finding about all accounts of a bank has their keys' common prefix, without a number.</summary>
+    /// <summary>
+    /// Checks whether two findings have the same key, or <c>other</c> has the root's key without its trailing number,
+    /// as a finding about all bank accounts does.
+    /// </summary>
     private static bool SameKeyOrFamily(Clue root, Clue other) =>
         SameKey(root, other) || (ClientKey(root) is { } key && key.TrimEnd("0123456789".ToCharArray()) == ClientKey(other));
 
@@ -98,12 +109,14 @@ internal static class ImplicationRules
     private static bool NamesTheSidecar(Clue root, Clue other) =>
         SameNode(root, other) && other.Finding.Variant?.Contains("sidecar", StringComparison.Ordinal) == true;
 
-    /// <summary>A row's key is the client's key after a prefix such as <c>!redis|str|</c>.</summary>
+    /// <summary>
+    /// Returns a finding's key without its ending and without a storage prefix such as <c>!redis|str|</c>.
+    /// </summary>
     private static string? ClientKey(Clue clue) =>
         KeyEndings.Remove(clue.Finding.Key) is { } key ? key[(key.LastIndexOf('|') + 1)..] : null;
 
-    /// <param name="Root">The mechanism that explains the others.</param>
-    /// <param name="IsRelated">Whether a clue of the root and another concern the same data.</param>
-    /// <param name="Implied">The mechanisms that it explains.</param>
+    /// <param name="Root">The failure mode that explains the others.</param>
+    /// <param name="IsRelated">Checks whether a root finding and another concern the same data.</param>
+    /// <param name="Implied">The failure modes that the root explains.</param>
     private sealed record Implication(string Root, Func<Clue, Clue, bool> IsRelated, params ImmutableArray<string> Implied);
 }

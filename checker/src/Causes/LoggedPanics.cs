@@ -38,8 +38,9 @@ internal static class LoggedPanics
     }
 
     /// <summary>
-    /// The findings list no operation, so that an issue which excuses a failed request does not excuse its panic. A
-    /// request may have been forwarded to any node.
+    /// Finds panics quoted in replies to clients and admin calls. The findings cite no operation, so a known issue for
+    /// the failed request does not cover the panic. A disk fault on any node exempts a panic, because requests are
+    /// forwarded.
     /// </summary>
     private static IEnumerable<Finding> FindInReplies(RunRecord run)
     {
@@ -78,7 +79,10 @@ internal static class LoggedPanics
         (stop.Node == node || stop.Kind == NodeStopKind.Unprovoked)
         && (stop.Error.Signature == crash.Signature || (stop.Error.Frames.IsEmpty && stop.Error.Text == crash.Text)));
 
-    /// <summary>A crash has no timestamp. It happened between the line before it and the node's next start.</summary>
+    /// <summary>
+    /// Checks whether a disk fault may have been active at a panic. A crash has no timestamp, so the interval from the
+    /// preceding log line to the node's next start is used.
+    /// </summary>
     private static bool HadDiskFault(RunRecord run, string node, long logged, NodeError error)
     {
         var (earliest, latest) = (logged - CauseFinder.LogPrecision, logged + CauseFinder.LogPrecision);

@@ -8,15 +8,12 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// What a node wrote to its log, on the clock of the run. Timestamps have whole seconds, so a line gets the end of
-/// its second: an effect must not come before its cause.
+/// Reads a node's log and converts its timestamps to the run's clock. They have whole seconds and are rounded up, so
+/// that an effect never precedes its cause.
 /// </summary>
-/// <param name="node">The node.</param>
-/// <param name="file">Its log.</param>
-/// <param name="timeline">The timeline of the run.</param>
 public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<RunEvent> timeline)
 {
-    /// <summary>So much of a log is read, from its beginning.</summary>
+    /// <summary>The maximum number of characters read from the start of a log.</summary>
     private const long MaximumLength = 256L << 20;
     private const long Second = 1_000_000_000;
 
@@ -44,8 +41,8 @@ public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<R
     }
 
     /// <summary>
-    /// The first line was written before the node was first ready. That bound stands in for the wall clock if the run
-    /// did not record one, or if the node's clock disagrees with it, as that of a remote Docker engine may.
+    /// Converts the log's first timestamp to the run's clock. Falls back to the time at which the node was first ready
+    /// if the run recorded no wall clock or the node's clock disagrees with it, as on a remote Docker engine.
     /// </summary>
     private long? PlaceFirstLine(DateTime written)
     {
@@ -70,7 +67,9 @@ public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<R
         }
     }
 
-    /// <summary>What cannot be read ends the log; the scan of the disks reports it.</summary>
+    /// <summary>
+    /// Reads the next line, or returns null at the end or on an I/O error, which the disk scan reports.
+    /// </summary>
     private static string? Next(StreamReader? log)
     {
         try
@@ -88,7 +87,7 @@ public sealed partial class NodeLog(string node, DiskFile file, ImmutableArray<R
             ? time
             : null;
 
-    /// <summary>As Go's log package writes it, behind a prefix such as <c>raft</c>.</summary>
+    /// <summary>Matches a timestamp of Go's log package, after an optional prefix such as <c>raft</c>.</summary>
     [GeneratedRegex(@"^[a-z]{0,12}(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex TimeStamp();
 }

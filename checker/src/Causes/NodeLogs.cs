@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>What the nodes' logs at the end of a run say about crashes, halts and snapshots.</summary>
+/// <summary>Extracts crashes, halts and restored snapshots from the nodes' final logs.</summary>
 internal sealed class NodeLogs(RunRecord run)
 {
     /// <summary>One halt is logged by several layers within this many nanoseconds.</summary>
@@ -14,8 +14,6 @@ internal sealed class NodeLogs(RunRecord run)
     private readonly Dictionary<string, List<(NodeError Error, Finding Place)>> _reports = new(StringComparer.Ordinal);
 
     /// <summary>Finds the crash of an event that recorded only the last line of the stack.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="lastLine">The line.</param>
     /// <param name="ordinal">How many earlier events of the node have the same line.</param>
     public NodeError? FindCrash(string? node, string lastLine, int ordinal) =>
         node is null ? null : Reports(node).Select(report => report.Error)
@@ -23,7 +21,10 @@ internal sealed class NodeLogs(RunRecord run)
             .Take(ordinal + 1)
             .LastOrDefault();
 
-    /// <summary>One finding for each halt of a node. A process that lives on with closed ports says so nowhere else.</summary>
+    /// <summary>
+    /// Returns a finding for each halt in a node's log. The log is the only evidence if the process stays alive with
+    /// closed ports.
+    /// </summary>
     public IEnumerable<Finding> FindHalts(string node)
     {
         Finding? previous = null;
@@ -48,7 +49,7 @@ internal sealed class NodeLogs(RunRecord run)
         return reports;
     }
 
-    /// <summary>What a parser finds in the logs of a node, each with its place.</summary>
+    /// <summary>Parses a node's logs and returns each error with its file, offset and time.</summary>
     public List<(NodeError Error, Finding Place)> Read(
         string node, Func<IEnumerable<string>, IEnumerable<NodeError>> parse)
     {

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Who is responsible for an exit or a refused start.</summary>
+/// <summary>The reason for a node's exit or refused start.</summary>
 internal enum NodeStopKind
 {
     /// <summary>The node had no reason to stop.</summary>

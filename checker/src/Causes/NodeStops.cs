@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Reads from a run when its nodes stopped, why, and who is responsible.</summary>
+/// <summary>Finds and classifies the unrequested exits and refused starts of a run.</summary>
 internal static partial class NodeStops
 {
     /// <summary>The exit code of Go's flag package for a bad command line. A panic has it too.</summary>
@@ -53,7 +53,7 @@ internal static partial class NodeStops
         return stops.ToImmutable();
     }
 
-    /// <summary>Why a process ended, from its last output alone.</summary>
+    /// <summary>Determines why a process ended, using only its exit code and last output.</summary>
     public static NodeError ReadError(int code, ImmutableArray<string> output, string lastLine) =>
         FindCrash(output, code) ?? Describe(code, FatalLine.Find(output, code) ?? lastLine);
 
@@ -71,7 +71,10 @@ internal static partial class NodeStops
     private static NodeError? FindCrash(ImmutableArray<string> output, int? code) =>
         FatalReports.Parse(output).LastOrDefault(error => error.IsCrash && (!error.IsRace || code == RaceCode));
 
-    /// <summary>The last line tells nothing if a signal ended the process, or if it is the end of a lost stack.</summary>
+    /// <summary>
+    /// Builds an error from a node's last message. The signature is the signal or exit code instead if a signal ended
+    /// the process, or the message is a stack line or has no words.
+    /// </summary>
     private static NodeError Describe(int? code, string message)
     {
         var error = NodeError.Of(message) with { IsCrash = FatalReports.IsStackLine(message) };

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Lists the findings that a cluster does not serve under the bug that keeps it from serving.</summary>
+/// <summary>Attributes availability findings to the bug that caused the outage.</summary>
 internal static class OutageRules
 {
     public static void Apply(RunRecord run, List<Clue> clues)
@@ -28,12 +28,16 @@ internal static class OutageRules
         }
     }
 
-    /// <summary>The clue that says why a node is down at the end of the run; null if it is not.</summary>
+    /// <summary>
+    /// Returns the finding for a node's last stop, or null if it has none or started again afterwards.
+    /// </summary>
     public static Clue? FindLastStop(RunRecord run, List<Clue> clues, string? node) =>
         clues.Where(clue => clue.Mechanism.Scope == MechanismScope.Node && clue.Node == node).MaxBy(clue => clue.Time) is { } stop
         && !NodeStops.StartedAfter(run, node, stop.Time) ? stop : null;
 
-    /// <summary>Failures that another checker has reported by their error, or as an outage, are the same fact.</summary>
+    /// <summary>
+    /// Marks a finding about failed requests as a restatement of another that reports the same error or outage.
+    /// </summary>
     private static void SumUpFailures(Clue failures, Clue? outage, List<Clue> clues)
     {
         var same = clues.Find(other =>

@@ -26,7 +26,7 @@ internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Be
     /// <summary>Whether a moment lies within the period, or at most <paramref name="grace"/> nanoseconds after it.</summary>
     public bool Covers(long time, long grace = 0) => time >= Begin && (End is not { } end || time <= end + grace);
 
-    /// <summary>Whether it is a fault that does any of these things.</summary>
+    /// <summary>Checks whether this period is a fault that performs any of <c>actions</c>.</summary>
     public bool Does(FaultActions actions) => (Actions & actions) != FaultActions.None;
 
     private static ImmutableArray<Period> Pair(ImmutableArray<RunEvent> timeline, string beginKind, string endKind) =>
@@ -42,7 +42,10 @@ internal sealed record Period(string Name, ImmutableArray<string> Nodes, long Be
            },
     ];
 
-    /// <summary>Faults of one name may overlap, so the ids of their steps are compared too.</summary>
+    /// <summary>
+    /// Checks whether <c>end</c> closes <c>begin</c>. Step IDs are compared too, because faults with the same name may
+    /// overlap.
+    /// </summary>
     private static bool Ends(RunEvent end, RunEvent begin) =>
         end.Name == begin.Name && (end.Data as FaultEnded)?.Step == (begin.Data as FaultBegan)?.Step;
 }

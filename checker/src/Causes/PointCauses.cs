@@ -5,13 +5,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Tells each cause the kill and the sleeps at points that came last before it.</summary>
+/// <summary>
+/// Annotates each cause with the last kill and sleeps that were injected at instrumented code points before it.
+/// </summary>
 internal static class PointCauses
 {
     private const int NamedSleeps = 5;
     private const long Millisecond = 1_000_000;
 
-    /// <summary>The suite polls for sleeps, so it notices them late.</summary>
+    /// <summary>The delay with which polling may detect an injected sleep, in nanoseconds.</summary>
     private const long PollDelay = 100 * Millisecond;
 
     private const long SleepWindow = 2_000 * Millisecond;
@@ -39,7 +41,10 @@ internal static class PointCauses
         };
     }
 
-    /// <summary>The last kill, of the cause's own node if it had one. A second kill comes with its first.</summary>
+    /// <summary>
+    /// Returns the last injected kill before <c>time</c>, preferring the cause's node. A kill during recovery is
+    /// returned with the kill that preceded it.
+    /// </summary>
     private static List<KilledAtPoint> FindKills(ImmutableArray<RunEvent> timeline, Cause cause, long time)
     {
         var earlier = timeline.Where(entry => entry.Data is KilledAtPoint && entry.Time <= time).ToList();
@@ -48,7 +53,9 @@ internal static class PointCauses
         return [.. kills.Skip(kills.FindLastIndex(kill => !kill.InRecovery))];
     }
 
-    /// <summary>The latest come first.</summary>
+    /// <summary>
+    /// Returns the code points at which sleeps were injected shortly before <c>time</c>, latest first.
+    /// </summary>
     private static List<PointSite> FindSleeps(ImmutableArray<RunEvent> timeline, long time)
     {
         var recent =

@@ -4,11 +4,12 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>What was done to the cluster at a moment, or last before it.</summary>
+/// <summary>Describes the fault and the rollout step that most recently preceded a given time.</summary>
 internal static class Precedent
 {
-    /// <summary>The fault that began last, under way or over, and the same of the rollout's steps; null before the first.</summary>
-    /// <param name="timeline">What happened, in order of time.</param>
+    /// <summary>
+    /// Describes the last fault and the last rollout step that began by <c>time</c>; null if none had.
+    /// </summary>
     /// <param name="time">Nanoseconds since the start of the run.</param>
     public static string? Of(ImmutableArray<RunEvent> timeline, long time)
     {

@@ -2,10 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Causes;
 
-/// <summary>Tells requests apart as far as a history can: by their function and the shape of their key.</summary>
+/// <summary>Classifies requests by their function and key pattern.</summary>
 internal static class RequestKind
 {
-    /// <summary>Returns, for example, <c>read r*</c> for a read of the key <c>r12</c>. A transaction goes by its first step.</summary>
+    /// <summary>
+    /// Returns an operation's function and key pattern, such as <c>read r*</c> for a read of <c>r12</c>. A transaction
+    /// is classified by its first step.
+    /// </summary>
     public static string Of(Operation operation)
     {
         var key = operation.Key

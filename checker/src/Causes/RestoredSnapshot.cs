@@ -11,7 +11,7 @@ internal sealed partial record RestoredSnapshot(ulong Index, long Begin, long En
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>Returns null for any other line.</summary>
+    /// <summary>Parses a "restored snapshot" log line; returns null for any other line.</summary>
     public static RestoredSnapshot? Parse(string line, long time) => Pattern().Match(line) is { Success: true } match
         ? new(ulong.Parse(match.Groups["index"].ValueSpan, CultureInfo.InvariantCulture),
             time - CauseFinder.LogPrecision,

@@ -4,15 +4,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Causes;
 
 /// <summary>
-/// A known bug is proved from the log and the rows of its key. Where those have an unknown format, a violation of
-/// consistency cannot be told from a known bug, and is inconclusive until the format is listed.
+/// Downgrades consistency violations to inconclusive if the log entries or rows of their key have an unknown format.
+/// Without that evidence, they cannot be distinguished from known bugs.
 /// </summary>
 internal static class UnreadKeys
 {
-    /// <param name="verdict">The first results.</param>
-    /// <param name="remaining">What the known issues left of each. It is changed in place.</param>
+    /// <param name="verdict">The verdict before known issues were applied.</param>
+    /// <param name="remaining">The results after known issues were applied. Modified in place.</param>
     /// <param name="history">The history, for the keys of transactions.</param>
-    /// <param name="isFinal">Whether no known issue showed, so that the first results decide.</param>
+    /// <param name="isFinal">Whether no known issue matched, so that <c>verdict</c> must be updated too.</param>
     public static RunVerdict Apply(RunVerdict verdict, CheckResult[] remaining, History history, bool isFinal)
     {
         var formats = remaining.SelectMany(one => one.Findings).Where(one => one.HidesKey is not null).ToList();

@@ -14,7 +14,10 @@ public static class KekUriProbes
     public static readonly Probe WithVariable =
         new(Promise, "a start with a KEK URI and a KEK in the environment", "exactly one");
 
-    /// <summary>Each breaks one rule. An alias or a relative path could lead to another key.</summary>
+    /// <summary>
+    /// Malformed KEK URIs that each break one rule. Aliases and relative paths are invalid because they could resolve
+    /// to another key.
+    /// </summary>
     private static readonly string[] Uris =
     [
         "transit/elastickv",

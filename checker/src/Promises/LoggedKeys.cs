@@ -41,13 +41,18 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         return new LoggedKeys(log) { FirstUnread = unread.Where(at => at != ulong.MaxValue).Min(at => (ulong?)at) };
     }
 
-    /// <summary>The right reply for each bootstrap, rotation and cutover. A repeat changes nothing.</summary>
+    /// <summary>
+    /// Returns the correct acknowledgement for each logged bootstrap, rotation and cutover, ignoring repeats.
+    /// </summary>
     public IEnumerable<KeyChangeAcknowledged> ListChanges() => log
         .Where(entry => entry.Value is { Kind: not EncryptionEntryKind.Registration })
         .Select(entry => new KeyChangeAcknowledged("", entry.Value!.Kind, entry.Value.KeyId, entry.Key))
         .DistinctBy(one => (one.Change, one.Change == EncryptionEntryKind.Rotation ? one.Key : 0));
 
-    /// <summary>A call may be repeated, so any entry that does the same is right.</summary>
+    /// <summary>
+    /// Checks an acknowledged index against the log. Any entry with the same change matches, since calls may be
+    /// retried.
+    /// </summary>
     public ProbeAnswered Compare(KeyChangeAcknowledged reply) => Choose(
         reply.Probe,
         reply,
@@ -55,7 +60,10 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         where entry.Value?.Kind == reply.Change && entry.Value.KeyId == reply.Key
         select reply with { Index = entry.Key });
 
-    /// <summary>A node reads each epoch by itself, so each may be from another moment of the call than the keys.</summary>
+    /// <summary>
+    /// Checks a reported key state against the log. Each epoch may come from a different moment of the call, since
+    /// nodes read them separately.
+    /// </summary>
     public ProbeAnswered Compare(KeysReported reply)
     {
         var states = Replay(reply).ToList();
@@ -103,7 +111,9 @@ internal sealed class LoggedKeys(SortedDictionary<ulong, EncryptionEntry?> log)
         return state with { Keys = [.. state.Keys.Union([state.ActiveStorage, state.ActiveRaft])] };
     }
 
-    /// <summary>The right reply at each index that the node may have reached while it answered.</summary>
+    /// <summary>
+    /// Replays the log to produce the correct reply for each index that the node may have reached during the call.
+    /// </summary>
     private IEnumerable<KeysReported> Replay(KeysReported reply)
     {
         var state = new KeysReported(reply.Probe, 0, 0, [])

@@ -49,7 +49,7 @@ internal sealed class LoggedMembers
         _entries[(group, entry.Index)] = (type, node);
     }
 
-    /// <summary>The right reply for each entry that adds this learner.</summary>
+    /// <summary>Returns the correct acknowledgement for each log entry that adds the learner.</summary>
     public IEnumerable<MemberChangeAcknowledged> ListAdditions(string learner) =>
         from entry in _entries
         where entry.Value == (AddLearnerNode, FullNodeId.Of(learner))

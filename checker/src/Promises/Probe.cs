@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>One situation in which a promise is tested.</summary>
+/// <summary>A test case for one design guarantee, with the refusal that it expects, if any.</summary>
 /// <param name="Promise">The id of the promise.</param>
 /// <param name="Name">The situation. Timelines and verdicts store it, so it must not change.</param>
 /// <param name="Reason">A regular expression for the refusal that is due; null if the probe must succeed.</param>
@@ -12,23 +12,32 @@ namespace Elastickv.Jepsen.Checker.Promises;
 public sealed record Probe(string Promise, string Name, string? Reason = null)
 {
     /// <summary>
-    /// Whether another guard is known to refuse first, so that a run need not reach this one.
+    /// Whether another safety check is known to reject the probe first, so that a run need not reach the intended one.
     /// </summary>
     public bool MayBePreempted { get; internal init; }
 
-    /// <summary>The words of a refusal that comes only after this guard, and so proves that it let the probe pass.</summary>
+    /// <summary>
+    /// The error text of a later safety check, which proves that the intended check let the probe through.
+    /// </summary>
     internal string? LaterRefusal { get; init; }
 
-    /// <summary>Ends the signature, so that a known bug in this probe does not excuse the promise's others.</summary>
+    /// <summary>
+    /// A suffix for the finding's signature, so that a known bug in this probe does not mask the guarantee's other
+    /// probes.
+    /// </summary>
     internal string? Topic { get; init; }
 
-    /// <summary>Whether it is sent beside other work, so that a run need not be able to decide it.</summary>
+    /// <summary>
+    /// Whether the probe runs opportunistically alongside other work, so that an inconclusive result is ignored.
+    /// </summary>
     internal bool IsIncidental { get; init; }
 
-    /// <summary>Whether it can break its promise, but is not needed to show that the promise is kept.</summary>
+    /// <summary>Whether the probe is optional: it can reveal a violation, but is not required for coverage.</summary>
     internal bool IsExtra { get; init; }
 
-    /// <summary>Whether it is one of several concurrent calls. It may then be refused, if it changes nothing.</summary>
+    /// <summary>
+    /// Whether the probe is one of several concurrent calls, and so may be refused as long as it changes nothing.
+    /// </summary>
     internal bool HasRivals { get; init; }
 
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
@@ -36,7 +45,9 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     internal bool WasPassed(string refusal) =>
         LaterRefusal is not null && refusal.Contains(LaterRefusal, StringComparison.Ordinal);
 
-    /// <summary>The line that takes a refusal for this guard's, by its longest clause that never varies.</summary>
+    /// <summary>
+    /// Suggests an inventory entry that accepts a reworded refusal, using the message's longest constant clause.
+    /// </summary>
     internal InventoryLine? Reword(string refusal) =>
         Regex.Split(refusal, @"\S*[\d/=""]\S*|[:;()\p{C}]", RegexOptions.None, TimeSpan.FromMinutes(1))
             .Select(clause => clause.Trim()).MaxBy(clause => clause.Length) is { Length: < 200 } words

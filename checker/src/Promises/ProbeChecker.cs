@@ -9,24 +9,24 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Promises;
 
 /// <summary>
-/// Checks the answer to every probe. It counts the right ones under the probe's name, which is the evidence in the
-/// table of promises. A feature that the build lacks does not affect the verdict. A refusal for another reason is no
-/// evidence for a guard, and no violation unless only a later guard gives it.
+/// Checks each probe's response, and counts the correct ones by probe name as evidence for the design guarantees.
+/// Unsupported features do not affect the verdict. A refusal for an unexpected reason is a violation only if it comes
+/// from a later safety check.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ProbeChecker : IChecker
 {
     public const string Title = "probes";
 
-    /// <summary>The mechanism of a wrong outcome. The promise's id completes the signature.</summary>
+    /// <summary>The finding kind for a wrong probe outcome. The guarantee's id completes the signature.</summary>
     public const string Broken = "promise-broken";
 
-    /// <summary>The mechanism of a refusal for another reason than the guard's own.</summary>
+    /// <summary>The finding kind for a refusal with an unexpected reason.</summary>
     public const string WrongReason = "wrong-refusal";
 
     public string Name => Title;
 
-    /// <summary>Whether the refusals of tampered nodes must have their own reasons too.</summary>
+    /// <summary>Whether to also check the refusal reasons of nodes started after tampering.</summary>
     public bool ChecksTamperedStarts { get; init; } = true;
 
     public static bool AppliesTo(IEnumerable<RunEvent> timeline) =>
@@ -88,7 +88,10 @@ public sealed class ProbeChecker : IChecker
         probe.Reason is not null && answer.Result == ProbeResult.Refused && !probe.IsOwnReason(answer.Answer)
         && !probe.WasPassed(answer.Answer);
 
-    /// <summary>A later guard can hide one that is missing, so a promise that needs the probe stays untested.</summary>
+    /// <summary>
+    /// Reports required probes that were refused only for other reasons as inconclusive, since another safety check can
+    /// mask a missing one.
+    /// </summary>
     private static IEnumerable<Finding> FindHiddenGuards(IEnumerable<(RunEvent Entry, ProbeAnswered Answer)> answers) =>
         from one in answers.DistinctBy(one => (one.Answer.Probe, one.Answer.Result))
         let probe = Probes.Find(one.Answer.Probe)
@@ -102,7 +105,7 @@ public sealed class ProbeChecker : IChecker
             Subject = probe.Promise,
             IsDoubt = true,
 
-            // A phrase of another guard is no rewording.
+            // Another check's known message is not a rewording.
             Addition = Probes.All.Any(other => other.Reason?.Contains(' ', StringComparison.Ordinal) == true
                 && other.IsOwnReason(one.Answer.Answer)) ? null : probe.Reword(one.Answer.Answer),
         };
@@ -147,7 +150,9 @@ public sealed class ProbeChecker : IChecker
             yield return answer;
     }
 
-    /// <summary>A field that no reply fills is not in the build. The other fields must still be right.</summary>
+    /// <summary>
+    /// Checks a key state reply from a build that never reports writer epochs, comparing only the other fields.
+    /// </summary>
     private static ProbeAnswered CompareWithoutEpochs(LoggedKeys log, KeysReported reply)
     {
         var answer = log.Compare(reply with { Writer = null });
@@ -156,7 +161,10 @@ public sealed class ProbeChecker : IChecker
             : answer;
     }
 
-    /// <summary>The checker of refusals reports crashes, and the tampered starts that were not refused.</summary>
+    /// <summary>
+    /// Converts clean refusals of tampered starts to probe answers. <c>RefusalChecker</c> reports crashes and missing
+    /// refusals.
+    /// </summary>
     private static IEnumerable<(RunEvent, ProbeAnswered)> ListTamperedStarts(RunRecord run) =>
         from stop in NodeStops.Of(run)
         where stop is { Kind: NodeStopKind.Demanded, Error.IsCrash: false }

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Promises;
 
-/// <summary>Every probe. A reason names the guard in few words, so that it survives most rewordings.</summary>
+/// <summary>
+/// The catalogue of probes. Expected refusals are matched by short patterns, which survive most rewordings.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Probes
 {
@@ -179,7 +181,7 @@ public static class Probes
         new("older-sidecar-refused", NameStart(StartReason.OlderSidecar, null), Behind) { MayBePreempted = true },
     ];
 
-    /// <summary>It finds the tables by itself, so a new probe cannot be left unchecked.</summary>
+    /// <summary>Every probe, discovered by reflection so that a new one cannot be missed.</summary>
     public static ImmutableArray<Probe> All { get; } =
     [
         .. from table in typeof(Probe).Assembly.GetTypes()
@@ -194,7 +196,7 @@ public static class Probes
 
     internal static Probe? Find(string name) => All.FirstOrDefault(probe => probe.Name == name);
 
-    /// <summary>The name of the probe that the start of a tampered node amounts to.</summary>
+    /// <summary>Returns the probe name for a start after the given kind of tampering.</summary>
     internal static string NameStart(string reason, string? way) =>
         way is null ? $"a start after {reason}" : $"a start after {reason} ({way})";
 

@@ -11,7 +11,9 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
 {
     private const string Separator = ", ";
 
-    /// <summary>Each learner is added and then removed, and every node lists the members after each round.</summary>
+    /// <summary>
+    /// The number of membership change rounds: additions, then removals. Every node lists the members after each.
+    /// </summary>
     private const int Rounds = 2;
 
     private int Groups => run.Timeline.Max(
@@ -24,7 +26,7 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
         group entry by (entry.Name, ListStarts(run, entry.Name).Count(start => start.Time <= entry.Time)) into race
         select new RacedCalls(run, [.. race]);
 
-    /// <summary>Whether an answer means something only together with those to its rivals.</summary>
+    /// <summary>Checks whether an answer must be evaluated together with those of its concurrent calls.</summary>
     public static bool Decides(ProbeAnswered answer) => answer.Probe == OperatorProbes.Members.Name
         || (answer.Result == ProbeResult.Refused && Probes.Find(answer.Probe) is { HasRivals: true });
 
@@ -88,7 +90,10 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
         _ => null,
     };
 
-    /// <summary>Older runs have the range of the log only in the reads that were among the calls.</summary>
+    /// <summary>
+    /// Finds a key change that was logged during the race but never acknowledged. Older runs give the log range only in
+    /// their reads.
+    /// </summary>
     private KeyChangeAcknowledged? FindKeyChange(LoggedKeys log)
     {
         var range = race
@@ -99,7 +104,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     }
 
     /// <summary>
-    /// The replies of a round that was given up are not recorded, nor are the removals that clean up.
+    /// Finds a learner addition that was logged but never acknowledged. Skips incomplete or repeated races, whose
+    /// replies are not all recorded.
     /// </summary>
     private MemberChangeAcknowledged? FindAddition(LoggedMembers log) =>
         race.Count(IsList) < run.Nodes.Length * Groups * Rounds || ListStarts(run, race[0].Name).Skip(1).Any()
@@ -109,7 +115,8 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
                     && reply with { Index = logged.Index } == logged));
 
     /// <summary>
-    /// A list does not name its group. It must show the result of a round that no earlier list showed.
+    /// Checks one node's member lists. They do not name their group, so each must match a round that no earlier list
+    /// matched.
     /// </summary>
     private IEnumerable<(RunEvent, ProbeAnswered)> CheckLists(IEnumerable<RunEvent> ofNode)
     {
@@ -132,7 +139,10 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
         }
     }
 
-    /// <summary>If another fault has changed the members, the leader's list from before the calls must do.</summary>
+    /// <summary>
+    /// Returns the members before the race: the run's nodes, or the leader's earlier list if another fault changed the
+    /// membership.
+    /// </summary>
     private IEnumerable<string> FindFounders(RunEvent entry, ProbeAnswered list) =>
         run.Timeline.Any(earlier => earlier.Time < entry.Time && earlier.Data is MembershipChanged)
             ? (list.Expected ?? "").Split(Separator)

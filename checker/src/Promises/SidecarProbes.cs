@@ -20,7 +20,10 @@ public static class SidecarProbes
     public static readonly Probe NoRaftKey =
         new(Promise, "a start with a raft cutover and no active raft key", "active raft DEK") { MayBePreempted = true };
 
-    /// <summary>The log cannot show that such a gap is harmless, and here it is not (spec §4.6).</summary>
+    /// <summary>
+    /// A start with a sidecar older than a cutover that was compacted out of the log. The node must refuse, as it
+    /// cannot verify the gap (spec §4.6).
+    /// </summary>
     public static readonly Probe CompactedGap =
         new("older-sidecar-refused", "a start with an index before a compacted cutover", $"{Probes.Behind}|compaction")
         {

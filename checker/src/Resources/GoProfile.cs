@@ -17,8 +17,8 @@ public sealed class GoProfile(string text)
     public long? Total => NumberAfter("goroutine profile: total ") ?? NumberAfter("# HeapAlloc = ");
 
     /// <summary>
-    /// The largest stacks, and apart from them the bytes of Pebble's caches. Without cgo those are on Go's heap, and
-    /// fill up for a long time.
+    /// Returns the largest stacks and, separately, the bytes in Pebble's caches, which without cgo are on the Go heap
+    /// and fill slowly.
     /// </summary>
     public (ImmutableArray<ProfileStack> Stacks, long CacheBytes) ReadStacks()
     {
@@ -34,7 +34,7 @@ public sealed class GoProfile(string text)
             all[true].Sum(record => record.Amount));
     }
 
-    /// <summary>Keeps the node's own code in view below a long chain of library calls.</summary>
+    /// <summary>Trims a stack to the frames around the innermost call in the node's own code.</summary>
     private static ImmutableArray<string> Shorten(GoStack stack) =>
     [
         .. stack.Frames.Skip(stack.Frames.IndexOf(stack.Site!) - (MaxFrames / 2)).Take(MaxFrames)
@@ -72,7 +72,7 @@ public sealed class GoProfile(string text)
         return records;
     }
 
-    /// <summary>Heap records are divided by the probability with which an object of their size is sampled.</summary>
+    /// <summary>Parses a record's goroutine count, or its heap bytes corrected for the sampling probability.</summary>
     private static long ParseAmount(string line, double? rate)
     {
         if (line.Split(' ', 3) is not [var first, var second, _] || ParseNumber(first) is not (> 0 and var count))

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>Asks whether an idle node holds more after each cycle of the same work.</summary>
+/// <summary>Checks whether an idle node's resource usage grows with each cycle of identical work.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeakChecker : IChecker
 {
@@ -23,7 +23,9 @@ public sealed class LeakChecker : IChecker
     /// <summary>The bytes of each written value; 0 for the default.</summary>
     internal int ValueSize { get; init; }
 
-    /// <summary>An entry may be held both encoded and decoded.</summary>
+    /// <summary>
+    /// The most heap bytes that the Raft log can account for, if each entry is held both encoded and decoded.
+    /// </summary>
     private double LogBytes => 2.0 * LogEntries * (EntryOverhead + ValueSize);
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -63,7 +65,7 @@ public sealed class LeakChecker : IChecker
         return new CheckResult(Name, verdict, [.. findings], looked) { NotTested = [.. untested.Distinct()] };
     }
 
-    /// <summary>Adds the stacks that grew to each leak.</summary>
+    /// <summary>Attaches the profile stacks that grew to each cause that is a leak.</summary>
     public static ImmutableArray<Cause> AddStacks(RunRecord run, ImmutableArray<Cause> causes) =>
         [.. causes.Select(cause => AddStacks(run, cause))];
 

@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>Decides whether one resource leaks, from its values at comparable moments.</summary>
-/// <param name="Kind">The kind of the finding.</param>
 /// <param name="Name">The resource, for a person.</param>
 /// <param name="MinGrowth">The least growth per cycle that can prove a leak.</param>
 /// <param name="Read">Its value at a checkpoint.</param>
@@ -36,10 +35,13 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
 
     public static LeakRule Threads { get; } = new(ResourceKinds.ThreadLeak, "threads", 4, at => at.Use.Threads);
 
-    /// <summary>Resident memory and disk use are left out: on a correct node both grow for over 40 minutes.</summary>
+    /// <summary>
+    /// The resources checked for leaks. Resident memory and disk use are excluded, since both grow for over 40 minutes
+    /// on a correct node.
+    /// </summary>
     public static ImmutableArray<LeakRule> All { get; } = [Heap, Goroutines, Descriptors, Threads];
 
-    /// <summary>The pprof profile that shows it; null if the operating system does.</summary>
+    /// <summary>The name of the pprof profile that measures this resource; null if the operating system does.</summary>
     public string? Profile { get; private init; }
 
     private Func<ResourcesMeasured, ImmutableArray<ProfileStack>> Stacks { get; init; } = _ => [];
@@ -47,7 +49,9 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
     /// <summary>The least growth in a cycle that is not noise.</summary>
     private long Resolution { get; init; } = 1;
 
-    /// <summary>The growth in each cycle of what is never released again. A sawtooth pattern has none.</summary>
+    /// <summary>
+    /// Returns the per-cycle growth of the usage that is never released later. A sawtooth pattern has none.
+    /// </summary>
     public static List<long> FindSteps(IReadOnlyList<long> values)
     {
         var kept = values.Select((_, index) => values.Skip(index).Min()).ToList();
@@ -77,7 +81,9 @@ internal sealed record LeakRule(string Kind, string Name, long MinGrowth, Func<R
         return isMuch && large is [.., var before, var last] && last * 4 >= before * 3 ? Trend.Stepped : Trend.Level;
     }
 
-    /// <summary>The stacks that explain at least a fifth of the growth, each with its own, the largest first.</summary>
+    /// <summary>
+    /// Returns the stacks that account for at least a fifth of the growth, each with its increase, largest first.
+    /// </summary>
     public IEnumerable<ProfileStack> FindGrownStacks(ResourcesMeasured first, ResourcesMeasured last) =>
         from stack in Stacks(last)
         let before = Stacks(first).FirstOrDefault(old => old.Frames.SequenceEqual(stack.Frames, StringComparer.Ordinal))

@@ -3,13 +3,18 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>Turns the counters of a run's samples into the load between them.</summary>
+/// <summary>Converts a run's cumulative resource samples to the machine load in each interval.</summary>
 internal static class MachineLoads
 {
-    /// <summary>Older samples do not say how many processors there were. Fewer would excuse less.</summary>
+    /// <summary>
+    /// The processor count assumed for old samples that lack one. A lower value would attribute fewer failures to
+    /// outside load.
+    /// </summary>
     private const int AssumedProcessors = 2;
 
-    /// <summary>Returns nothing if the kernel reported no pressure.</summary>
+    /// <summary>
+    /// Computes the load between consecutive samples. Returns nothing if the kernel provided no pressure data.
+    /// </summary>
     public static ImmutableArray<MachineLoad> Measure(ImmutableArray<ResourceSample> samples)
     {
         var machine = samples.Where(sample => sample.CpuPressureSeconds is not null).ToList();

@@ -16,10 +16,10 @@ public sealed record ResourceSample(long Time)
     /// <summary>How long reading <see cref="Use"/> took, which bounds what it cost the suite and the node.</summary>
     public double? ReadSeconds { get; init; }
 
-    /// <summary>For how long, since it booted, any task of the machine has waited for a processor.</summary>
+    /// <summary>The cumulative time since boot in which some task waited for a processor.</summary>
     public double? CpuPressureSeconds { get; init; }
 
-    /// <summary>For how long, since it booted, any task of the machine has waited for a disk.</summary>
+    /// <summary>The cumulative time since boot in which some task waited for I/O.</summary>
     public double? IoPressureSeconds { get; init; }
 
     /// <summary>How many processors the suite and its nodes may use.</summary>

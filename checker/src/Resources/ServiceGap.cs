@@ -3,13 +3,18 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>A time in which clients kept trying to write, or to read, and none was answered, in nanoseconds.</summary>
+/// <summary>
+/// An interval in which clients kept attempting writes, or reads, and none succeeded. Times are in nanoseconds.
+/// </summary>
 /// <param name="Begin">The last acknowledgement before it, or the first try if that came later.</param>
 /// <param name="End">The next acknowledgement.</param>
 /// <param name="Tries">The requests that ended within it; the last one is that acknowledgement.</param>
 internal sealed record ServiceGap(long Begin, long End, ImmutableArray<Attempt> Tries)
 {
-    /// <summary>Clients pause after a failure. If none tries for this long, the silence is the suite's.</summary>
+    /// <summary>
+    /// The longest pause between attempts, in nanoseconds, that still counts as continuous retrying. Longer ones are
+    /// attributed to the clients.
+    /// </summary>
     private const long MaxPause = 500_000_000;
 
     public bool Writes => Tries[0].Request.Writes;

@@ -10,8 +10,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Resources;
 
 /// <summary>
-/// Measures the longest gap in writes at each rollout step of a healthy cluster, and asks whether reads or writes
-/// ever stood still for longer than the machine's load can explain.
+/// Measures the longest write gap at each rollout step of a healthy cluster, and reports read or write stalls that
+/// machine load cannot explain.
 /// </summary>
 /// <param name="requestOf">Describes the request of an invocation.</param>
 /// <param name="samples">The run's samples, for the load of the machine.</param>
@@ -21,25 +21,33 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 {
     public const string Title = "stalls";
 
-    /// <summary>Follows the name of a step, or <see cref="Quiet"/>, in <see cref="CheckResult.Looked"/>.</summary>
+    /// <summary>
+    /// The suffix of the gap counters in <see cref="CheckResult.Looked"/>, after a step name or <see cref="Quiet"/>.
+    /// </summary>
     public const string GapSuffix = "-gap-ms";
 
     public const string Quiet = "quiet";
 
-    /// <summary>The count of the kinds of steps at which a stall would have been reported.</summary>
+    /// <summary>The name of the counter for the rollout step kinds at which a stall would have been detected.</summary>
     public const string Steps = "steps";
 
     private const long Millisecond = 1_000_000;
     private const long MinStall = 1_000 * Millisecond;
     private const int QuietFactor = 4;
 
-    /// <summary>A gap of this length with so many requests is a stall at any time, however usual it is.</summary>
+    /// <summary>
+    /// The minimum length and attempt count at which a gap is a stall regardless of the run's baseline.
+    /// </summary>
     private const long MinFreeze = 2_000 * Millisecond, FreezeTries = 3;
 
-    /// <summary>So many other requests show that the nodes had the CPU, if nine in ten of them were prompt.</summary>
+    /// <summary>
+    /// The number and latency limit of other requests that prove that the nodes had CPU time, if 90 % met the limit.
+    /// </summary>
     private const long Witnesses = 5, Prompt = 250 * Millisecond;
 
-    /// <summary>Followers apply a step after its reply, and polling sees an election late.</summary>
+    /// <summary>
+    /// The time allowed around an event, because followers apply a step after its reply and polling lags.
+    /// </summary>
     private const long Margin = 250 * Millisecond;
 
     public string Name => Title;
@@ -87,7 +95,10 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
         return (findings, looked.Add(Steps, checkedSteps));
     }
 
-    /// <summary>The gaps under one leader. If a fault begins in a gap, the part before it counts.</summary>
+    /// <summary>
+    /// Returns the service gaps that no fault, election, large upload or legitimate refusal explains. A gap is cut off
+    /// where a fault begins.
+    /// </summary>
     private static IEnumerable<ServiceGap> FindUndisturbed(RunRecord run, RequestAccount account, bool writes)
     {
         var faults = Period.Faults(run.Timeline).Select(fault => fault.Begin).Append(long.MaxValue).Order().ToList();
@@ -106,7 +117,9 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
 
     private static bool IsAt(ServiceGap gap, Period step) => gap.Overlap(step.Begin, step.End!.Value + Margin) > 0;
 
-    /// <summary>Of steps in quick succession, the one that lasted, or else the last before the gap.</summary>
+    /// <summary>
+    /// Selects the rollout step to blame for a gap: one that spans most of it, or else the last before it.
+    /// </summary>
     private static Period? FindStep(ServiceGap gap, List<Period> near)
     {
         var inTime = near.FindAll(step => step.Begin < gap.Begin + Margin);
@@ -119,8 +132,11 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
             : inTime.FindLast(step => step.Begin <= gap.Begin) ?? inTime.FirstOrDefault();
     }
 
-    /// <summary>Busy processors double the limit at most, and time spent waiting for a disk does not count.</summary>
-    /// <param name="quiet">For a gap at a step, the longest of quiet time.</param>
+    /// <summary>
+    /// Checks whether a gap is too long for the machine's load. CPU pressure can at most double the limit, and I/O wait
+    /// is subtracted.
+    /// </summary>
+    /// <param name="quiet">For a gap at a step, the longest gap outside all steps.</param>
     private static bool IsStall(RunRecord run, RequestAccount account, ServiceGap gap, long? quiet)
     {
         var load = Starvation.Measure(run, gap.Begin, gap.End);

@@ -1,20 +1,20 @@
 namespace Elastickv.Jepsen.Checker.Resources;
 
-/// <summary>How the part of a resource that is never released again develops from cycle to cycle.</summary>
+/// <summary>The growth pattern of a resource's unreleased usage across cycles.</summary>
 internal enum Trend
 {
-    /// <summary>It stays level, or has settled.</summary>
+    /// <summary>Usage is constant or has settled.</summary>
     Level,
 
-    /// <summary>It keeps rising by small amounts, as the open tables of a growing store also do.</summary>
+    /// <summary>Usage keeps rising by small amounts, as a growing store's open tables also do.</summary>
     Creeping,
 
-    /// <summary>It rises in a few large steps that get no smaller, like a buffer that doubles.</summary>
+    /// <summary>Usage rises in a few large steps that do not shrink, like a doubling buffer.</summary>
     Stepped,
 
-    /// <summary>It rises by less and less, like a pool that fills.</summary>
+    /// <summary>Usage rises at a decreasing rate, like a filling pool.</summary>
     Slowing,
 
-    /// <summary>It rises in nearly every cycle with no sign of a bound. Only this proves a leak.</summary>
+    /// <summary>Usage rises in nearly every cycle with no sign of a bound. Only this proves a leak.</summary>
     Steady,
 }

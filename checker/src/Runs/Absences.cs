@@ -9,12 +9,12 @@ namespace Elastickv.Jepsen.Checker.Runs;
 internal static class Absences
 {
     /// <summary>
-    /// gRPC waits 1.6 times longer before each attempt to connect, give or take a fifth. So the wait in which a node
-    /// comes back can last this share of its absence.
+    /// The fraction of an outage's length that gRPC may take to reconnect afterwards, given its backoff factor of 1.6
+    /// and 20 % jitter.
     /// </summary>
     private const double RedialShare = 0.75;
 
-    /// <summary>gRPC's longest wait of 120 s and a fifth, in nanoseconds.</summary>
+    /// <summary>The maximum gRPC reconnect backoff, 120 s plus jitter, in nanoseconds.</summary>
     private const long LongestRedial = 144_000_000_000;
 
     public static List<Absence> Find(RunRecord run, List<Attempt> successes)
@@ -42,13 +42,16 @@ internal static class Absences
     }
 
     /// <summary>
-    /// Until when each node may have waited to be redialled, or for a majority that did, after the absences that began
-    /// before a moment. A node that was still away at that moment has no entry.
+    /// Returns the latest time by which each node and a majority had reconnected after the outages that began before
+    /// <c>time</c>. Nodes still absent then are omitted.
     /// </summary>
     public static Dictionary<string, long> FindReconnections(RunRecord run, long time) =>
         FindReconnections(run, time, Attempt.Pair(run.History, ClientRequest.Of).FindAll(attempt => attempt.IsOk));
 
-    /// <summary>The same, where only the given requests show that a node has been reached.</summary>
+    /// <summary>
+    /// Returns each node's latest reconnection time, using only the given requests as evidence that a node was
+    /// reachable.
+    /// </summary>
     public static Dictionary<string, long> FindReconnections(RunRecord run, long time, List<Attempt> successes)
     {
         var absences = Find(run, successes).Where(absence => absence.Begin <= time)
@@ -77,7 +80,7 @@ internal static class Absences
         let end = run.Timeline.FirstOrDefault(entry => entry.Time > due.Time && HasCaughtUp(entry, node))?.Time
         select new Absence(node, due.Time, end ?? long.MaxValue, end ?? long.MaxValue);
 
-    /// <summary>Whether an event shows that a node has heard from its leader.</summary>
+    /// <summary>Checks whether an event shows that a node installed a snapshot or reached the commit index.</summary>
     public static bool HasCaughtUp(RunEvent entry, string? node) => entry.Nodes.Contains(node ?? "")
         && (entry.Data is SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotInstalled }
             || (entry.Data is ReplicaObserved replica && replica.Applied >= replica.Committed));

@@ -8,14 +8,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether every admin call was refused that had to be (spec §7.2, H-04, H-05): one that is accepted ends in the log, where every replica must apply it or halt.
-/// Valid without any such call, for most runs make none. A call that the node does not implement is unsupported, not refused.
+/// Checks that every forbidden admin call was refused (spec §7.2, H-04, H-05), since an accepted one enters the log and
+/// replicas must apply it or halt. A run without such calls is valid, and an unimplemented call counts as unsupported.
 /// </summary>
 public sealed class AdminChecker : IChecker
 {
     public string Name => "admin";
 
-    /// <summary>The key under which a result counts the calls of a fault that were refused on their merits.</summary>
+    /// <summary>Returns the counter name for a fault's admin calls that were refused for a relevant reason.</summary>
     public static string RefusedCount(string fault) => $"{fault}-refused";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -40,7 +40,10 @@ public sealed class AdminChecker : IChecker
         };
     }
 
-    /// <summary>A follower must say that it does not lead. For any other call, that reason proves nothing.</summary>
+    /// <summary>
+    /// Checks whether a refusal has a relevant reason: "not leader" for a call sent to a follower on purpose, and any
+    /// other reason otherwise.
+    /// </summary>
     private static bool IsRefusedOnItsMerits(RunEvent call, string fault) =>
         call.Data is AdminReplied { Result: AdminResult.Refused, Message: { } reason }
         && !IsUnimplemented(call)

@@ -9,22 +9,29 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether the Raft log is ever truncated. A node must take snapshots about as often as it was told to, and must
-/// remove the segments and snapshots that they make obsolete. Those hold cleartext and keep old keys in use.
+/// Checks that nodes take snapshots at about the configured interval, and delete obsolete WAL segments and snapshots,
+/// which retain cleartext and old keys.
 /// </summary>
 /// <param name="snapshotCount">The number of entries between two snapshots that the nodes were given.</param>
-/// <param name="retained">How many entries they may keep behind a snapshot.</param>
+/// <param name="retained">The number of entries that may be kept before a snapshot.</param>
 public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : IChecker
 {
     public const string Title = "compaction";
 
-    /// <summary>A snapshot may be late by so many intervals and entries, since writing one takes time.</summary>
+    /// <summary>
+    /// The snapshot intervals plus entries by which a snapshot may be late, since writing one takes time.
+    /// </summary>
     private const ulong LateIntervals = 4, LateEntries = 500;
 
-    /// <summary>etcd's log keeps five segments whatever they hold, and purges them in the background.</summary>
+    /// <summary>
+    /// The number of obsolete WAL segments tolerated. etcd always keeps five, and purges in the background.
+    /// </summary>
     private const int SpareSegments = 8;
 
-    /// <summary>Nodes keep three. As many again may be left by crashes and transfers until the next purge.</summary>
+    /// <summary>
+    /// The number of snapshots tolerated: the three that nodes keep, plus three left by crashes and transfers until the
+    /// next purge.
+    /// </summary>
     private const int MaxSnapshots = 6;
 
     public string Name => Title;
@@ -43,11 +50,14 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         return new CheckResult(Name, findings.IsEmpty ? Verdict.Valid : Verdict.Invalid, findings, looked);
     }
 
-    /// <summary>Each Raft group has its own indexes.</summary>
+    /// <summary>Splits an image by Raft group, since each group has its own log indexes.</summary>
     private static IEnumerable<DiskImage> ByGroup(DiskImage image) =>
         image.Files.GroupBy(file => Places.GroupOf(file.Path)).Select(files => image with { Files = [.. files] });
 
-    /// <summary>The index in the name of a segment (<c>SEQUENCE-INDEX.wal</c>) or a snapshot (<c>INDEX.fsm</c>).</summary>
+    /// <summary>
+    /// Lists the segments (<c>SEQUENCE-INDEX.wal</c>) or snapshots (<c>INDEX.fsm</c>) in one location, with the index
+    /// from each name.
+    /// </summary>
     private static List<(DiskFile File, ulong Index)> Indexed(DiskImage image, Place place, string extension) =>
     [
         .. from file in image.Files
@@ -60,8 +70,8 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
     ];
 
     /// <summary>
-    /// A snapshot is a <c>.fsm</c> file with the data and a <c>.snap</c> file that makes it valid. Data beyond the
-    /// newest valid one was only received, and a node that is stuck cannot know whether it will need that.
+    /// Reports a node that keeps too many snapshots. <c>.fsm</c> files newer than the latest <c>.snap</c> are not
+    /// counted, since they were only received and may still be needed.
     /// </summary>
     private static Finding? FindObsoleteSnapshots(DiskImage image)
     {
@@ -98,7 +108,9 @@ public sealed class CompactionChecker(ulong snapshotCount, ulong retained) : ICh
         };
     }
 
-    /// <summary>A segment is obsolete if the one after it begins before everything that the oldest snapshot needs.</summary>
+    /// <summary>
+    /// Reports a node that keeps too many WAL segments from before its oldest snapshot and the retained entries.
+    /// </summary>
     private Finding? FindObsoleteSegments(DiskImage image)
     {
         var segments = Indexed(image, Place.RaftLog, ".wal");

@@ -7,9 +7,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Says what a run did not do or see, so that nobody takes a verdict for more than it is: faults without their witnesses,
-/// what was avoided, disks that were not captured whole or are no longer there, and a plan that ended early. Runs of
-/// versions without witnesses only have their skipped faults counted. Never answers <see cref="Verdict.Invalid"/>.
+/// Reports gaps in a run's coverage: faults without observed effects, avoided features, incomplete or missing disk
+/// captures, and a plan that ended early. For older runs it only counts skipped faults. It never returns
+/// <see cref="Verdict.Invalid"/>.
 /// </summary>
 public sealed class CoverageChecker : IChecker
 {
@@ -26,7 +26,9 @@ public sealed class CoverageChecker : IChecker
     /// <summary>The key under which a result counts how often a planned fault was left out because of a known issue.</summary>
     public static string AvoidedCount(string fault) => $"{fault}-avoided";
 
-    /// <summary>The key under which a result counts how often it reached a fault or step that it also missed.</summary>
+    /// <summary>
+    /// Returns the counter name for the successful occurrences of a fault or step that was also missed at times.
+    /// </summary>
     public static string ReachedCount(string name) => $"{name}-reached";
 
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -83,7 +85,7 @@ public sealed class CoverageChecker : IChecker
         _ => null,
     };
 
-    /// <summary>Disks that were captured and that nobody has any more: a store from which a folder was taken away shows less than the run saw.</summary>
+    /// <summary>Reports disk captures that the timeline records but the stored run no longer contains.</summary>
     private static IEnumerable<Finding> Lost(RunRecord run)
     {
         var there = run.Disks.Select(disk => (disk.Node, disk.Label)).ToHashSet();
@@ -94,7 +96,7 @@ public sealed class CoverageChecker : IChecker
                select new Finding(EvidenceKinds.CaptureLost, $"Capture {capture.Name} of {node} is missing from the stored run: restore it, or check a complete run.") { Node = node, IsDoubt = true };
     }
 
-    /// <summary>What a plan promises and a run does not do, nobody has tested.</summary>
+    /// <summary>Reports each planned fault that was never injected as inconclusive.</summary>
     private static IEnumerable<Finding> Dropped(RunRecord run) => run.Timeline
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultDropped })
         .Select(note => new Finding(CoverageKinds.FaultDropped, $"A planned fault was not injected: {note.Detail}.") { Node = note.Nodes.FirstOrDefault(), IsDoubt = true });

@@ -12,10 +12,12 @@ internal sealed class DamagedDisk
     private readonly long _begin;
     private readonly long _end;
 
-    /// <summary>From when the node may have led, so that followers relayed its errors; null if it never did.</summary>
+    /// <summary>
+    /// The earliest time at which the node may have led, so that followers relayed its errors; null if never.
+    /// </summary>
     private readonly long? _led;
 
-    /// <summary>Whether it may then have sent a snapshot, in which a damaged row outlives the disk.</summary>
+    /// <summary>Whether the node may have sent a snapshot as leader, copying damaged rows to other nodes.</summary>
     private readonly bool _mayHaveSpread;
 
     private DamagedDisk(RunRecord run, RunEvent start)
@@ -37,7 +39,10 @@ internal sealed class DamagedDisk
     public bool MayHaveServed(Attempt attempt) => attempt.Completion.Time >= (attempt.Node == _node ? _begin : _led)
         && (_mayHaveSpread || attempt.Invocation.Time < _end);
 
-    /// <summary>Polling can miss a short term that a fault gave it, and any term after the plan.</summary>
+    /// <summary>
+    /// Returns the earliest time at which the node may have led, or null. Leadership transfers and the time after
+    /// healing count, since polling can miss those terms.
+    /// </summary>
     private long? FindLead(RunRecord run, long started)
     {
         var leadership = new Leadership(run.Timeline);
@@ -50,7 +55,10 @@ internal sealed class DamagedDisk
             .Min();
     }
 
-    /// <summary>Not every snapshot is observed, so a peer's return from a stop or a fault counts too.</summary>
+    /// <summary>
+    /// Checks whether an event suggests that a peer needed a snapshot. Restarts and fault ends count, since not every
+    /// snapshot is observed.
+    /// </summary>
     private bool MayNeedSnapshot(RunEvent entry) => entry.Nodes.Any(peer => peer != _node) && entry.Data switch
     {
         SnapshotInstalled or RaftObserved { Change: RaftChange.SnapshotDue or RaftChange.SnapshotInstalled } => true,

@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Recognizes that a node could not decrypt what it had stored. Only a damaged disk can cause that, so no list of
-/// lawful errors and no quarantine may cover it.
+/// Recognizes errors in which a node failed to decrypt its own data. Only disk damage justifies them, so no list of
+/// allowed errors or quarantine may hide them.
 /// </summary>
 internal static partial class DecryptionFailures
 {
@@ -13,7 +13,7 @@ internal static partial class DecryptionFailures
 
     public static bool IsOne(string? error) => error is not null && Failure().IsMatch(error) && !Other().IsMatch(error);
 
-    /// <summary>Whether the node had the key, and the data did not fit it. A missing key does not explain that.</summary>
+    /// <summary>Checks whether an error is an authentication failure, which a missing key cannot explain.</summary>
     public static bool IsCorruption(string error) => Corruption().IsMatch(error);
 
     [GeneratedRegex("message authentication|integrity check|tag mismatch", Options, matchTimeoutMilliseconds: 60_000)]
@@ -26,7 +26,10 @@ internal static partial class DecryptionFailures
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Failure();
 
-    /// <summary>A halt is reported as a stop, and a key service may be unreachable.</summary>
+    /// <summary>
+    /// Matches halt and key service errors, which are excluded: halts are reported as stops, and a key service may be
+    /// unreachable.
+    /// </summary>
     [GeneratedRegex(@"\b(halt|kek|kms|vault)\b", Options, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Other();
 }

@@ -6,9 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether every acknowledged write outlived the run. From the <see cref="RunEventKind.FinalReads"/> event on, every key must have been
-/// read from every node's address, and no such read may return a value older than the last write that was acknowledged before it.
-/// Unknown when there were no final reads, or when a key was not read from some node.
+/// Checks that acknowledged writes survive: after <see cref="RunEventKind.FinalReads"/>, no read may return a value
+/// older than the last write acknowledged before it. The verdict is unknown unless every key was read through every
+/// node.
 /// </summary>
 public sealed class DurabilityChecker : IChecker
 {
@@ -32,7 +32,9 @@ public sealed class DurabilityChecker : IChecker
         return Judge(KeyWrites.Gather(table, from), run.Nodes);
     }
 
-    /// <summary>Final reads may be begun again after a failure; the last time counts.</summary>
+    /// <summary>
+    /// Returns the time at which the final reads last began, since they may be restarted; null if they never did.
+    /// </summary>
     private static long? FinalReadsBegin(RunRecord run) => run.Timeline.LastOrDefault(e => e.Kind == RunEventKind.FinalReads)?.Time;
 
     private CheckResult Judge(IReadOnlyCollection<KeyWrites> keys, ImmutableArray<string> nodes)

@@ -7,14 +7,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether every error that a node answered with begins with a code in capitals, as <c>ERR</c> (spec §13.4, H-10, D-180): clients judge by it whether a write may have happened, and
-/// some break on anything else.
+/// Checks that every error reply starts with an upper-case code such as <c>ERR</c> (spec §13.4, H-10, D-180). Clients
+/// use it to decide whether a write may have happened, and some break without it.
 /// </summary>
 public sealed class ErrorCodeChecker : IChecker
 {
     private static readonly SearchValues<char> CodeLetters = SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
 
-    /// <summary>The name by which a scenario asks for it.</summary>
+    /// <summary>The name by which a scenario enables this checker.</summary>
     public const string Title = "error-codes";
 
     public string Name => Title;

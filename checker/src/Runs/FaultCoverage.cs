@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Compares the faults that a run planned with those that were witnessed. In a scenario every gap is inconclusive. In a
-/// random plan a gap is only listed, unless a fault that the user named, or every fault, was never witnessed.
+/// Compares the planned faults with those observed to take effect. In a scenario every gap is inconclusive. In a random
+/// plan gaps are only listed, unless a fault that the user named, or every fault, never took effect.
 /// </summary>
 internal sealed class FaultCoverage
 {
@@ -43,7 +43,7 @@ internal sealed class FaultCoverage
         .Where(each => each.Result.Outcome == FaultOutcome.Avoided)
         .CountBy(each => each.Planned.Fault, StringComparer.Ordinal);
 
-    /// <summary>How often each fault was witnessed that was also missed.</summary>
+    /// <summary>The number of successful injections of each fault that also had unsuccessful ones.</summary>
     public IEnumerable<KeyValuePair<string, int>> PartlyReached => _notTested
         .Where(item => item.Reason == UntestedReason.NotReached)
         .SelectMany(item => _faults[item.Name])

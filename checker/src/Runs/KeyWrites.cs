@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>What was written to one key, and what was read of it in the end.</summary>
+/// <summary>The writes and final reads of one key, for the durability check.</summary>
 internal sealed class KeyWrites(string key)
 {
     private readonly List<Call> _acknowledged = [];
@@ -15,7 +15,6 @@ internal sealed class KeyWrites(string key)
     public List<Call> FinalReads { get; } = [];
 
     /// <summary>Gathers every key that may have been written, in the order in which they first appear.</summary>
-    /// <param name="table">The history.</param>
     /// <param name="from">When the final reads began, in nanoseconds of the run.</param>
     public static IReadOnlyCollection<KeyWrites> Gather(CallTable table, long from)
     {
@@ -56,7 +55,7 @@ internal sealed class KeyWrites(string key)
         }
     }
 
-    /// <summary>The nodes from which the key was not read, if any.</summary>
+    /// <summary>Returns a finding that lists the nodes without a final read of this key, or null.</summary>
     public Finding? FindGap(IEnumerable<string> nodes)
     {
         var missing = nodes.Except(FinalReads.Select(read => read.Node ?? ""), StringComparer.Ordinal).ToList();
@@ -82,7 +81,10 @@ internal sealed class KeyWrites(string key)
         calls.Add(call);
     }
 
-    /// <summary>The write whose value a read saw. Where it was written more than once the read may have seen any of them: the last to end excuses most.</summary>
+    /// <summary>
+    /// Returns the write that a read saw, or null. For a repeated value it picks the last to complete, which is the
+    /// most lenient choice.
+    /// </summary>
     private Call? FindSeen(in Call read)
     {
         Call? newest = null;

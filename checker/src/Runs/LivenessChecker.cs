@@ -9,15 +9,16 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether the cluster served again once everything was healed: within a limit after the <see cref="RunEventKind.Healed"/> event a
-/// write through every node's address must have been acknowledged. Too few nodes to agree on one are proof enough. Unknown when nothing was healed, or when nobody tried long enough.
+/// Checks that a write through every node is acknowledged within a time limit after <see cref="RunEventKind.Healed"/>.
+/// Lacking a running majority is also a violation. The verdict is unknown if the run was not healed or clients did not
+/// try long enough.
 /// </summary>
 /// <param name="limit">How long the cluster may take.</param>
 public sealed class LivenessChecker(TimeSpan limit) : IChecker
 {
     private const long NanosecondsPerTick = 100;
 
-    /// <summary>A node that was redialled late still gets this share of the limit.</summary>
+    /// <summary>The fraction of the time limit that a node still gets after a late gRPC reconnection.</summary>
     private const double ShareAfterRedial = 0.25;
 
     public string Name => "live";
@@ -107,7 +108,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
                 + $"attempts; {when}).");
     }
 
-    /// <summary>The nodes that stay down because of the suite's wrong flags, or on a disk that it spoilt and could not replace.</summary>
+    /// <summary>
+    /// Returns the nodes that stayed down because the suite passed wrong flags, or corrupted a disk and could not
+    /// replace it.
+    /// </summary>
     private static List<string> FindNodesLostBySuite(RunRecord run) =>
     [
         .. from stops in NodeStops.Of(run).GroupBy(stop => stop.Node, StringComparer.Ordinal)

@@ -8,18 +8,22 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether a replica stood still behind its leader after all faults were healed and the leader had committed new
-/// writes. A replica that is behind and still moving is only slow. Replicas that caught up must list the same members,
-/// and a leader must not commit ahead of its voters.
+/// Checks that no replica stays stalled behind its leader after healing; one that still advances is only slow. It also
+/// checks that caught-up replicas list the same members, and that no leader commits without a quorum.
 /// </summary>
 public sealed class ProgressChecker : IChecker
 {
     public const string Title = "progress";
 
-    /// <summary>Enough to send and install a snapshot on a busy machine.</summary>
+    /// <summary>
+    /// The idle time after which a lagging replica counts as stalled, enough to install a snapshot on a busy machine.
+    /// </summary>
     private const double StalledSeconds = 14;
 
-    /// <summary>The suite waits this long only for a replica that does not hear from its leader.</summary>
+    /// <summary>
+    /// The idle time that indicates that a replica never heard from its leader, since only then does the suite wait so
+    /// long.
+    /// </summary>
     private const double UnreachedSeconds = 55;
 
     public string Name => Title;
@@ -46,7 +50,9 @@ public sealed class ProgressChecker : IChecker
         return new CheckResult(Name, verdict, findings, looked);
     }
 
-    /// <summary>Null unless too many nodes stopped for the replica to have a leader to follow.</summary>
+    /// <summary>
+    /// Returns an inconclusive finding if no majority was running while the replica was stalled; otherwise null.
+    /// </summary>
     private static Finding? CheckMajority(RunRecord run, RunEvent entry, ReplicaObserved replica)
     {
         var (node, idleSince) = (entry.Nodes[0], entry.Time - (long)(replica.IdleSeconds * 1e9));
@@ -56,7 +62,9 @@ public sealed class ProgressChecker : IChecker
         return new Finding(CoverageKinds.NotCaughtUp, message) { Node = node, Time = entry.Time, IsDoubt = true };
     }
 
-    /// <summary>Null unless the leader may have redialled the replica too late for it to move.</summary>
+    /// <summary>
+    /// Returns an inconclusive finding if the leader's reconnect backoff may explain the stall; otherwise null.
+    /// </summary>
     private static Finding? CheckRedial(RunRecord run, RunEvent entry, ReplicaObserved replica)
     {
         var node = entry.Nodes[0];
@@ -71,7 +79,9 @@ public sealed class ProgressChecker : IChecker
 
     private static (int? Group, ulong Committed) PlaceOf(ReplicaObserved replica) => (replica.Group, replica.Committed);
 
-    /// <summary>Blames those of the replicas, all observed at one commit index, that differ from the most common list.</summary>
+    /// <summary>
+    /// Reports the replicas whose member list differs from the most common one at the same commit index.
+    /// </summary>
     private static IEnumerable<Finding> CompareMembers(IEnumerable<RunEvent> replicas)
     {
         var lists = replicas.GroupBy(happened => ((ReplicaObserved)happened.Data!).Members, StringComparer.Ordinal)

@@ -8,9 +8,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether every node that had to refuse to start did (spec §4.6, §5.5, §10), and whether no other node refused, and none died by itself.
-/// Unknown when a tampered start did not reach the check that it tests, when no start was seen at all, when the node
-/// rejected the suite's flags, or when something else killed a node.
+/// Checks that tampered nodes refuse to start (spec §4.6, §5.5, §10), and that no other node refuses or exits on its
+/// own. The verdict is unknown if a tampered start missed its intended check, no start was recorded, the suite's flags
+/// were rejected, or a node was killed externally.
 /// </summary>
 public sealed class RefusalChecker : IChecker
 {
@@ -144,8 +144,8 @@ public sealed class RefusalChecker : IChecker
     }
 
     /// <summary>
-    /// A refusal shows that a check works only if the node starts without the tampering. Returns a refusal of an intact
-    /// start with the same error, or that of the node's next intact start.
+    /// Finds a refusal without tampering, with the same error or at the node's next start, which makes the tampered
+    /// refusal inconclusive.
     /// </summary>
     private static NodeStop? FindOtherReason(List<RunEvent> starts, ImmutableArray<NodeStop> stops, NodeStop tampered)
     {

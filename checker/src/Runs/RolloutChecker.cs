@@ -8,9 +8,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether the rollout came to its end: what a run did not reach, or the node does not support, it cannot have
-/// tested. It answers <see cref="Verdict.Invalid"/> only for a legal step that a healthy cluster kept refusing, and for
-/// an acknowledged rewrap that left keys under the old KEK.
+/// Checks that all planned rollout steps completed; unreached or unsupported ones are inconclusive. It returns
+/// <see cref="Verdict.Invalid"/> only if a healthy cluster kept refusing a legal step, or an acknowledged rewrap left
+/// keys under the old KEK.
 /// </summary>
 /// <param name="actions">The steps that must have been taken, by name, each as often as it was planned.</param>
 public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
@@ -41,7 +41,7 @@ public sealed class RolloutChecker(ImmutableArray<string> actions) : IChecker
         var violations = IncompleteRewraps(run, ends[Rewrap].FirstOrDefault(end => Is(end, RolloutResult.Done))).ToList();
         violations.AddRange(run.Timeline.Select(FindRefusal).OfType<Finding>());
 
-        // Released versions did not owe a step that the node lacks, and their runs keep their verdicts.
+        // Earlier releases did not require unsupported steps, and their runs keep their verdicts.
         var doubts = PlanBegan.Find(run) is null
             ? missing
             : [.. missing, .. unsupported.Except(MayBeRefused, StringComparer.Ordinal)

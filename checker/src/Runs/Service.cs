@@ -2,12 +2,13 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>How a node served writes after everything was healed. Times are nanoseconds of the run.</summary>
-/// <param name="Node">The node whose address was used.</param>
+/// <summary>
+/// The write attempts through one node after all faults were healed. Times are in nanoseconds of the run.
+/// </summary>
 /// <param name="Tries">How many writes were invoked.</param>
 /// <param name="FirstTryIndex">The index of the first one.</param>
-/// <param name="FirstTry">When that was.</param>
-/// <param name="LastTry">When the last try was known to have failed, or was begun if nobody knows.</param>
+/// <param name="FirstTry">The time of the first invocation.</param>
+/// <param name="LastTry">The latest completion time, or the invocation time of a call that never completed.</param>
 /// <param name="FirstAcknowledged">When one was first acknowledged, or <see cref="long.MaxValue"/>.</param>
 internal sealed record Service(string Node, int Tries, long FirstTryIndex, long FirstTry, long LastTry, long FirstAcknowledged)
 {
@@ -17,8 +18,8 @@ internal sealed record Service(string Node, int Tries, long FirstTryIndex, long 
         Gather(node, table, healed, call => call.Node == node && IsWrite(call));
 
     /// <summary>
-    /// The same for a run whose writes go straight to the leader. A node serves once any operation through it, and a
-    /// write through any node, have been acknowledged.
+    /// Measures a node's recovery in a run that sends writes only to the leader. It needs one successful operation
+    /// through this node and one write through any.
     /// </summary>
     public static Service WithoutForwarding(string node, CallTable table, long healed)
     {

@@ -7,14 +7,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether every Raft group takes writes after healing, and while different nodes lead the groups. The latter is
-/// violated if writes fail then, and succeed as soon as one node leads all groups.
+/// Checks that every Raft group accepts writes after healing, and while the groups have different leaders. The latter
+/// fails if writes succeed only once one node leads all groups.
 /// </summary>
 public sealed class ShardChecker : IChecker
 {
     public const string Title = "shards";
 
-    /// <summary>How long a group gets after the last redial that it may need, in nanoseconds.</summary>
+    /// <summary>The time allowed after the latest possible gRPC reconnection, in nanoseconds.</summary>
     private const long AfterRedial = 5_000_000_000;
 
     public string Name => Title;
@@ -50,8 +50,8 @@ public sealed class ShardChecker : IChecker
     }
 
     /// <summary>
-    /// Null unless the probe after healing may have ended before a majority, or the leader through which it wrote, was
-    /// redialled. Each group has its own connections, so a node's answers in other groups prove nothing.
+    /// Returns an inconclusive finding if a probe after healing may have ended before the leader or a majority
+    /// reconnected; otherwise null. Each group has its own connections, so replies in other groups are no evidence.
     /// </summary>
     private static Finding? CheckRedial(RunRecord run, RunEvent probe)
     {

@@ -7,13 +7,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Counts what came of the operations, by function and by node: <c>write.ok</c>, <c>read.info</c>, <c>n1.fail</c>, …
-/// Unknown when no read or no write was completed, or only a handful out of very many: then the other checkers had
-/// next to nothing to look at. Each workload checks for itself that every kind of its operations succeeded.
+/// Counts operation outcomes by function and node, such as <c>write.ok</c> and <c>n1.fail</c>. The verdict is unknown
+/// if no or very few reads or writes succeeded. Workloads check their individual operation types themselves.
 /// </summary>
 public sealed class StatsChecker : IChecker
 {
-    /// <summary>Fewer successes than this are too few if they are also less than one in so many attempts.</summary>
+    /// <summary>
+    /// The thresholds for too few successes: fewer than 20 in total, and fewer than one in 20 attempts.
+    /// </summary>
     private const int Enough = 20, AttemptsPerSuccess = 20;
 
     public string Name => "stats";

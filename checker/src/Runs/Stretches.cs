@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>What is left of a run without some gaps, in nanoseconds since its start.</summary>
+/// <summary>The time intervals of a run that lie outside a set of gaps, in nanoseconds since its start.</summary>
 internal sealed class Stretches
 {
     private readonly List<(long Begin, long End)> _stretches = [];
@@ -21,7 +21,7 @@ internal sealed class Stretches
 
     public long Total => Between(0, long.MaxValue);
 
-    /// <summary>Whether an attempt lies within one stretch.</summary>
+    /// <summary>Checks whether a request lies entirely within one interval.</summary>
     public bool Contains(Attempt attempt)
     {
         foreach (var (begin, end) in _stretches)
@@ -33,7 +33,7 @@ internal sealed class Stretches
         return false;
     }
 
-    /// <summary>Their nanoseconds between two moments.</summary>
+    /// <summary>Returns the total length of the intervals within a time range, in nanoseconds.</summary>
     public long Between(long begin, long end) =>
         _stretches.Sum(stretch => Math.Max(0, Math.Min(end, stretch.End) - Math.Max(begin, stretch.Begin)));
 }

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Runs;
 
-/// <summary>The time in which the suite could not run. It counts neither against the nodes nor for them.</summary>
+/// <summary>
+/// Accounts for periods in which the suite itself was stalled, which count neither for nor against the nodes.
+/// </summary>
 internal static class SuiteStalls
 {
     public static IEnumerable<(long Begin, long End)> Find(RunRecord run) =>
@@ -13,7 +15,9 @@ internal static class SuiteStalls
         where stall is not null
         select (entry.Time - (long)(stall.Seconds * 1e9), entry.Time);
 
-    /// <summary>When the suite had run for so many nanoseconds since a moment.</summary>
+    /// <summary>
+    /// Returns the deadline <c>limit</c> nanoseconds after <c>begin</c>, extended by any stalls of the suite.
+    /// </summary>
     public static long FindDeadline(RunRecord run, long begin, long limit) => Find(run).Aggregate(
         begin + limit,
         (end, stall) => stall.Begin < end ? end + Math.Max(0, stall.End - Math.Max(begin, stall.Begin)) : end);

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Tells how far a node had come in the rollout when its sidecar was changed. Different guards apply in different
-/// phases, so the same start can be a known bug in one and a new bug in another.
+/// Determines a node's rollout state when its sidecar was tampered with. Safety checks differ by phase, so the same
+/// start can be a known bug in one phase and a new bug in another.
 /// </summary>
 internal static class TamperedPhase
 {

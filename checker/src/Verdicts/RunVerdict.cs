@@ -5,25 +5,27 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The judgement of a whole run: the answers of its checkers, in their order.</summary>
+/// <summary>The result of checking a whole run: each checker's result, in order.</summary>
 public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
 {
-    /// <summary>What stands behind the findings, in the order in which it showed.</summary>
+    /// <summary>The root causes of the findings, in order of first appearance.</summary>
     public ImmutableArray<Cause> Causes { get; init; } = [];
 
     /// <summary>Whether the run was last checked with <c>--accept-known</c>; null in older verdicts.</summary>
     public bool? AcceptsKnown { get; init; }
 
-    /// <summary>The true number of each kind of violation. Empty in old verdicts.</summary>
+    /// <summary>The total number of violations of each kind, including unlisted ones. Empty in old verdicts.</summary>
     public ImmutableArray<FindingCount> Counts { get; init; } = [];
 
-    /// <summary>The distinct situations that the run is known to have reached.</summary>
+    /// <summary>The distinct combinations of phase, cluster event and faults that the run covered.</summary>
     public ImmutableArray<Situation> Situations { get; init; } = [];
 
-    /// <summary>What the suite did to get past known issues.</summary>
+    /// <summary>The workarounds that the suite applied for known issues, with counts.</summary>
     public ImmutableArray<WorkaroundCount> Workarounds { get; init; } = [];
 
-    /// <summary>What the known issues with explanations excused, and how often they were triggered.</summary>
+    /// <summary>
+    /// For each known issue with an explanation rule, its trigger count and the evidence that it accounts for.
+    /// </summary>
     public ImmutableArray<IssueOutcome> Issues { get; init; } = [];
 
     /// <summary>The checkers' results without the evidence that known issues explain; empty if they explain nothing.</summary>
@@ -36,17 +38,18 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
     public ImmutableArray<Untested> NotTested =>
         Results.IsDefault ? [] : [.. Results.Concat(Remaining).SelectMany(result => result.NotTested).Distinct()];
 
-    /// <summary>The most severe answer; <see cref="Verdict.Unknown"/> when nobody was asked.</summary>
+    /// <summary>The most severe checker verdict; <see cref="Verdict.Unknown"/> if no checker ran.</summary>
     public Verdict Verdict => Results.IsDefaultOrEmpty ? Verdict.Unknown : Results.Max(result => result.Verdict);
 
     /// <summary>Why requests failed or were slow. Empty in old verdicts.</summary>
     internal ImmutableArray<RequestCount> Requests { get; init; } = [];
 
-    /// <summary>How many requests of each workload were decided. Empty in old verdicts.</summary>
+    /// <summary>The number of each workload's requests that were actually checked. Empty in old verdicts.</summary>
     internal ImmutableArray<DecidedShare> Shares { get; init; } = [];
 
-    /// <summary>Asks every checker. One that breaks down answers <see cref="Verdict.Unknown"/>, so that the others are still heard.</summary>
-    /// <exception cref="OperationCanceledException">The judgement was cancelled.</exception>
+    /// <summary>
+    /// Runs all checkers. One that throws yields <see cref="Verdict.Unknown"/> without affecting the others.
+    /// </summary>
     public static RunVerdict Judge(RunRecord run, IEnumerable<IChecker> checkers, CancellationToken cancellationToken)
     {
         // Each checker under way holds its own tables, so more of them would cost memory.

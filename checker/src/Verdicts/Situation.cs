@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Something that happened to a cluster, with the circumstances. Coverage is counted in these.</summary>
-/// <param name="Phase">The phase of the rollout.</param>
+/// <summary>A unit of coverage: a cluster event together with the rollout phase and the active faults.</summary>
 /// <param name="Event">One of <see cref="Events"/>.</param>
 /// <param name="Role">One of <see cref="Roles"/>: the first of them that an active fault had hit.</param>
 /// <param name="Faults">The streams of the active faults, in alphabetical order and joined by <c>+</c>; empty for none.</param>
@@ -17,7 +16,7 @@ public sealed record Situation(string Phase, string Event, string Role, string F
     public const string Leader = "leader";
     public const string Follower = "follower";
 
-    /// <summary>The role of a situation without faults.</summary>
+    /// <summary>The role recorded when no fault is active.</summary>
     public const string NoRole = "none";
 
     public const char Separator = '+';
@@ -26,6 +25,5 @@ public sealed record Situation(string Phase, string Event, string Role, string F
 
     public static ImmutableArray<string> Roles { get; } = [Leader, Follower, NoRole];
 
-    /// <summary>The parts of <see cref="Faults"/>.</summary>
     public string[] SplitFaults() => Faults.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -2,8 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>A listed bug that a run shows although it had to be absent.</summary>
-/// <param name="Id">The id of its entry.</param>
+/// <summary>A known bug that appeared in a run although it should have been fixed.</summary>
 /// <param name="Title">The statement for a headline, such as "U-71 is back".</param>
-/// <param name="Source">The places to look at.</param>
+/// <param name="Source">The source locations to inspect.</param>
 internal sealed record UnfixedBug(string Id, string Title, ImmutableArray<string> Source);

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>Something that a run did not test.</summary>
-/// <param name="Reason">The category.</param>
 /// <param name="Name">The fault, workload, rollout step, command or check, as <c>--allow-skip</c> takes it.</param>
 /// <param name="Why">The evidence or the remedy, for a person.</param>
 public sealed record Untested(UntestedReason Reason, string Name, string Why)
@@ -19,6 +18,8 @@ public sealed record Untested(UntestedReason Reason, string Name, string Why)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? TestedBy { get; init; }
 
-    /// <summary>The node whose stop looks like a known issue, if the proof of that is what is missing.</summary>
+    /// <summary>
+    /// The node whose stop resembles a known issue but could not be proven to be one; otherwise null.
+    /// </summary>
     internal string? StoppedNode { get; init; }
 }

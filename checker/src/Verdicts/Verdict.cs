@@ -1,12 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The answer of a checker. Ordered by severity, so that the verdict of several is their maximum.</summary>
+/// <summary>A checker's outcome. Values are ordered by severity, so the combined verdict is the maximum.</summary>
 public enum Verdict
 {
-    /// <summary>Looked at enough, found nothing wrong.</summary>
+    /// <summary>The check had enough evidence and found no violation.</summary>
     Valid,
 
-    /// <summary>Could not look at enough to say: a control did not light up, a limit was hit, an input could not be read.</summary>
+    /// <summary>
+    /// The check was inconclusive, because a positive control was missing, a limit was reached or input was unreadable.
+    /// </summary>
     Unknown,
 
     /// <summary>A violation, proven by the findings.</summary>

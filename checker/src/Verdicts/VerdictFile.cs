@@ -41,7 +41,7 @@ public static class VerdictFile
         json.WriteEndObject();
     }
 
-    /// <exception cref="MalformedInputException">Not such a file.</exception>
+    /// <exception cref="MalformedInputException">The stream is not a supported verdict file.</exception>
     public static RunVerdict Read(Stream stream, string source)
     {
         try

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>The names of verdicts, as files and reports spell them.</summary>
+/// <summary>Converts verdicts to and from their names in files and reports.</summary>
 public static class VerdictName
 {
     public static string Of(Verdict verdict) => verdict switch

@@ -5,13 +5,15 @@ using Elastickv.Jepsen.Checker.Evidence.Events;
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
 /// <summary>How often a run used a workaround: an item of <c>workarounds</c> in <c>verdict.json</c>.</summary>
-/// <param name="Name">The workaround.</param>
 /// <param name="Issue">The id of the known issue that asks for it.</param>
 /// <param name="Uses">How often it was completed.</param>
 /// <param name="Failures">How often it could not be completed.</param>
 public sealed record WorkaroundCount(string Name, string Issue, int Uses, int Failures)
 {
-    /// <summary>In the order of their first use. What the build refused is neither a use nor a failure.</summary>
+    /// <summary>
+    /// Counts each workaround's uses and failures, in order of first use. Attempts that the build rejected are not
+    /// counted.
+    /// </summary>
     public static ImmutableArray<WorkaroundCount> In(IEnumerable<RunEvent> timeline) =>
     [
         .. from used in WorkaroundUsed.In(timeline)

@@ -1,18 +1,18 @@
 namespace Elastickv.Jepsen.Mutants.Planting;
 
-/// <summary>One small mistake that dotnet-stryker planted.</summary>
-/// <param name="Number">What switches it on; another one with every planting.</param>
+/// <summary>A code mutation that dotnet-stryker generated.</summary>
+/// <param name="Number">The number that activates the mutant. It changes when mutants are regenerated.</param>
 /// <param name="Id">Eight hexadecimal digits that stay the same as long as its file keeps its name and its line its text.</param>
 /// <param name="File">Below <c>checker/src</c>, with <c>/</c>.</param>
 /// <param name="Line">Where it begins, from 1.</param>
-/// <param name="Original">What the source says.</param>
-/// <param name="Replacement">What the mutant does instead.</param>
+/// <param name="Original">The original source text.</param>
+/// <param name="Replacement">The mutated source text.</param>
 internal sealed record Mutant(int Number, string Id, string File, int Line, string Original, string Replacement)
 {
     private const int Context = 24;
     private const int Longest = 110;
 
-    /// <summary>Both texts in one short line, from a little before the place where they part.</summary>
+    /// <summary>The original and mutated text on one short line, starting just before their first difference.</summary>
     public string Change
     {
         get

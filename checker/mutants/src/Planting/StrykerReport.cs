@@ -9,7 +9,7 @@ internal static class StrykerReport
 {
     private const string Root = "checker/src/";
 
-    /// <summary>All that Stryker would test, in the order of the source.</summary>
+    /// <summary>Returns all mutants that Stryker would test, in source order.</summary>
     public static List<Mutant> Mutants(JsonNode report) =>
         [.. report["files"]!.AsObject().OrderBy(file => file.Key, StringComparer.Ordinal).SelectMany(file => In(file.Key.Split(Root)[^1], file.Value!))];
 
@@ -32,10 +32,15 @@ internal static class StrykerReport
         }
     }
 
-    /// <summary>So that it tests none itself, Stryker is told to mutate only the first character of each file. It compiles the others all the same, and reports them as filtered.</summary>
+    /// <summary>
+    /// Checks whether a mutant was compiled into the assembly. Stryker's filter is set to the first character of each
+    /// file so that it runs no tests; it still compiles the other mutants and reports them as filtered.
+    /// </summary>
     private static bool IsPlanted(JsonNode mutant) => (string?)mutant["status"] is not ("CompileError" or "Ignored") || (string?)mutant["statusReason"] == "Removed by mutate filter";
 
-    /// <summary>Stryker's rule: the removal of a block counts only if nothing in it can be mutated.</summary>
+    /// <summary>
+    /// Checks whether a mutant removes a block that contains other mutants. Stryker does not count such a mutant.
+    /// </summary>
     private static bool IsBlockAroundOthers(JsonNode mutant, List<JsonNode> planted) =>
         ((string)mutant["mutatorName"]!).StartsWith("Block", StringComparison.Ordinal)
         && planted.Exists(other => other != mutant && Place(other, "start").CompareTo(Place(mutant, "start")) >= 0 && Place(other, "end").CompareTo(Place(mutant, "end")) <= 0);

@@ -7,18 +7,23 @@ namespace Elastickv.Jepsen.Mutants.Reports;
 /// <summary>A part of the checker that has a score of its own.</summary>
 /// <param name="Area">A folder or a file below <c>checker/src</c>; empty for all of it.</param>
 /// <param name="Population">How many mutants it has.</param>
-/// <param name="Drawn">Those that are tried.</param>
+/// <param name="Drawn">The sampled mutants.</param>
 internal sealed record Part(string Area, int Population, IReadOnlyList<Mutant> Drawn)
 {
-    /// <summary>What a wrong verdict would come from must be tested best.</summary>
+    /// <summary>
+    /// The areas that require a higher mutation score, because a bug there would produce a wrong verdict.
+    /// </summary>
     private static readonly string[] Critical = ["Consistency/Linearizability", "Consistency/Transactions", "Disks/Canaries", "Disks/Envelopes", "Disks/Nonces"];
 
-    /// <summary>The least share of its mutants that tests must notice.</summary>
+    /// <summary>The minimum fraction of this part's mutants that the tests must kill.</summary>
     public double Bar => Critical.Any(critical => $"{Area}/".StartsWith($"{critical}/", StringComparison.Ordinal)) ? 0.95 : 0.85;
 
-    /// <summary>A simple random sample of each area. A mutant's lot hangs on its id and the seed only, so a change elsewhere leaves the sample as it was.</summary>
-    /// <param name="areas">None for the whole, the critical parts and the explanations.</param>
-    /// <param name="sample">How many of each, at the most.</param>
+    /// <summary>
+    /// Draws a random sample of each area. A mutant's rank depends only on its ID and the seed, so unrelated changes do
+    /// not reshuffle the sample.
+    /// </summary>
+    /// <param name="areas">The areas; empty for the whole checker, the critical areas and <c>Explanations</c>.</param>
+    /// <param name="sample">The maximum sample size per area.</param>
     /// <exception cref="InvalidDataException">An area has no mutant.</exception>
     public static List<Part> Draw(IEnumerable<Mutant> mutants, string[] areas, int sample, int seed)
     {

@@ -2,16 +2,22 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Mutants.Reports;
 
-/// <summary>Why a mutant survives, as whoever looked at it has written it down.</summary>
+/// <summary>A reviewer's recorded explanation of why a mutant survives.</summary>
 /// <param name="Kind">One of <see cref="Kinds"/>.</param>
-/// <param name="Text">Why no test can notice it, or which test would.</param>
+/// <param name="Text">Why no test can kill the mutant, or which test would.</param>
 internal sealed partial record Reason(string Kind, string Text)
 {
-    /// <summary>No input tells it from the original; only time or memory do; a test is missing.</summary>
+    /// <summary>
+    /// The categories of survivors: same behavior (<c>equivalent</c>), only time or memory differs (<c>cost</c>), or a
+    /// test is missing (<c>untested</c>).
+    /// </summary>
     public static readonly string[] Kinds = ["equivalent", "cost", "untested"];
 
-    /// <summary>The reasons by id, from lines <c>ID [ID …] KIND: TEXT</c> in the text files of a folder. Empty lines and those that begin with <c>#</c> are passed over.</summary>
-    /// <exception cref="InvalidDataException">A line is something else.</exception>
+    /// <summary>
+    /// Reads the reasons by mutant ID from lines <c>ID [ID …] KIND: TEXT</c> in a folder's text files. Skips empty
+    /// lines and those that begin with <c>#</c>.
+    /// </summary>
+    /// <exception cref="InvalidDataException">A line is malformed.</exception>
     public static Dictionary<string, Reason> Read(string folder)
     {
         var reasons = new Dictionary<string, Reason>();

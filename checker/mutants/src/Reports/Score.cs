@@ -1,13 +1,17 @@
 namespace Elastickv.Jepsen.Mutants.Reports;
 
-/// <summary>The mutation score: noticed mutants among all that were tried. Equivalent ones count against it like any other survivor.</summary>
+/// <summary>
+/// The mutation score: the fraction of tested mutants that were killed. Equivalent mutants count as survivors.
+/// </summary>
 internal sealed record Score(int Noticed, int Tried, int Population)
 {
     private const double Z = 1.96;
 
     public double Share => (double)Noticed / Tried;
 
-    /// <summary>Where the score of the population lies with a confidence of 95 % (Wilson 1927); a point if all were tried.</summary>
+    /// <summary>
+    /// The 95 % confidence interval of the score (Wilson 1927); a single point if all mutants were tested.
+    /// </summary>
     public (double Low, double High) Interval
     {
         get
@@ -20,7 +24,9 @@ internal sealed record Score(int Noticed, int Tried, int Population)
         }
     }
 
-    /// <summary>A sample fails only if chance cannot explain it.</summary>
+    /// <summary>
+    /// Checks whether the upper confidence bound reaches <c>bar</c>, so that sampling error alone does not fail a run.
+    /// </summary>
     public bool Keeps(double bar) => Interval.High >= bar;
 
     public override string ToString() =>

@@ -4,13 +4,13 @@ using Elastickv.Jepsen.Mutants.Trials;
 
 namespace Elastickv.Jepsen.Mutants.Reports;
 
-/// <summary>Stryker's page for a browser, which shows each mutant in its source, with our outcomes in it.</summary>
+/// <summary>Inserts this run's outcomes into Stryker's HTML report, which shows each mutant in its source.</summary>
 internal static class SourceReport
 {
     private const string Data = "app.report = ";
 
     /// <param name="page">The lines of Stryker's page.</param>
-    /// <param name="report">Its data; what was not tried is taken out of it.</param>
+    /// <param name="report">Stryker's JSON report. Untested mutants are removed from it.</param>
     public static IEnumerable<string> Of(IEnumerable<string> page, JsonNode report, IReadOnlyDictionary<Mutant, Outcome> outcomes, IReadOnlyDictionary<string, Reason> reasons)
     {
         var byNumber = outcomes.ToDictionary(tried => tried.Key.Number, tried => tried.Value);

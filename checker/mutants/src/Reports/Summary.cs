@@ -4,14 +4,13 @@ using Elastickv.Jepsen.Mutants.Trials;
 namespace Elastickv.Jepsen.Mutants.Reports;
 
 /// <summary>Scores and survivors of a run, as text.</summary>
-/// <param name="parts">What was drawn.</param>
-/// <param name="outcomes">Of every mutant that was drawn.</param>
-/// <param name="reasons">By id.</param>
+/// <param name="outcomes">The outcome of every sampled mutant.</param>
+/// <param name="reasons">The recorded reasons for survival, by mutant ID.</param>
 internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mutant, Outcome> outcomes, IReadOnlyDictionary<string, Reason> reasons)
 {
     public bool KeepsEveryBar => parts.All(part => ScoreOf(part).Keeps(part.Bar));
 
-    /// <summary>A table in Markdown.</summary>
+    /// <summary>Returns the scores as the lines of a Markdown table.</summary>
     public IEnumerable<string> Scores() =>
     [
         $"| part | mutants | tried | killed | score | required | {string.Join(" | ", Reason.Kinds)} | no reason yet |",
@@ -19,14 +18,17 @@ internal sealed class Summary(IReadOnlyList<Part> parts, IReadOnlyDictionary<Mut
         .. parts.Select(Row),
     ];
 
-    /// <summary>Each file, and below it its survivors, one a line, each with its reason.</summary>
-    /// <param name="explainedToo">False for those only that nobody has looked at.</param>
+    /// <summary>Lists the surviving mutants by file, each with its recorded reason.</summary>
+    /// <param name="explainedToo">Whether to include survivors that have a recorded reason.</param>
     public IEnumerable<string> Survivors(bool explainedToo) =>
         Surviving(outcomes.Keys).Where(mutant => explainedToo || !reasons.ContainsKey(mutant.Id))
             .OrderBy(mutant => mutant.File, StringComparer.Ordinal).ThenBy(mutant => (mutant.Line, mutant.Number))
             .GroupBy(mutant => mutant.File).SelectMany(file => file.Select(Told).Prepend(file.Key));
 
-    /// <summary>Mutants that have a reason to survive and did not: the reason is out of date, or the test fails for something else.</summary>
+    /// <summary>
+    /// Lists killed mutants that have a recorded reason to survive. Either the reason is outdated or the test failed
+    /// for another cause.
+    /// </summary>
     public IEnumerable<string> Contradictions() =>
         outcomes.Values.Where(outcome => outcome.IsNoticed && reasons.ContainsKey(outcome.Id)).Select(outcome => $"{outcome.Id} is listed as {reasons[outcome.Id].Kind}, but {outcome.By} kills it");
 

@@ -4,16 +4,21 @@ using Elastickv.Jepsen.Mutants.Workers;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>Which test reaches which mutant.</summary>
-/// <param name="Tests">All pass with no mutant switched on.</param>
+/// <summary>The mapping from tests to the mutants that they cover.</summary>
+/// <param name="Tests">The tests, none of which fails without a mutant.</param>
 /// <param name="AtLoad">The numbers of the mutants that static constructors reach.</param>
 internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
 {
-    /// <summary>About half a second: more than one test gets of each second of a mutant's time.</summary>
+    /// <summary>
+    /// The step limit of a coverage test per second of a mutant's time budget. It takes about half a second, which is
+    /// more than a test gets in a trial.
+    /// </summary>
     private const long MostSteps = 100_000_000;
 
-    /// <summary>Runs once every test whose full name the filter finds something in.</summary>
-    /// <exception cref="InvalidDataException">There is no such test, or one fails: it would seem to notice every mutant.</exception>
+    /// <summary>Measures coverage by running each test whose full name matches the filter.</summary>
+    /// <exception cref="InvalidDataException">
+    /// No test matches, or one fails and so would appear to kill every mutant.
+    /// </exception>
     public static Coverage Measure(Crew crew, Regex filter, double patience)
     {
         var survey = crew.First.Ask(new Request(Test: null));
@@ -29,7 +34,9 @@ internal sealed record Coverage(CoveringTest[] Tests, HashSet<int> AtLoad)
             : throw new InvalidDataException(string.Join('\n', failures));
     }
 
-    /// <summary>A test that was cut off may leave work behind, so a failure counts only in a new process.</summary>
+    /// <summary>
+    /// Runs a test, and retries a failure in a new process, because an earlier aborted test may have left work running.
+    /// </summary>
     private static Reply Ask(IWorker worker, Request request)
     {
         if (worker.Ask(request) is { Ending: not Ending.Failed } reply)

@@ -2,19 +2,19 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>What became of a mutant, in Stryker's words.</summary>
+/// <summary>The status of a tested mutant, using Stryker's names.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<Fate>))]
 internal enum Fate
 {
-    /// <summary>No test reaches it.</summary>
+    /// <summary>No test covers the mutant.</summary>
     NoCoverage,
 
-    /// <summary>Every test that was tried passes with it.</summary>
+    /// <summary>Every test that was run passes with the mutant.</summary>
     Survived,
 
-    /// <summary>A test fails with it, and not without it.</summary>
+    /// <summary>A test fails with the mutant, but not without it.</summary>
     Killed,
 
-    /// <summary>A test does not end with it.</summary>
+    /// <summary>A test exceeds its step or time limit with the mutant.</summary>
     Timeout,
 }

@@ -2,10 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>What the trial of one mutant came to.</summary>
-/// <param name="Id">The mutant's lasting id.</param>
-/// <param name="Fate">Whether it was noticed.</param>
-/// <param name="By">The full name of the test that noticed it.</param>
+/// <summary>The result of testing one mutant.</summary>
+/// <param name="Id">The mutant's stable ID.</param>
+/// <param name="By">The full name of the test that killed the mutant.</param>
 internal sealed record Outcome(string Id, Fate Fate, string? By = null)
 {
     [JsonIgnore]

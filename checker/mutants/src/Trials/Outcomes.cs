@@ -2,7 +2,10 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>The last outcome of every mutant, kept as JSON lines as they come: a run that is ended loses none.</summary>
+/// <summary>
+/// Stores the latest outcome of each mutant. Outcomes are appended to a JSON Lines file immediately, so an interrupted
+/// run loses none.
+/// </summary>
 internal sealed class Outcomes
 {
     private readonly Dictionary<string, Outcome> _last = [];
@@ -16,7 +19,7 @@ internal sealed class Outcomes
             _last[outcome.Id] = outcome;
     }
 
-    /// <summary>Null for a mutant that was never tried.</summary>
+    /// <summary>Returns a mutant's latest outcome, or null if it was never tested.</summary>
     public Outcome? Of(string id)
     {
         lock (_lock)

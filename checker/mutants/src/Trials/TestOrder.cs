@@ -3,10 +3,13 @@ using Elastickv.Jepsen.Mutants.Planting;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>Which tests are tried on a mutant, the most promising for their time first. It learns from every mutant that is noticed.</summary>
+/// <summary>
+/// Orders the tests for a mutant by their estimated chance of killing it per second of run time. Each kill updates the
+/// estimates.
+/// </summary>
 internal sealed class TestOrder(Coverage coverage, IEnumerable<Mutant> mutants)
 {
-    /// <summary>What it takes to ask a worker at all.</summary>
+    /// <summary>The fixed cost of a request to a worker, in seconds.</summary>
     private const double Overhead = 0.001;
 
     private readonly ILookup<int, CoveringTest> _reaching = coverage.Tests.SelectMany(test => test.Reached, (test, mutant) => (test, mutant)).ToLookup(pair => pair.mutant, pair => pair.test);
@@ -15,14 +18,14 @@ internal sealed class TestOrder(Coverage coverage, IEnumerable<Mutant> mutants)
 
     public void Learn(Mutant mutant, string test) => _noticed.AddOrUpdate((mutant.File, MethodOf(test)), 1, (_, count) => count + 1);
 
-    /// <summary>The tests that pass the mutant's place.</summary>
-    /// <param name="first">The name of the test that noticed it the last time.</param>
+    /// <summary>Returns the tests that cover a mutant, the most promising first.</summary>
+    /// <param name="first">The test that last killed the mutant, which is put first.</param>
     public IEnumerable<CoveringTest> Reaching(Mutant mutant, string? first) =>
         _reaching[mutant.Number].OrderBy(test => test.Name.FullName == first ? 0 : Price(test, mutant));
 
     /// <summary>
-    /// None unless a static constructor reaches the mutant; then all, for nobody knows who reads the field.
-    /// Those of its folder are the likeliest.
+    /// Returns all tests, the most promising first, if a static constructor reaches the mutant, because any test may
+    /// read the affected field. Otherwise returns none.
     /// </summary>
     public IEnumerable<CoveringTest> AtLoad(Mutant mutant, string? first)
     {
@@ -37,7 +40,10 @@ internal sealed class TestOrder(Coverage coverage, IEnumerable<Mutant> mutants)
             .ThenBy(test => Price(test, mutant) * (near.Contains(test) ? 1 : 10));
     }
 
-    /// <summary>Tests mirror the folders and the names of the source, so one whose name has more of the file's path is likelier to look closely.</summary>
+    /// <summary>
+    /// Returns a test's run time, discounted for its earlier kills in the mutant's file and for the names that its
+    /// fixture shares with the file's path.
+    /// </summary>
     private double Price(CoveringTest test, Mutant mutant)
     {
         var shared = CountSharedNames(test, mutant);

@@ -3,18 +3,21 @@ using Elastickv.Jepsen.Mutants.Workers;
 
 namespace Elastickv.Jepsen.Mutants.Trials;
 
-/// <summary>Tries tests on one mutant until one notices it or patience ends. What is not tried can only lower the score.</summary>
-/// <param name="order">Which tests, in which order.</param>
+/// <summary>
+/// Runs tests against one mutant until one kills it or the time budget ends. Skipped tests can only lower the score.
+/// </summary>
 /// <param name="patience">Processor seconds for a mutant. A long test runs only for a quarter of that: random comparisons that fail mostly fail early.</param>
 internal sealed class Trial(TestOrder order, double patience)
 {
-    /// <summary>A test is taken for endless after so many times its own steps or time, and what is spared on top.</summary>
+    /// <summary>
+    /// The multiple of a test's normal steps or time after which, plus a fixed margin, it counts as an infinite loop.
+    /// </summary>
     private const int Endless = 20;
 
     private const long SpareSteps = 20_000_000;
     private const double SpareSeconds = 5;
 
-    /// <param name="lastBy">The test that noticed it the last time: it runs first, whatever it takes.</param>
+    /// <param name="lastBy">The test that last killed the mutant. It runs first, regardless of the time budget.</param>
     public Outcome Run(IWorker worker, Mutant mutant, string? lastBy)
     {
         var fate = Fate.NoCoverage;
@@ -41,8 +44,9 @@ internal sealed class Trial(TestOrder order, double patience)
     }
 
     /// <summary>
-    /// Without the mutant the test must get well past that point, and with it fail again. If it fails without, something was left behind in the process, and each run gets a new one.
-    /// A process that ended has told no steps.
+    /// Confirms that the mutant caused a failure: the test must get well past that point without the mutant, and fail
+    /// again with it. If the control run fails too, both are repeated in fresh processes. A crashed process reports
+    /// zero steps.
     /// </summary>
     private static bool IsTheMutantsDoing(IWorker worker, Request request, Reply reply)
     {

@@ -3,15 +3,15 @@ using System.Diagnostics;
 
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>Workers that share a list of jobs, and say every half minute how far they are.</summary>
+/// <summary>A pool of workers that share a job queue. Prints progress every 30 seconds.</summary>
 internal sealed class Crew(IReadOnlyList<IWorker> workers, TextWriter progress)
 {
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(30);
 
     public IWorker First => workers[0];
 
-    /// <summary>Does every job; the first exception ends all, and is thrown.</summary>
-    /// <param name="what">The jobs, in the plural.</param>
+    /// <summary>Runs all jobs. The first exception discards the remaining jobs and is rethrown.</summary>
+    /// <param name="what">A plural noun for the jobs, used in progress messages.</param>
     public void Do<TJob>(string what, IReadOnlyCollection<TJob> jobs, Action<IWorker, TJob> work)
     {
         var waiting = new ConcurrentQueue<TJob>(jobs);

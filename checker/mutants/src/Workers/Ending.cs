@@ -6,9 +6,9 @@ internal enum Ending
     Passed,
     Failed,
 
-    /// <summary>Its steps were used up.</summary>
+    /// <summary>The test reached its step limit.</summary>
     CutOff,
 
-    /// <summary>Its processor time was used up, or it waited for ever.</summary>
+    /// <summary>The test exceeded its CPU or wall-clock time limit.</summary>
     Hung,
 }

@@ -5,6 +5,6 @@ internal interface IWorker
 {
     Reply Ask(Request request);
 
-    /// <summary>Drops whatever earlier mutants have left behind.</summary>
+    /// <summary>Discards any state left by earlier mutants.</summary>
     void Reset();
 }

@@ -8,9 +8,12 @@ using NUnit.Framework.Internal;
 
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>The tests and the mutated code, with static fields of their own. NUnit runs them, a class being looked at when it is first needed.</summary>
+/// <summary>
+/// A load context that gives the tests and the mutated code their own static fields. Each NUnit fixture is loaded on
+/// first use.
+/// </summary>
 /// <param name="tests">The files of the tests' assemblies.</param>
-/// <param name="mutated">The file of the rewired assembly, named as the one it stands for.</param>
+/// <param name="mutated">The path of the rewired assembly, which has the original's file name.</param>
 internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoadContext
 {
     private readonly Dictionary<string, (NUnitTestAssemblyRunner Runner, List<ITest> Cases)> _fixtures = [];
@@ -23,7 +26,10 @@ internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoad
             .Where(file => Path.GetFileName(file) != Path.GetFileName(typeof(MutantSwitch).Assembly.Location)),
     ];
 
-    /// <summary>Runs every static constructor of the mutated code, so that no mutant that is switched on later leaves its mark in a static field.</summary>
+    /// <summary>
+    /// Runs every static constructor of the mutated code, so that a mutant activated later cannot affect static
+    /// initialization.
+    /// </summary>
     public void Initialize()
     {
         foreach (var type in Named(mutated).GetTypes().Where(type => !type.ContainsGenericParameters))
@@ -38,7 +44,10 @@ internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoad
            select new TestName(fixture.Key, test.Index, test.Item.FullName) { Assembly = file },
     ];
 
-    /// <summary>Builds the cases of a test's class, and gives what runs the test: that answers why it failed, or null.</summary>
+    /// <summary>
+    /// Loads a test's fixture and returns a function that runs the test. The function returns the failure message, or
+    /// null.
+    /// </summary>
     public Func<string?> Prepare(TestName name)
     {
         if (!_fixtures.TryGetValue(name.Fixture, out var fixture))
@@ -52,7 +61,7 @@ internal sealed class LoadedTests(string[] tests, string mutated) : AssemblyLoad
             : null;
     }
 
-    /// <summary>The suite's other assemblies are loaded here too, so that they call the mutated code.</summary>
+    /// <summary>Loads the suite's own assemblies into this context, so that they call the mutated code.</summary>
     protected override Assembly? Load(AssemblyName assemblyName) =>
         _own.Find(file => Path.GetFileNameWithoutExtension(file) == assemblyName.Name) is { } own
             ? LoadFromAssemblyPath(own)

@@ -3,8 +3,9 @@ using System.Runtime.CompilerServices;
 namespace Elastickv.Jepsen.Mutants.Workers;
 
 /// <summary>
-/// What mutated code asks at every place that has a mutant. Each question is a step: steps measure a test's work whatever else the machine does, and end an endless loop without
-/// ending the process. Threads count without a lock, so a few steps may be lost.
+/// The switch that mutated code calls at every mutation site. Each call counts as a step, which measures work
+/// independently of machine load and lets an infinite loop be aborted in process. Counting is unsynchronized, so a few
+/// steps may be lost.
 /// </summary>
 public static class MutantSwitch
 {
@@ -16,11 +17,13 @@ public static class MutantSwitch
 
     internal static long StepsLeft => _stepsLeft;
 
-    /// <summary>Kept apart from the count, which a slower thread may set back.</summary>
+    /// <summary>
+    /// Whether the step limit was reached. Stored separately, because a racing thread may overwrite the counter.
+    /// </summary>
     internal static bool WasCutOff { get; private set; }
 
     /// <exception cref="TimeoutException">The steps are used up.</exception>
-    /// <exception cref="InsufficientExecutionStackException">The mutant recurs without end.</exception>
+    /// <exception cref="InsufficientExecutionStackException">The mutant causes infinite recursion.</exception>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static bool IsActive(int mutant)
     {
@@ -33,7 +36,7 @@ public static class MutantSwitch
 
     internal static void Forget() => Array.Clear(Asked);
 
-    /// <summary>The mutants whose places were reached since <see cref="Forget"/>.</summary>
+    /// <summary>Returns the mutants whose sites were reached since <see cref="Forget"/>.</summary>
     internal static int[] Reached() => [.. Enumerable.Range(0, Asked.AsSpan().LastIndexOf(true) + 1).Where(mutant => Asked[mutant])];
 
     [MethodImpl(MethodImplOptions.NoInlining)]

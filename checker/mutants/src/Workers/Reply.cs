@@ -1,8 +1,8 @@
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>What came of a <see cref="Request"/>.</summary>
-/// <param name="Ending">A test that takes its process with it has failed.</param>
-/// <param name="Steps">How many it took.</param>
+/// <summary>A worker's result for a <see cref="Request"/>.</summary>
+/// <param name="Ending">How the test ended. A process crash counts as a failure.</param>
+/// <param name="Steps">The number of times that the test passed a mutation site.</param>
 /// <param name="Seconds">Processor time, without that of the just-in-time compiler.</param>
 internal sealed record Reply(Ending Ending, long Steps = 0, double Seconds = 0)
 {
@@ -10,6 +10,6 @@ internal sealed record Reply(Ending Ending, long Steps = 0, double Seconds = 0)
 
     public TestName[] Tests { get; init; } = [];
 
-    /// <summary>Why it failed.</summary>
+    /// <summary>The failure message, if any.</summary>
     public string? Message { get; init; }
 }

@@ -1,17 +1,19 @@
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>What a worker is asked to run.</summary>
+/// <summary>A request for a worker to run one test or to list all tests.</summary>
 /// <param name="Test">Null to list the tests, and the mutants that static constructors reach.</param>
-/// <param name="Mutant">The number of the one that is switched on.</param>
-/// <param name="Steps">After so many the test is cut off.</param>
+/// <param name="Mutant">The number of the mutant to activate.</param>
+/// <param name="Steps">The step limit of the test.</param>
 internal sealed record Request(TestName? Test, int Mutant = MutantSwitch.None, long Steps = long.MaxValue)
 {
-    /// <summary>The mutant is on from before the first static constructor, in a copy of the code of its own.</summary>
+    /// <summary>
+    /// Whether to load a separate copy of the code, with the mutant active before any static constructor runs.
+    /// </summary>
     public bool FromLoad { get; init; }
 
-    /// <summary>The reply is to tell which mutants were reached.</summary>
+    /// <summary>Whether the reply should list the mutants that the test reached.</summary>
     public bool Covers { get; init; }
 
-    /// <summary>Processor time after which the worker is ended, for loops that take no steps.</summary>
+    /// <summary>The CPU time after which the worker is killed. This ends loops that contain no mutation site.</summary>
     public double Seconds { get; init; } = 600;
 }

@@ -2,13 +2,15 @@ using Mono.Cecil;
 
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>Makes an assembly that dotnet-stryker has mutated ask <see cref="MutantSwitch"/> in place of Stryker's own switch.</summary>
+/// <summary>
+/// Rewrites an assembly mutated by dotnet-stryker to call <see cref="MutantSwitch"/> instead of Stryker's own switch.
+/// </summary>
 internal static class Rewiring
 {
     /// <param name="mutated">The file that Stryker compiled.</param>
     /// <param name="neighbours">A folder with the assemblies that it refers to.</param>
     /// <param name="rewired">The file to write.</param>
-    /// <exception cref="InvalidDataException">It holds no mutant.</exception>
+    /// <exception cref="InvalidDataException">The assembly contains no mutant.</exception>
     public static void Write(string mutated, string neighbours, string rewired)
     {
         using var resolver = new DefaultAssemblyResolver();
@@ -21,7 +23,7 @@ internal static class Rewiring
             throw new InvalidDataException($"{mutated} holds no mutant: delete its folder so that they are generated again.");
         questions.ForEach(question => question.Operand = ours);
 
-        // Stryker marks it for a debugger, so that the runtime would optimize none of it.
+        // Stryker marks the assembly as debuggable, which disables JIT optimization.
         module.Assembly.CustomAttributes.Remove(module.Assembly.CustomAttributes.FirstOrDefault(attribute => attribute.AttributeType.Name == "DebuggableAttribute"));
         module.Write(rewired);
     }

@@ -5,12 +5,15 @@ using System.Text.Json;
 
 namespace Elastickv.Jepsen.Mutants.Workers;
 
-/// <summary>The inside of a worker's process: a line of JSON in, a test, a line of JSON out. It stays warm from mutant to mutant.</summary>
+/// <summary>
+/// The main loop of a worker process, which reads requests as JSON lines, runs the tests and writes the replies. The
+/// process is reused across mutants.
+/// </summary>
 /// <param name="tests">The files of the tests' assemblies.</param>
 /// <param name="mutated">The file of the rewired assembly.</param>
 internal sealed class TestHost(string[] tests, string mutated)
 {
-    /// <summary>The first argument of such a process.</summary>
+    /// <summary>The command-line argument that starts the program as a test host.</summary>
     public const string Verb = "host";
 
     private readonly LoadedTests _warm = new(tests, mutated);
@@ -46,13 +49,16 @@ internal sealed class TestHost(string[] tests, string mutated)
         var (left, wasCutOff) = (MutantSwitch.StepsLeft, MutantSwitch.WasCutOff);
         MutantSwitch.Set();
 
-        // The compiler's time is by the clock, and on a busy machine more than it has used.
+        // JIT time is wall-clock time, so on a busy machine it exceeds the CPU time used.
         var seconds = Math.Max((lasted - (JitInfo.GetCompilationTime() - compiling)).TotalSeconds, lasted.TotalSeconds / 4);
         var reply = new Reply(wasCutOff ? Ending.CutOff : failure is null ? Ending.Passed : Ending.Failed, request.Steps - left, seconds);
         return request.Covers ? reply with { Reached = MutantSwitch.Reached(), Message = failure } : reply;
     }
 
-    /// <summary>Copies go with the process: code that can be unloaded takes far longer to compile.</summary>
+    /// <summary>
+    /// Returns a separate copy of the code for a mutant. Copies are never unloaded, because collectible code takes far
+    /// longer to compile.
+    /// </summary>
     private LoadedTests OwnCopy(int mutant)
     {
         if (_own.Mutant != mutant)

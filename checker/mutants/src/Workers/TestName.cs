@@ -2,10 +2,9 @@ namespace Elastickv.Jepsen.Mutants.Workers;
 
 /// <summary>One test case.</summary>
 /// <param name="Fixture">The full name of its class.</param>
-/// <param name="Place">Among the cases of that class, from 0: names need not be unique.</param>
-/// <param name="FullName">As NUnit tells it.</param>
+/// <param name="Place">The zero-based index among the fixture's cases, since names need not be unique.</param>
 internal sealed record TestName(string Fixture, int Place, string FullName)
 {
-    /// <summary>The file that has its class.</summary>
+    /// <summary>The path of the assembly that contains the fixture.</summary>
     public string Assembly { get; init; } = "";
 }

@@ -12,7 +12,7 @@ internal sealed class WorkerProcess(string[] tests, string mutated, Cancellation
     private const int MostCopies = 150;
     private const int LookEveryMilliseconds = 250;
 
-    /// <summary>A test that waits uses no processor: it is given so many times as long by the clock.</summary>
+    /// <summary>The wall-clock limit as a multiple of the CPU time limit, for tests that block.</summary>
     private const int Waiting = 10;
 
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("jepsen-mutants-");

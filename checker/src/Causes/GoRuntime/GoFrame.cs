@@ -11,7 +11,10 @@ internal sealed record GoFrame(string Function, string Source)
     public bool IsOwn =>
         Function.StartsWith("main.", StringComparison.Ordinal) || Function.Contains(Module, StringComparison.Ordinal);
 
-    /// <summary>The runtime's frames say nothing about the caller, and differ between Go versions.</summary>
+    /// <summary>
+    /// Whether the frame belongs to the Go runtime. Such frames do not identify the caller and differ between Go
+    /// versions.
+    /// </summary>
     public bool IsRuntime => Function.StartsWith("runtime.", StringComparison.Ordinal)
         || Function.StartsWith("internal/", StringComparison.Ordinal)
         || Function.Contains(".runtime_", StringComparison.Ordinal);

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes.GoRuntime;
 
-/// <summary>What Go's runtime wrote to the nodes' logs: reports of the race detector, and goroutine dumps.</summary>
+/// <summary>Reads race detector reports and goroutine dumps from the nodes' logs.</summary>
 public static class GoReports
 {
     public const string CheckerName = "races";
@@ -14,8 +14,8 @@ public static class GoReports
     private const int MaxRaces = 200;
 
     /// <summary>
-    /// The checker <c>races</c>, if a node reported one. Otherwise there is none, because a log without a report does
-    /// not show that the detector was on.
+    /// Returns the <c>races</c> checker if a node reported a data race. Otherwise returns none, because a log without a
+    /// report does not prove that the detector was on.
     /// </summary>
     public static ImmutableArray<IChecker> FindCheckers(RunRecord run) =>
         FindRaces(run).Any() ? [new RaceChecker()] : [];
@@ -36,7 +36,10 @@ public static class GoReports
             ];
     }
 
-    /// <summary>An outage has the last dump of every node, for one may wait for another. A halt has its own.</summary>
+    /// <summary>
+    /// Returns the goroutine dumps relevant to a cause: every node's last for an outage, since nodes may wait for each
+    /// other, or the halted node's first.
+    /// </summary>
     private static IEnumerable<GoroutineDump?> FindDumps(RunRecord run, Cause cause)
     {
         var scope = MechanismCatalogue.Of(cause.First.Kind).Scope;
@@ -50,7 +53,9 @@ public static class GoReports
                select isOutage ? dumps.LastOrDefault() : dumps.FirstOrDefault();
     }
 
-    /// <summary>Each race once for each node. The detector reports it again after every restart.</summary>
+    /// <summary>
+    /// Returns the distinct data races of each node. The detector repeats a report after every restart.
+    /// </summary>
     private static IEnumerable<(Finding Finding, RaceReport Report)> FindRaces(RunRecord run) =>
         Logs(run)
             .SelectMany(log => RaceReport.Parse(log.Lines), (log, race) => (Finding: Describe(race, log.Place), race))

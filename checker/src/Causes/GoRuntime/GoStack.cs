@@ -17,7 +17,7 @@ internal sealed partial class GoStack(string title)
 
     public string Title => title;
 
-    /// <summary>Innermost first, without the runtime's.</summary>
+    /// <summary>The frames, innermost first, excluding those of the Go runtime.</summary>
     public List<GoFrame> Frames { get; } = [];
 
     /// <summary>The innermost frame in the node's own code, or else in any; null if the stack is empty.</summary>

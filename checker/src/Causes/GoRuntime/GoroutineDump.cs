@@ -5,9 +5,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Checker.Causes.GoRuntime;
 
-/// <summary>What a Go program prints on SIGQUIT.</summary>
-/// <param name="Node">Whose it is.</param>
-/// <param name="Goroutines">Their stacks, each titled with its state.</param>
+/// <summary>The goroutine stacks that a Go program prints on SIGQUIT.</summary>
+/// <param name="Goroutines">The stacks, each titled with its goroutine's state.</param>
 internal sealed partial record GoroutineDump(string Node, List<GoStack> Goroutines)
 {
     private const string Head = "SIGQUIT: quit";

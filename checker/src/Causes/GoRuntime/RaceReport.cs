@@ -22,7 +22,7 @@ internal sealed partial record RaceReport(LogLine Head, List<GoStack> Stacks)
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal));
 
-    /// <summary>A report that was cut off by a kill is returned as far as it goes.</summary>
+    /// <summary>Parses the race reports in a log, including any that a kill truncated.</summary>
     public static IEnumerable<RaceReport> Parse(IEnumerable<LogLine> log)
     {
         RaceReport? report = null;

@@ -17,7 +17,7 @@ internal static partial class ErrorSignature
     /// <summary>A number, or a name with a digit in it, such as that of a file.</summary>
     private const string Value = @"[\w./-]*\d[\w./-]*\b";
 
-    /// <summary>Returns an empty text if the error has no words.</summary>
+    /// <summary>Returns the signature of an error, or an empty string if the error has no words.</summary>
     public static string Of(string error)
     {
         var parts = WithoutValues(Innermost(error)).Split(": ");
@@ -38,7 +38,7 @@ internal static partial class ErrorSignature
         };
     }
 
-    /// <summary>A signature for a reader, with N wherever the error has a number beside its words.</summary>
+    /// <summary>Formats a signature for display, inserting N where the original error has a number.</summary>
     public static string AddPlaceholders(string signature, string error)
     {
         const string Numbers = $"(?:,? {Value},?)*";
@@ -64,7 +64,9 @@ internal static partial class ErrorSignature
     /// <summary>Whether a line begins as Go's log package begins its lines.</summary>
     public static bool HasTimeStamp(string line) => TimeStamp().IsMatch(line);
 
-    /// <summary>Quoted and bracketed text becomes a number, which marks its clause as one with values.</summary>
+    /// <summary>
+    /// Replaces quoted and bracketed text with <c>0</c>, which marks the clause as containing values.
+    /// </summary>
     private static string WithoutValues(string text) => Bracketed().Replace(Bracketed().Replace(Quoted().Replace(text, "0"), " 0"), " 0");
 
     private static Clause Parse(string text)

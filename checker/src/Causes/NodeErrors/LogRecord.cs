@@ -10,7 +10,7 @@ internal sealed partial record LogRecord(string Message, List<(string Name, stri
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
-    /// <summary>Also reads a line that was cut off, or that has JSON after plain text.</summary>
+    /// <summary>Parses a log line, which may be truncated or have JSON after plain text.</summary>
     public static LogRecord Parse(string line)
     {
         var pairs = Pair().Matches(line);

@@ -10,17 +10,20 @@ internal static partial class PanicText
 
     public static bool IsIn(string? text) => text is not null && Find(text) is not null;
 
-    /// <summary>The text from the panic's value on; null if it tells of no panic.</summary>
+    /// <summary>Returns the part of a text that describes a panic, without the stack; null if there is none.</summary>
     public static string? Find(string text) =>
         FindRuntimeError(text) ?? (Announcement().Match(text) is { Success: true } words ? Cut(text, words) : null);
 
-    /// <summary>The same for the values with which only Go itself panics.</summary>
+    /// <summary>
+    /// Returns the part of a text that describes a panic raised by Go's runtime or standard library; null if there is
+    /// none.
+    /// </summary>
     public static string? FindRuntimeError(string text) =>
         RuntimeError().Match(text) is { Success: true } error ? Cut(text, error) : null;
 
     /// <summary>
-    /// The same for a logged attribute, which may quote a client. Without a stack it must be an error that begins with
-    /// the panic, or that tells of a recovery.
+    /// Returns the panic in a log attribute, or null. An attribute may quote a client, so without a stack it must be an
+    /// error that starts with the panic or mentions a recovery.
     /// </summary>
     public static string? FindInValue(string name, string value, bool hasStack) => Find(value) is { } panic
         && (hasStack || (name.Contains("err", StringComparison.OrdinalIgnoreCase)
@@ -32,7 +35,10 @@ internal static partial class PanicText
     private static string Cut(string text, Match start) =>
         text[start.Index..].Split(["\n", " stack traceback", " goroutine "], 2, StringSplitOptions.None)[0];
 
-    /// <summary>A script may have a "runtime error" too, so Go's are listed.</summary>
+    /// <summary>
+    /// Matches the panic messages of Go's runtime and standard library. They are listed individually, because a script
+    /// can also report a "runtime error".
+    /// </summary>
     [GeneratedRegex(
         "runtime error: (index out of|slice bounds|invalid memory|integer (divide|overflow)|negative shift|makeslice"
             + "|growslice|hash of unhashable|comparing uncomparable|cannot convert slice|unsafe|range function)"

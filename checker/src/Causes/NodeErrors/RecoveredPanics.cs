@@ -15,7 +15,7 @@ internal static partial class RecoveredPanics
     public static IEnumerable<NodeError> Parse(IEnumerable<string> lines) =>
         Split(lines).Select(entry => Read(entry.Lines, entry.Start)).OfType<NodeError>();
 
-    /// <summary>Each line with the stack below it. Crashes are left out.</summary>
+    /// <summary>Splits a log into entries, each a line and any stack trace below it. Omits crashes.</summary>
     private static IEnumerable<(int Start, List<string> Lines)> Split(IEnumerable<string> lines)
     {
         var (entry, start, isCrash, awaitsStack) = (new List<string>(), 0, false, false);

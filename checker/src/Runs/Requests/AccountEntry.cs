@@ -4,24 +4,28 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
-/// <summary>A request that failed or was slow, with its one reason.</summary>
-/// <param name="Meaning">What its error means; null if that is not a lawful one. Slowness counts as a timeout.</param>
+/// <summary>A failed or slow request, with the cause attributed to it.</summary>
+/// <param name="Meaning">
+/// The error's category; null if it is not a recognized legitimate error. Slowness counts as a timeout.
+/// </param>
 /// <param name="Detail">Which fault, step, refusal or known issue, for a person.</param>
 internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reason Reason, string Detail)
 {
-    /// <summary>Whether it has no reason, but waited while the nodes themselves kept the processors busy.</summary>
+    /// <summary>Whether the request is unexplained, but waited while the nodes themselves saturated the CPUs.</summary>
     public bool WaitedForCpu { get; init; }
 
-    /// <summary>Whether it is part of a <see cref="Blockages">blockage</see>.</summary>
+    /// <summary>
+    /// Whether the request is part of a sustained run of failures that <see cref="Blockages"/> found.
+    /// </summary>
     public bool IsBlocked { get; init; }
 
-    /// <summary>Whether its only reason is that the user's list allows its error at any time.</summary>
+    /// <summary>Whether the failure is accepted only because the user's list allows its error at any time.</summary>
     public bool IsAdoptedAnswer { get; init; }
 
-    /// <summary>Whether a known issue is its only reason.</summary>
+    /// <summary>Whether only a known issue explains the request.</summary>
     public bool NeedsIssue { get; init; }
 
-    /// <summary>Whether its error may be a lawful one in words that no list has.</summary>
+    /// <summary>Whether the error is unrecognized but may be a legitimate one with new wording.</summary>
     public bool IsUnlisted => Meaning is null && IsAboutCluster(Attempt.Completion);
 
     public long Time => Attempt.Completion.Time;
@@ -30,7 +34,10 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
 
     public string Signature => field ??= ErrorSignature.Of(LawfulErrors.Unwrap(Error));
 
-    /// <summary>Whether the node said that it could not serve, and not that its data or its code is wrong.</summary>
+    /// <summary>
+    /// Checks whether a node's error concerns availability, rather than a rejected request, a decryption failure or a
+    /// panic.
+    /// </summary>
     public static bool IsAboutCluster(Operation failed) => failed is { Failure: Failure.NodeError, Error: { } error }
         && !Rejections.IsOne(error) && !DecryptionFailures.IsOne(error) && !PanicText.IsIn(error);
 }

@@ -4,17 +4,20 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// Contention and load let some requests through. Where a command or a key gets no answer at all, such as behind a lock
-/// that is never released, they are not the reason.
+/// Finds sustained runs of failures that contention or load cannot explain. Both let some requests succeed, whereas a
+/// lock that is never released, for example, fails every request of a command or key.
 /// </summary>
 internal static class Blockages
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>Requests must fail in a row for so many seconds, and at so many moments.</summary>
+    /// <summary>The minimum duration of a blockage, and its minimum number of one-second bursts of failures.</summary>
     private const int Seconds = 10, Moments = 3;
 
-    /// <summary>Returns the entries, with those of blocked requests unexplained.</summary>
+    /// <summary>
+    /// Returns the entries with blocked requests flagged. Their reason becomes <c>Unexplained</c>, unless the whole
+    /// streak was attributed to an overloaded machine.
+    /// </summary>
     public static List<AccountEntry> Mark(List<AccountEntry> entries, RequestAccount account, RunRecord run)
     {
         var attempts = account.Attempts;
@@ -28,7 +31,8 @@ internal static class Blockages
         var blocked = attempts.GroupBy(one => (one.Node, one.Command)).AsEnumerable<IEnumerable<Attempt>>()
             .Concat(attempts.GroupBy(one => (one.Key, one.Request.Writes)))
             .SelectMany(route => FindStreaks(route, transient))
-            // An answer may be all that one command ever gets, but not all that any write gets.
+            // An error that is accepted as a normal reply may be all that one command gets, but not all that every
+            // write gets.
             .Concat(attempts.GroupBy(one => one.Request.Writes).SelectMany(access => FindStreaks(access, adopted)))
             .Where(streak => Tolerance.CountMoments(streak) >= Moments && Measure(streak) >= Seconds * Second)
             .ToList();
@@ -43,7 +47,10 @@ internal static class Blockages
             : entry with { IsBlocked = suspected.Contains(IndexOf(entry)) });
     }
 
-    /// <summary>The time in which they were open. A quick refusal stands for the second before it.</summary>
+    /// <summary>
+    /// Returns the total time for which the requests of a streak were in flight, in nanoseconds. Each covers at least
+    /// the second before its completion.
+    /// </summary>
     private static long Measure(List<AccountEntry> streak)
     {
         var (total, until) = (0L, long.MinValue);
@@ -56,7 +63,10 @@ internal static class Blockages
         return total;
     }
 
-    /// <summary>Where most answers take a quarter of the timeout, the same key can miss it again and again.</summary>
+    /// <summary>
+    /// Checks whether most concurrent successful requests took at least a quarter as long as this one. Under such load,
+    /// one key can time out repeatedly by chance.
+    /// </summary>
     private static bool IsOneOfManySlow(AccountEntry entry, Traffic traffic) => entry.Reason != Reason.Lawful
         && traffic.Beside(entry.Attempt).Where(other => other.IsOk)
             .Sum(other => other.Latency * 4 >= entry.Attempt.Latency ? 1 : -1) > 0;

@@ -7,18 +7,22 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// Finds whose requests each fault, stop and election could reach, and until when. A connected majority owes service,
-/// so the loss of a follower reaches only that node's clients.
+/// Determines which nodes' requests each fault, node stop and election could affect, and for how long. A connected
+/// majority must stay available, so the loss of a follower affects only that node's clients.
 /// </summary>
 internal sealed class Disturbances
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>An election may take this long, or so many of the node's measured ones if that is longer.</summary>
+    /// <summary>
+    /// The time allowed for an election, which is the greater of this minimum and this multiple of the measured
+    /// election time.
+    /// </summary>
     private const long MinElectionTime = 10 * Second, MeasuredElections = 3;
 
     /// <summary>
-    /// Elections without a cause may take one election time in all, or one part in so many of the run.
+    /// The divisor of the run's duration that gives the total time allowed for elections without a fault. At least one
+    /// election time is allowed.
     /// </summary>
     private const int UnprovokedParts = 10;
 
@@ -41,7 +45,9 @@ internal sealed class Disturbances
         _hasGroups = _changes.Exists(change => change.Data is GroupLeaderSeen);
     }
 
-    /// <summary>Returns them in the order in which they are preferred as a reason.</summary>
+    /// <summary>
+    /// Returns the disturbances of a run, in the order in which they are preferred as the reason for a failure.
+    /// </summary>
     public static List<Disturbance> Find(RunRecord run, List<Attempt> attempts)
     {
         var finder = new Disturbances(run, attempts);
@@ -71,7 +77,7 @@ internal sealed class Disturbances
                 yield return new Disturbance(Reason.Fault, "no majority", begin, FindRecovery(end));
         }
 
-        // A fault is recorded before it strikes, so a write just after that does not show a successor.
+        // A fault is recorded before it takes effect, so a write just after the record does not prove a new leader.
         var leadership = new Leadership(_run.Timeline);
         foreach (var absence in away.Where(absence => leadership.MayLead(absence.Node, absence.Begin)))
         {
@@ -126,7 +132,8 @@ internal sealed class Disturbances
     }
 
     /// <summary>
-    /// A deposed leader may still serve reads, so only a write shows that a lost one has a successor.
+    /// Returns when the cluster was available again after <c>time</c>, or should have been. If the leader was lost,
+    /// only a write counts as a success, because a deposed leader may still serve reads.
     /// </summary>
     private long FindRecovery(long time)
     {
@@ -140,7 +147,10 @@ internal sealed class Disturbances
         return Math.Min(FindLeader(time), served?.Completion.Time ?? long.MaxValue);
     }
 
-    /// <summary>Several groups elect one by one, and one leader says nothing about the others.</summary>
+    /// <summary>
+    /// Returns when a leader was next seen, at most one election time after <c>time</c>. With several Raft groups it
+    /// always returns that limit, because they elect independently.
+    /// </summary>
     private long FindLeader(long time) => Math.Min(
         time + _electionTime,
         _changes.Find(change => !_hasGroups && change.Time >= time && Leadership.LeaderAfter(change) is not null)?.Time

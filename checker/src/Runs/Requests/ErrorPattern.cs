@@ -2,12 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
-/// <summary>Writes the regular expression with which a user can declare an error lawful.</summary>
+/// <summary>Builds the regular expression with which a user can declare an error as expected.</summary>
 internal static partial class ErrorPattern
 {
     private const int MaxAlternatives = 5;
 
-    /// <summary>Matches these whole texts, also with other numbers, and with other words where they differ.</summary>
+    /// <summary>
+    /// Returns an anchored pattern for the errors, with wildcards for numbers and for the words in which they differ.
+    /// </summary>
     public static string Create(IEnumerable<string> errors)
     {
         var shapes = errors.Distinct(StringComparer.Ordinal)

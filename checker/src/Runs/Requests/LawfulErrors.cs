@@ -5,8 +5,9 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// The errors that clients may get from a correct cluster. Any other needs a fault. Go adds context in front of an
-/// error, so a row describes the last clause, unless it begins with <c>^</c>. The first row that matches decides.
+/// The table of errors that clients may get from a correct cluster. Any other error must be explained by a fault. Go
+/// prepends context to an error, so a row matches the last clause unless it begins with <c>^</c>. The first matching
+/// row wins.
 /// </summary>
 internal static class LawfulErrors
 {
@@ -68,7 +69,9 @@ internal static class LawfulErrors
         Row(ErrorMeaning.MemberMissing, "PartitionCount > 1 requires every cluster peer .*"),
     ];
 
-    /// <summary>Returns null for an error that neither this table nor the user's list has.</summary>
+    /// <summary>
+    /// Returns the category of an operation's failure, or null if neither this table nor the user's list has its error.
+    /// </summary>
     public static ErrorMeaning? Classify(Operation failed, RunRecord run) => failed.Failure switch
     {
         Failure.NodeError => Classify(failed.Error!, run),
@@ -80,7 +83,9 @@ internal static class LawfulErrors
         _ => null,
     };
 
-    /// <summary>The same for a node's text.</summary>
+    /// <summary>
+    /// Returns the category of a node's error message, or null if it is unlisted or a decryption failure.
+    /// </summary>
     public static ErrorMeaning? Classify(string error, RunRecord run)
     {
         if (DecryptionFailures.IsOne(error))

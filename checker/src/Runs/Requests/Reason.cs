@@ -5,7 +5,7 @@ internal enum Reason
 {
     Unexplained,
 
-    /// <summary>A fault or an election reached the request, but no list has its error.</summary>
+    /// <summary>A fault or an election affected the request, but its error is not listed as expected.</summary>
     UnlistedError,
 
     KnownIssue,

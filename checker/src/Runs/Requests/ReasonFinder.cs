@@ -8,19 +8,25 @@ using Why = (Elastickv.Jepsen.Checker.Runs.Requests.Reason Reason, string Detail
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
-/// <summary>Gives a failed or slow request the first reason that its error allows and its situation offers.</summary>
+/// <summary>
+/// Attributes a failed or slow request to the first reason that fits both its error category and the state of the
+/// cluster at the time.
+/// </summary>
 internal sealed class ReasonFinder(
     RunRecord run, Traffic traffic, List<Disturbance> disturbances, Rejections rejections)
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>For how long a node may go on with a request that its client has given up.</summary>
+    /// <summary>How long a node may keep processing a request after its client has timed out, in nanoseconds.</summary>
     private const long Lingering = 10 * Second;
 
-    /// <summary>elastickv runs two heavy commands for each processor at once.</summary>
+    /// <summary>The lowest limit on concurrent heavy commands: elastickv allows two per processor.</summary>
     private const int FewestSlots = 2;
 
-    /// <summary>Clients repeat a request that was shed, so only others of this length can keep it out.</summary>
+    /// <summary>
+    /// The minimum latency of a request that can explain another's overload error. Clients retry rejected requests, so
+    /// shorter ones cannot.
+    /// </summary>
     private const long Heavy = Second / 10;
 
     private readonly Dictionary<(Failure?, string?), ErrorMeaning?> _meanings = [];
@@ -47,7 +53,9 @@ internal sealed class ReasonFinder(
         };
     }
 
-    /// <summary>The entries that these failures with unlisted errors would get, if the errors had a meaning.</summary>
+    /// <summary>
+    /// Returns the entries that failures with unlisted errors would get if those errors were listed as <c>meaning</c>.
+    /// </summary>
     public List<AccountEntry> Suppose(List<Attempt> failures, ErrorMeaning meaning)
     {
         failures.ForEach(one => _meanings[(one.Completion.Failure, one.Completion.Error)] = meaning);
@@ -90,7 +98,10 @@ internal sealed class ReasonFinder(
         return found is null ? null : (found.Reason, found.Detail);
     }
 
-    /// <summary>A fault takes rare paths, with errors that no run has shown. Load and rival requests do not.</summary>
+    /// <summary>
+    /// Attributes an unlisted error to a concurrent fault or election, which can trigger rare code paths. Load and
+    /// contention do not explain such an error.
+    /// </summary>
     private Why? Unlisted(Attempt one) =>
         AccountEntry.IsAboutCluster(one.Completion) && !StorageErrors.IsOne(one.Completion.Error!)
         && Disturbed(one) is (not Reason.StarvedMachine, var detail)
@@ -104,7 +115,8 @@ internal sealed class ReasonFinder(
         : null;
 
     /// <summary>
-    /// The operating system and the store word these errors, and followers pass on those of a leader.
+    /// Attributes any error but a cipher error to a fault that fails disk writes on the request's node or the leader.
+    /// The wording comes from the operating system or the store, so it is not matched.
     /// </summary>
     private Why? FailingDisk(Attempt one) => StorageErrors.IsOfCipher(one.Completion.Error ?? "") ? null : (
         from fault in _faults
@@ -113,17 +125,22 @@ internal sealed class ReasonFinder(
             || _leadership.FindFirstLead(node, fault.Begin, one.Completion.Time) is not null)
         select (Why?)(Reason.Fault, fault.Name)).FirstOrDefault();
 
-    /// <summary>A node that halts gives its fatal error to its clients. The stop is checked on its own.</summary>
+    /// <summary>
+    /// Attributes a failure to a node that halted with the same error. The halt itself is checked separately.
+    /// </summary>
     private Why? Stop(Attempt one) => _stops.Exists(stop => stop.Event.Time >= one.Invocation.Time
         && stop.Error.Signature == ErrorSignature.Of(one.Completion.Error!))
         ? (Reason.Fault, "the node halted")
         : null;
 
-    /// <summary>Damage can cause any error.</summary>
+    /// <summary>Attributes a failure to a damaged disk that may have served the request, whatever the error.</summary>
     private Why? Damage(Attempt one) =>
         _damaged.Exists(disk => disk.MayHaveServed(one)) ? (Reason.Fault, "damaged disk") : null;
 
-    /// <summary>A broken connection is noticed only when it is next used.</summary>
+    /// <summary>
+    /// Attributes a closed idle connection to an earlier fault, because a client detects the closure only on the next
+    /// use.
+    /// </summary>
     private Why? OldConnection(Attempt one) => one.Completion.Failure == Failure.ClosedWhileIdle
         && disturbances.Exists(cause => cause.Begin < one.Invocation.Time && (cause.Node ?? one.Node) == one.Node)
         ? (Reason.Fault, "connection from before a fault")
@@ -134,7 +151,10 @@ internal sealed class ReasonFinder(
             ? (Reason.Lawful, "only the leader serves it")
             : null;
 
-    /// <summary>A transaction may wait for, or lose against, any write of its workload.</summary>
+    /// <summary>
+    /// Attributes a conflict to a concurrent write of the same workload and key. A transaction can conflict with any
+    /// write of its workload.
+    /// </summary>
     private Why? Rival(Attempt one) => FindOpen(one).Any(other => other.Request.Writes
         && other.Request.Workload == one.Request.Workload
         && (one.Invocation.Key is null || other.Invocation.Key is null || other.Key == one.Key)
@@ -155,14 +175,16 @@ internal sealed class ReasonFinder(
             ? (Reason.Lawful, "large request")
             : null;
 
-    /// <summary>Load delays requests. It does not make them fail at once.</summary>
+    /// <summary>
+    /// Attributes a failure to machine load, but only if the request waited: load does not cause immediate failures.
+    /// </summary>
     private Why? Starved(Attempt one) => !HasWaited(one) ? null
         : Starvation.Measure(run, one.Invocation.Time, one.Completion.Time) is null
             ? (Reason.StarvedMachine, "possibly: the load was not measured")
         : Starvation.Find(run, one.Invocation.Time, one.Completion.Time) is { } load ? (Reason.StarvedMachine, load)
         : null;
 
-    /// <summary>When its time is up, the suite gives up the final reads that are still open.</summary>
+    /// <summary>Attributes a timeout to the end of the run, when the suite cancels the remaining final reads.</summary>
     private Why? CutOff(Attempt one) => one.Completion.Time + Second >= run.History[^1].Time
         && run.Timeline.Any(entry => entry.Kind == RunEventKind.FinalReads && entry.Time <= one.Invocation.Time)
         ? (Reason.Lawful, "the run ended")
@@ -170,7 +192,9 @@ internal sealed class ReasonFinder(
 
     private static bool HasWaited(Attempt one) => one.Latency >= Second / 2;
 
-    /// <summary>The other requests that a node may have been working on.</summary>
+    /// <summary>
+    /// Returns the concurrent requests, and those that timed out recently and may still be executing.
+    /// </summary>
     private IEnumerable<Attempt> FindOpen(Attempt one) => traffic.Beside(one).Concat(
         traffic.Beside(one, Lingering).Where(other => other.Completion.Time < one.Invocation.Time
             && other.HasFailed && MeaningOf(other) == ErrorMeaning.Timeout));

@@ -6,15 +6,15 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// The errors that say something about the request or the data, and not about the cluster. Such an error is a reply: it
-/// is lawful where the history shows that it can be true, and no fault makes a false one right.
+/// Validates errors that concern the request or the data rather than the cluster. Such an error is accepted only if the
+/// history shows that it can be true, regardless of faults.
 /// </summary>
 internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
 {
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
-    /// <summary>elastickv reads at most 1,024 changes of a key that it has not compacted.</summary>
+    /// <summary>The maximum number of uncompacted changes of a key that elastickv reads.</summary>
     private const int UncompactedWrites = 1024;
 
     private ILookup<string?, Attempt> Writes => field ??=
@@ -23,7 +23,7 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
     private HashSet<(string Function, string Command)> Served => field ??=
         [.. attempts.Where(one => one.IsOk).SelectMany(ListCommands)];
 
-    /// <summary>Whether an error is one, true or not.</summary>
+    /// <summary>Checks whether an error concerns the request or the data, without checking that it is true.</summary>
     public static bool IsOne(string error) => AboutRequest().IsMatch(error);
 
     public bool MayBeTrue(Attempt one) => Known().Match(LawfulErrors.Unwrap(one.Completion.Error!)).Groups switch
@@ -48,7 +48,9 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         Timeout)]
     private static partial Regex Known();
 
-    /// <summary>Every code of AWS and gRPC but those for a server's trouble, and the like of Redis.</summary>
+    /// <summary>
+    /// Matches AWS and gRPC error codes other than server-side failures, and the equivalent Redis errors.
+    /// </summary>
     [GeneratedRegex(
         "^(?!Internal|ServiceUnavailable|SlowDown|Throttling|Unknown:|Aborted|FailedPrecondition|ResourceExhausted)"
             + @"[A-Z][\w.]*[a-z](: |$)"
@@ -57,7 +59,10 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         Timeout)]
     private static partial Regex AboutRequest();
 
-    /// <summary>Releases that recorded no plan tried BLPOP and went on with LPOP, as the same operation.</summary>
+    /// <summary>
+    /// Checks whether the request is a BLPOP from an old suite release, which recorded no plan and fell back to LPOP
+    /// within one operation.
+    /// </summary>
     private bool MayHaveFallenBack(Attempt one) => one.Sends(["BLPOP"]) && PlanBegan.Find(run) is null;
 
     private bool HasTwoBuilds() => run.Timeline.Any(entry =>
@@ -67,7 +72,10 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         .Where(write => write.Invocation.Time < one.Completion.Time && write.Key is { } key && one.Names(key))
         .Skip(UncompactedWrites - 1).Any();
 
-    /// <summary>A receipt is certainly good while its message is hidden and no other request has used it.</summary>
+    /// <summary>
+    /// Checks whether the request's SQS receipt handle may have been stale. A handle is certainly valid while its
+    /// message is hidden and no other request has used it.
+    /// </summary>
     private bool MayHaveOldReceipt(Attempt one)
     {
         if (one.Invocation.Function != FunctionName.Delete)

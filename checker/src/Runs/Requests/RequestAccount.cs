@@ -11,10 +11,10 @@ namespace Elastickv.Jepsen.Checker.Runs.Requests;
 /// <summary>The reason for each failed or slow request of a run. Every check of availability reads it.</summary>
 internal sealed class RequestAccount
 {
-    /// <summary>A request that succeeds after so many nanoseconds is slow.</summary>
+    /// <summary>The latency from which a successful request counts as slow, in nanoseconds.</summary>
     private const long SlowTime = 1_000_000_000;
 
-    /// <summary>The meanings that limits count, the narrowest first.</summary>
+    /// <summary>The error categories that <c>FitMeaning</c> tries, the most restrictive first.</summary>
     private static readonly ErrorMeaning[] Limited =
     [
         ErrorMeaning.NoLeader, ErrorMeaning.NotReady, ErrorMeaning.Conflict, ErrorMeaning.MemberMissing,
@@ -59,7 +59,7 @@ internal sealed class RequestAccount
     /// <summary>The failures that have no reason, except a few timeouts of nodes at their capacity.</summary>
     public List<AccountEntry> Unexplained { get; }
 
-    /// <summary>Those of them that go on, by their error.</summary>
+    /// <summary>The unexplained failures that persist or recur, grouped by error signature.</summary>
     public List<List<AccountEntry>> Ongoing { get; }
 
     /// <param name="requestOf">Describes requests if the run does not.</param>
@@ -68,7 +68,9 @@ internal sealed class RequestAccount
             ? Derived.From(run.History, run, () => new RequestAccount(run, own))
             : new RequestAccount(run, requestOf);
 
-    /// <summary>The time in which clients sent requests, and nothing disturbed any node.</summary>
+    /// <summary>
+    /// Returns the intervals in which clients sent requests and no fault or election affected any node.
+    /// </summary>
     public Stretches FindQuietTime()
     {
         var gaps = Disturbances.ConvertAll(cause => (cause.Begin, cause.End));
@@ -83,7 +85,10 @@ internal sealed class RequestAccount
         return new Stretches([.. gaps, (busyUntil, long.MaxValue)]);
     }
 
-    /// <summary>The narrowest meaning with which this run passes, for an error that no list has.</summary>
+    /// <summary>
+    /// Suggests a category for an unlisted error: the one that leaves the fewest failures unexplained while the run
+    /// passes, or else <c>Answer</c>.
+    /// </summary>
     public ErrorMeaning FitMeaning(string signature)
     {
         var failures = Entries.Where(one => one.IsUnlisted && one.Signature == signature).Select(one => one.Attempt)
@@ -115,8 +120,8 @@ internal sealed class RequestAccount
     ];
 
     /// <summary>
-    /// Whether these internal errors go on together with those that known issues excuse. An issue that explains a part
-    /// of them must not bring the rest under the tolerance; only two moments may lie just outside its bounds.
+    /// Checks whether unexplained internal errors are persistent when counted with the identical errors that known
+    /// issues cover. A partial explanation must not push the rest under the tolerance; up to two bursts are ignored.
     /// </summary>
     private bool IsRest(List<AccountEntry> same) =>
         same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountMoments(same) > 2
@@ -126,8 +131,8 @@ internal sealed class RequestAccount
             this);
 
     /// <summary>
-    /// An error that hides its reason may stand for an outage that polling missed. It does not where it comes at once,
-    /// other writes commit in the same second, and nothing else fails.
+    /// Checks whether a generic "unavailable" error recurs while the cluster is healthy: it is returned quickly, other
+    /// writes commit in the same second, and nothing else fails. Otherwise it may be an outage that polling missed.
     /// </summary>
     private bool RecursWhileHealthy(List<AccountEntry> same) => same[0].Meaning == ErrorMeaning.Unavailable
         && Tolerance.CountMoments(same.Where(IsAmidSuccesses)) > 1;

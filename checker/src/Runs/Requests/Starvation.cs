@@ -2,18 +2,21 @@ using Elastickv.Jepsen.Checker.Evidence;
 
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
-/// <summary>Tells whether the machine kept the nodes from working.</summary>
+/// <summary>Detects CPU or disk contention on the machine that runs the nodes.</summary>
 internal static class Starvation
 {
-    /// <summary>Tasks must have waited for this share of the time.</summary>
+    /// <summary>The fraction of time that tasks must have waited for a resource for it to count as scarce.</summary>
     private const double MinPressure = 0.3;
 
     /// <summary>
-    /// Nodes that use more of the processors starve themselves, and a busy loop must not excuse itself.
+    /// The highest CPU share of the nodes at which contention is attributed to other processes. This keeps a node's
+    /// busy loop from explaining its own timeouts.
     /// </summary>
     private const double MaxOwnShare = 0.7;
 
-    /// <summary>Returns what was scarce between two moments, for a person; null without evidence.</summary>
+    /// <summary>
+    /// Describes the resource that was scarce in an interval, or returns null if there is no evidence of one.
+    /// </summary>
     public static string? Find(RunRecord run, long begin, long end) => Measure(run, begin, end) switch
     {
         { Cpu: >= MinPressure, Nodes: <= MaxOwnShare } => "others took the CPU",

@@ -15,7 +15,10 @@ internal static partial class StorageErrors
 
     public static bool IsOne(string error) => Store().IsMatch(error) ? !Transient().IsMatch(error) : IsOfCipher(error);
 
-    /// <summary>Not even a full disk explains these.</summary>
+    /// <summary>
+    /// Checks whether an error is a decryption failure or another permanent cipher error, which not even a full disk
+    /// explains.
+    /// </summary>
     public static bool IsOfCipher(string error) =>
         DecryptionFailures.IsOne(error) || (Cipher().IsMatch(error) && !Transient().IsMatch(error));
 
@@ -29,7 +32,9 @@ internal static partial class StorageErrors
     [GeneratedRegex(@"\b(cipher|crypto/|nonce|keystore|key_id|(dek|aes|gcm)\b|encrypted value)", Options, Timeout)]
     private static partial Regex Cipher();
 
-    /// <summary>A node that is stopping, or that waits for its registration or its key service.</summary>
+    /// <summary>
+    /// Matches the errors of a node that is stopping, or waiting for its registration or its key service.
+    /// </summary>
     [GeneratedRegex(@"\b(closed|shutting down|halt|halting|registered|registration|kms|vault)\b", Options, Timeout)]
     private static partial Regex Transient();
 }

@@ -3,20 +3,25 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Checker.Runs.Requests;
 
 /// <summary>
-/// How many failures with a lawful error may lack a reason. Polling misses short events, and a pause of a garbage
-/// collector or a virtual machine leaves no evidence.
+/// The thresholds for failures that have an expected error but no known reason. Some are tolerated, because polling
+/// misses short events and GC or VM pauses leave no evidence.
 /// </summary>
 internal static class Tolerance
 {
     private const long Second = 1_000_000_000;
 
-    /// <summary>Failures go on if there are so many, at so many moments.</summary>
+    /// <summary>The minimum numbers of failures and of one-second bursts for failures to count as persistent.</summary>
     private const int OngoingFailures = 10, OngoingMoments = 3;
 
-    /// <summary>A run may have so many moments with failures, and one more for each so many requests.</summary>
+    /// <summary>
+    /// The number of failure bursts tolerated in any run, and the number of requests that allows one more.
+    /// </summary>
     private const int IsolatedMoments = 4, RequestsPerMoment = 10_000;
 
-    /// <summary>Many requests are at least so many, and so many percent of their kind.</summary>
+    /// <summary>
+    /// The thresholds of <c>AreMany</c>: a minimum count, a percentage of all reads or writes, and a percentage of one
+    /// command on one node.
+    /// </summary>
     private const int ManyRequests = 20, PercentOfAccess = 5, PercentOfRoute = 50;
 
     public static bool GoOn(IReadOnlyCollection<AccountEntry> entries, RequestAccount account) =>
@@ -28,7 +33,7 @@ internal static class Tolerance
         && !AreMany(entries, account);
 
     /// <summary>
-    /// Whether they are a real share of the reads, of the writes, or of one command through one node.
+    /// Checks whether the entries are a significant share of the reads, of the writes, or of one command on one node.
     /// </summary>
     public static bool AreMany(IReadOnlyCollection<AccountEntry> entries, RequestAccount account)
     {
@@ -45,7 +50,10 @@ internal static class Tolerance
         }
     }
 
-    /// <summary>One hiccup fails every open request, so those that end within a second are one moment.</summary>
+    /// <summary>
+    /// Counts bursts of failures. Requests that end within one second count once, because a brief stall fails every
+    /// request in flight.
+    /// </summary>
     public static int CountMoments(IEnumerable<AccountEntry> entries)
     {
         var (moments, until) = (0, long.MinValue);

@@ -11,7 +11,9 @@ internal sealed class Traffic(List<Attempt> attempts)
         .SelectMany(attempt => SlotsOf(attempt.Invocation.Time, attempt.Completion.Time), (one, slot) => (one, slot))
         .ToLookup(pair => pair.slot, pair => pair.one);
 
-    /// <param name="before">Also those that ended at most so many nanoseconds before it began.</param>
+    /// <param name="before">
+    /// Also includes requests that ended up to this many nanoseconds before <c>attempt</c> began.
+    /// </param>
     public IEnumerable<Attempt> Beside(Attempt attempt, long before = 0) =>
         Between(attempt.Invocation.Time - before, attempt.Completion.Time)
             .Where(other => !ReferenceEquals(other, attempt));
