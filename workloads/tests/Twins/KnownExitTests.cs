@@ -42,6 +42,16 @@ internal sealed class KnownExitTests
             "\t/src/file.go:1 +0x1"),
         Is.EqualTo(issue));
 
+    [Test]
+    public void A_refused_flag_is_known_by_the_line_before_the_help()
+    {
+        const string Reason = "invalid boolean value \",\" for -raftBootstrap: parse error";
+
+        var error = NodeStops.ReadError(2, [Reason, "Usage of elastickv:", "  -tsoEnabled", "Issue"], "Issue");
+
+        Assert.That(error.Signature, Does.Contain("raftBootstrap"));
+    }
+
     private static string? Find(int code, params string[] output)
     {
         var request = new Request("X", "");

@@ -12,6 +12,7 @@ internal static partial class FatalLine
     /// <summary>The exit code of <c>log.Fatal</c>.</summary>
     public const int ExitCode = 1;
 
+    private const int UsageCode = 2;
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
@@ -20,6 +21,11 @@ internal static partial class FatalLine
     {
         if (output.IsDefaultOrEmpty)
             return null;
+
+        // Go's flag package prints its complaint, and then the whole help.
+        var beforeHelp = output.TakeWhile(line => !line.StartsWith("Usage of ", StringComparison.Ordinal)).ToList();
+        if (exitCode == UsageCode && beforeHelp.Count < output.Length)
+            return beforeHelp.LastOrDefault();
         var serveError = output.LastOrDefault(line => line.Contains(" failed to serve: ", StringComparison.Ordinal));
         if (serveError is not null || exitCode != ExitCode)
             return serveError;
