@@ -17,6 +17,7 @@ internal sealed class StoredKey
                 .DefaultIfEmpty(rows.IndexedDeadline)
                 .Select(deadline => deadline == 0 ? (TimeRange?)null : toRunTime(deadline)),
         ];
+        IndexedDeadline = rows.IndexedDeadline == 0 ? null : toRunTime(rows.IndexedDeadline);
         IsLegal = Values is [{ IsIntact: true }] || (Values.Count == 0 && Deadlines[0] is null);
         Entry = Values is [var first, ..] ? first.Entry with { Expiry = Deadlines[0] } : null;
     }
@@ -24,6 +25,9 @@ internal sealed class StoredKey
     public List<StoredValue> Values { get; }
 
     public List<TimeRange?> Deadlines { get; }
+
+    /// <summary>The deadline in the TTL index, which one in a header overrides.</summary>
+    public TimeRange? IndexedDeadline { get; }
 
     /// <summary>Whether the rows form exactly one intact value, or no value and no TTL.</summary>
     public bool IsLegal { get; }

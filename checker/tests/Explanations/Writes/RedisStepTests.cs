@@ -17,6 +17,7 @@ public sealed class RedisStepTests
     {
         ["v"] = [Text("a", "v")],
         ["w"] = [Text("a", "w")],
+        ["old-v"] = ["!redis|str|a=v"],
         ["b=v"] = [Text("b", "v")],
         ["-b"] = [Text("b", null)],
         ["m"] = [Member("a", "m")],
@@ -93,6 +94,18 @@ public sealed class RedisStepTests
 
         Assert.That(Parse($"multi {right}").Steps[0].Check(rows, rows, LooseKeys.None).Fault, Is.Null);
         Assert.That(Parse($"multi {wrong}").Steps[0].Check(rows, rows, LooseKeys.None).Fault, Is.Not.Null);
+    }
+
+    [TestCase("m 1", "[SETEX a 840 v OK]", "old-v ttl", ExpectedResult = true)]
+    [TestCase("m 1", "[SETEX a 840 v OK]", "old-v expired", ExpectedResult = false)]
+    [TestCase("m 1", "[SETEX a 840 v OK]", "v", ExpectedResult = false)]
+    [TestCase("m 1", "[SET a v EX 840 OK]", "old-v expired", ExpectedResult = false)]
+    [TestCase("m 1 expired", "[SADD a n 1]", "n 2", ExpectedResult = true)]
+    [TestCase("m 1", "[SADD a n 1]", "n 2 expired", ExpectedResult = false)]
+    public bool A_listed_trigger_excuses_no_lost_or_invented_deadline(string held, string command, string written)
+    {
+        var rows = Write(RowSet.Empty, held);
+        return Parse($"command {command}").Steps[0].Check(rows, Write(rows, written), new(["a"], [], 1)).Fault is null;
     }
 
     [TestCase("v", "w", "[GET a w]", ExpectedResult = true)]

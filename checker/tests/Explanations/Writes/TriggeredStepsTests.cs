@@ -45,7 +45,7 @@ public sealed class TriggeredStepsTests
         return IsAccepted(run, Late);
     }
 
-    [TestCase("SETEX y.a 9 CNRYa OK", "CNRYa", ExpectedResult = true)]
+    [TestCase("SETEX y.a 9 CNRYa OK", "CNRYa", ExpectedResult = false, Description = "Its deadline is lost.")]
     [TestCase("SETEX y.a 9 CNRYa OK", "9", ExpectedResult = false)]
     [TestCase("SET y.a CNRYa XX OK", "m", ExpectedResult = false)]
     [TestCase("SET y.a CNRYa GET nil", "m", ExpectedResult = false)]

@@ -72,10 +72,14 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
     private string? FindMissing(string key) =>
         SentValues.FindMissing(call, key, loose.Views.Append(after).SelectMany(rows => Read(rows, key).Values));
 
+    /// <summary>In a race, the deadline may be that of the other request.</summary>
+    private bool HasRightDeadline(string key) =>
+        loose.Views.Count > 0 || SentValues.HasRightDeadline(call, key, New(key), _keys.Select(Old));
+
     private bool StoresUnknown(string key) => !New(key).Texts.All(Held.Includes);
 
     private bool IsStored(Path path, string key) => _uncertain.Contains(key)
-        ? !StoresUnknown(key) && FindMissing(key) is null
+        ? !StoresUnknown(key) && FindMissing(key) is null && HasRightDeadline(key)
         : New(key).Holds(path.States[^1][key], call.Time);
 
     private List<Path> RunCommand(List<Path> paths, int at)

@@ -43,6 +43,29 @@ internal static class SentValues
         };
     }
 
+    /// <summary>
+    /// Whether a key has the deadline that was sent with its string. A request that names no lifetime may only leave
+    /// one that was there before.
+    /// </summary>
+    /// <param name="others">The request's keys before it.</param>
+    public static bool HasRightDeadline(RedisCall call, string key, StoredKey stored, IEnumerable<StoredKey> others)
+    {
+        var writes = call.Steps.RemoveAll(step => step.Command.IsReadOnly);
+        if (call.Call.IsOk
+            && writes.RemoveAll(step => !step.Command.Keys.Contains(key)) is [.., { Reply.Text: "OK" } last]
+            && last.Command.Execute(Keyspace.Empty, call.Time).Keyspace[key]?.Expiry is { } sent)
+        {
+            return stored.Values.Zip(stored.Deadlines).All(one => one.First.Entry.Type != RedisEntry.Text
+                || (one.Second?.Earliest <= sent.Latest && sent.Earliest <= one.Second?.Latest));
+        }
+
+        return writes.Any(NamesLifetime) || stored.Deadlines.TrueForAll(deadline => deadline is null
+            || others.Any(old => old.Deadlines.Contains(deadline) || old.IndexedDeadline == deadline));
+    }
+
+    private static bool NamesLifetime(RedisStep step) =>
+        step.Command is { Name: "SETEX" or "EXPIRE" or "PEXPIRE" } or { Name: "SET", Form: not "SET" };
+
     private static IEnumerable<string> ListElements(RedisEntry entry, int width) => entry.Type switch
     {
         RedisEntry.Hash or RedisEntry.SortedSet =>
