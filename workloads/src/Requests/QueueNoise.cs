@@ -15,6 +15,18 @@ internal static class QueueNoise
         && ReplyJson.Parse(reply.Sent.Arguments) is JsonObject request
         && (request["Attributes"] ?? request["MessageAttributes"]) is JsonObject { Count: > 1 };
 
+    /// <summary>
+    /// A batch is ordered by its random ids, so a receive may get any of its messages with one body. Pairs the id of
+    /// each with that of the first such message. A FIFO queue must keep their order.
+    /// </summary>
+    public static IEnumerable<(string Id, string First)> ListInterchangeable(Reply reply) =>
+        from entry in (((reply.Raw as JsonObject)?[ReplyJson.Body] as JsonObject)?["Successful"] as JsonArray ?? [])
+            .OfType<JsonObject>()
+        where entry["MessageId"] is not null && entry["SequenceNumber"] is null
+        group $"{entry["MessageId"]}" by $"{entry["MD5OfMessageBody"]} {entry["MD5OfMessageAttributes"]}" into same
+        from id in same
+        select (id, same.First());
+
     public static bool CreatesPartitions(Reply reply) => reply is { IsSuccess: true, Sent.Operation: "CreateQueue" }
         && reply.Sent.Arguments.Contains("\"PartitionCount\"", StringComparison.Ordinal);
 

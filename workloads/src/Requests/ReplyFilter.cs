@@ -12,6 +12,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     private const int MinIdLength = 8, ShortLife = 300;
 
     private readonly List<(string Name, JsonNode Value)> _fields = [];
+    private readonly Dictionary<string, string> _aliases = new(StringComparer.Ordinal);
 
     /// <summary>The ids of each field or stream, in the order in which they appeared.</summary>
     private readonly Dictionary<string, List<string>> _ids = new(StringComparer.Ordinal);
@@ -59,12 +60,12 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         var isSorted = table.Protocol == RequestTable.Redis && sent.Operation.StartsWith('Z');
         var varies = sent.Varies || (isSorted && _hasNan);
         _hasNan |= isSorted && raw is JsonValue && $"{raw}".Equals("nan", StringComparison.OrdinalIgnoreCase);
-        return reply with
-        {
-            Value = varies && !reply.IsError
-                ? $"any {raw?.GetValueKind() ?? JsonValueKind.Null}"
-                : Normalize(sent.Operation, raw, isError: false),
-        };
+        var value = varies && !reply.IsError
+            ? $"any {raw?.GetValueKind() ?? JsonValueKind.Null}"
+            : Normalize(sent.Operation, raw, isError: false);
+        foreach (var (id, first) in table.Protocol == RequestTable.Sqs ? QueueNoise.ListInterchangeable(reply) : [])
+            _aliases[id] = first;
+        return reply with { Value = value };
     }
 
     /// <summary>A field of an earlier reply, as it is written in JSON but without quotes.</summary>
@@ -108,6 +109,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     {
         if (scope is null)
             return Ignored;
+        id = _aliases.GetValueOrDefault(id, id);
         _ids.TryAdd(scope, []);
         if (!_isSorting && !_ids[scope].Contains(id))
             _ids[scope].Add(id);

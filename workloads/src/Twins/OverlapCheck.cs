@@ -10,7 +10,7 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
     /// </summary>
     private const int Hits = 16, MaxMisses = 2;
 
-    private const int MaxSuspects = 8, Copies = 4, Neighbours = 16;
+    private const int MaxSuspects = 4, Copies = 4, Neighbours = 8;
 
     private readonly HashSet<RequestTable> _doubted = [];
 
@@ -18,7 +18,8 @@ internal sealed class OverlapCheck(TwinPair pair, TwinLedger ledger)
     public async Task RepeatAsync(List<Suspect> suspects, List<RequestSequence> batch, CancellationToken stop)
     {
         suspects.ForEach(ledger.RecordUnrepeated);
-        var open = suspects.Where(one => !_doubted.Contains(one.Sequence.Table)).Take(MaxSuspects).ToList();
+        var open = suspects.Where(one => !_doubted.Contains(one.Sequence.Table))
+            .OrderBy(one => one.Sequence.Requests.Length).Take(MaxSuspects).ToList();
         if (open is [])
             return;
         var first = batch.IndexOf(open[0].Sequence);

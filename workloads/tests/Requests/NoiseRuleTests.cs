@@ -40,6 +40,34 @@ internal sealed class NoiseRuleTests
             Create(protocol).Accept(new(operation, ""), ReplyJson.Parse(json.Replace('\'', '"'))).Text;
     }
 
+    [TestCase("b", ExpectedResult = true)]
+    [TestCase("c", ExpectedResult = false)]
+    [TestCase("unsent", ExpectedResult = false)]
+    public bool Only_the_equal_messages_of_a_batch_are_interchangeable(string id)
+    {
+        var filter = Create("sqs");
+        filter.Accept(new("SendMessageBatch", ""), ReplyJson.Parse("""
+            {"body":{"Successful":[{"MessageId":"a","MD5OfMessageBody":"1"},{"MessageId":"b","MD5OfMessageBody":"1"},
+              {"MessageId":"c","MD5OfMessageBody":"2"}]}}
+            """));
+
+        return Receive("a").Matches(Receive(id));
+
+        Reply Receive(string one) => filter.Accept(new("ReceiveMessage", ""), new JsonObject { ["MessageId"] = one });
+    }
+
+    [Test]
+    public void The_second_leader_holds_every_row_of_its_keys()
+    {
+        var keys = InternalNames.Beginnings.Append(Placeholders.ShownNamespace);
+
+        Assert.That(keys.Select(FindGroup), Is.All.EqualTo('2'));
+        Assert.That((FindGroup("!sqs|"), FindGroup("!dist|")), Is.EqualTo(('1', '1')));
+
+        static char FindGroup(string key) =>
+            Route.OwnKeys.Ranges!.Split(',').Last(range => string.CompareOrdinal(range.Split(':')[0], key) <= 0)[^1];
+    }
+
     [TestCase("1", ExpectedResult = "[1,2]")]
     [TestCase("NaN", ExpectedResult = "\"any Array\"")]
     public string A_sorted_set_has_no_order_after_a_NaN(string score)
