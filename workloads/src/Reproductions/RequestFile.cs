@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Workloads.Reproductions;
 /// <summary>Requests with their right replies. The format is in docs/requests.md.</summary>
 internal sealed class RequestFile
 {
-    private const int MaxRounds = 10_000;
+    private const int MaxRounds = 10_000, MaxSnapshotCount = 200_000;
 
     private int? _rounds;
 
@@ -22,6 +22,11 @@ internal sealed class RequestFile
     public int Rounds => _rounds ?? (IsAdmin ? 1 : 50);
 
     public int? Groups { get; private set; }
+
+    /// <summary>After how many log entries a node takes a snapshot. By default it never gets that far.</summary>
+    public int SnapshotCount { get; private set; } = MaxSnapshotCount;
+
+    public bool TakesSnapshots => SnapshotCount < MaxSnapshotCount;
 
     public Route Route { get; private set; } = Route.Direct;
 
@@ -69,8 +74,23 @@ internal sealed class RequestFile
     }
 
     /// <summary>The first round as it would be sent, with a line for each command.</summary>
-    public IEnumerable<string> ListSent() =>
-        from row in DrawRound(1)
+    public IEnumerable<string> ListSent()
+    {
+        var (rows, count) = (DrawRound(1), 0);
+        foreach (var (at, row) in rows.Index())
+        {
+            count++;
+            if (rows.ElementAtOrDefault(at + 1) is { } next && (next.Text, next.Expected) == (row.Text, row.Expected))
+                continue;
+            foreach (var line in ListSent(row))
+                yield return line;
+            if (count > 1)
+                yield return $"  sent {count} times";
+            count = 0;
+        }
+    }
+
+    private static IEnumerable<string> ListSent(RequestRow row) =>
         from line in row.Sides.SelectMany(side =>
                 PasteText.Format(new RequestSequence(row.Table, [.. side.Select(one => one with { Connection = 0 })]))
                     .Select(sent => row.Sides.Count > 1 || side[0].Connection > 0
@@ -101,6 +121,9 @@ internal sealed class RequestFile
                 return true;
             case "groups":
                 Groups = RowReader.ParseNumber(keyword, text, ShardLayout.MaxGroups);
+                return true;
+            case "snapshot-count":
+                SnapshotCount = RowReader.ParseNumber(keyword, text, MaxSnapshotCount);
                 return true;
             case "route":
                 Route = Route.Parse(text);

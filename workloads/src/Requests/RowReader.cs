@@ -1,5 +1,6 @@
 using System.Globalization;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
+using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
@@ -10,7 +11,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
 {
     public const string InMulti = "in-multi", InScript = "in-script", HalfClose = "half-close", Exactly = "exactly";
 
-    private const int MaxSleep = 10_000, MaxRepeats = 10_000, MaxConnections = 9;
+    private const int MaxSleep = 10_000, MaxRepeats = 10_000, MaxConnections = 9, MaxQuoted = 60;
 
     /// <summary>Counts down, so that it meets no number of a drawn batch.</summary>
     private int _batch;
@@ -187,6 +188,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         return pattern == "null" || ReplyJson.Parse(Placeholders.Replace(pattern, _ => "1")) is not null
             ? pattern
             : throw new FormatException(
-                $"the reply '{text}' is not JSON: write \"OK\", 1, null or {{\"error\":\"TEXT\"}}");
+                $"the reply '{TextLayout.Clip(text, MaxQuoted)}' is not JSON, or is nested over 64 deep: "
+                + "write \"OK\", 1, null or {\"error\":\"TEXT\"}");
     }
 }

@@ -8,14 +8,16 @@ internal sealed partial class TableLines
 {
     private readonly StringBuilder _text = new();
     private int _number, _indent, _braces;
-    private bool _isQuoted, _isHeading;
+    private bool _isQuoted, _isHeading, _awaitsCommand;
 
     [GeneratedRegex(@"\G'(?>(\\'|[^'])*)'(?=[\s|};]|$)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex SingleQuoted { get; }
 
     /// <summary>Each statement with the number of its first line.</summary>
     /// <param name="isKeyword">Null for a reproduction, whose rows begin with no keyword.</param>
-    public static IEnumerable<(int Number, string Text)> Read(string text, Predicate<string>? isKeyword)
+    /// <param name="addsArguments">Gets the number and first word of each line that continues a Redis command.</param>
+    public static IEnumerable<(int Number, string Text)> Read(
+        string text, Predicate<string>? isKeyword, Action<int, string>? addsArguments = null)
     {
         TableLines? open = null;
         var (margin, previous, hasJson) = ((int?)null, 0, false);
@@ -41,6 +43,10 @@ internal sealed partial class TableLines
                 open = new() { _number = at + 1, _indent = indent, _isHeading = word is "protocol" or "section" };
                 if (words is ["protocol", var name, ..])
                     hasJson = !name.Equals(RequestTable.Redis, StringComparison.OrdinalIgnoreCase);
+            }
+            else if (!hasJson && open is { _isQuoted: false, _braces: 0 } && !open._awaitsCommand)
+            {
+                addsArguments?.Invoke(at + 1, word);
             }
 
             open.Append(line);
@@ -88,6 +94,8 @@ internal sealed partial class TableLines
         }
 
         _text.Append(' ').Append(letters, 0, end);
+        _awaitsCommand = line[..end].TrimEnd().Split(' ')[^1]
+            is [.., ';' or '|' or '='] or RowReader.InMulti or RowReader.InScript;
     }
 
     /// <summary>Lists the positions outside quotes, and keeps count of the open quotes and braces meanwhile.</summary>

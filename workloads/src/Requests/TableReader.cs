@@ -13,6 +13,10 @@ internal sealed partial class TableReader
 
     private const string NoSection = "the row has no section: write section NAME above";
 
+    private static readonly Lazy<HashSet<string>> RedisCommands = new(() => ReadShipped().Tables
+        .Where(table => table.Protocol == RequestTable.Redis).SelectMany(table => table.Sections.Values)
+        .SelectMany(section => section.Rows, (_, row) => row.Operation).ToHashSet(StringComparer.OrdinalIgnoreCase));
+
     private readonly Dictionary<string, RowReader> _readers = new(StringComparer.Ordinal);
     private readonly HashSet<string> _warnings = new(StringComparer.Ordinal);
     private RowReader? _rows;
@@ -68,6 +72,13 @@ internal sealed partial class TableReader
         (_rows, _section, _entries) = (null, null, 0);
         _readers.Clear();
         var statements = TableStatement.ReadAll(text);
+        if (!statements.Exists(one => one.Keyword == "section")
+            && statements.Find(one => !one.HasKeyword && TableLines.Find(one.Text, "=>").Any()) is { } check)
+        {
+            throw new MalformedInputException(source, check.Line, "this is a reproduction, not a table: run it with "
+                + "repro, or put it in the folder that \"reproductions\" names in the project file");
+        }
+
         _hasRaces = statements.Exists(one => one.IsAmongRaces);
         foreach (var one in statements)
             Locate(source, one.Line, () => AddLine(one, isShipped ? null : new RowOrigin(source, one.Line, 0)));
@@ -81,9 +92,18 @@ internal sealed partial class TableReader
     {
         var rows = new List<RequestRow>();
         BeginProtocol(RequestTable.Redis);
-        foreach (var (number, line) in TableLines.Read(text.Replace('\t', ' '), isKeyword: null))
+        foreach (var (number, line) in TableLines.Read(text.Replace('\t', ' '), isKeyword: null, CheckContinued))
             Locate(source, number, () => Read(number, line));
         return rows;
+
+        void CheckContinued(int number, string word)
+        {
+            if (word is not ("or" or "not") && word.All(char.IsAsciiLetter) && RedisCommands.Value.Contains(word))
+            {
+                _warnings.Add($"{source}:{number}: {word} is sent as an argument of the line above: "
+                    + "remove its indentation if it is a command");
+            }
+        }
 
         void Read(int number, string line)
         {
@@ -91,6 +111,8 @@ internal sealed partial class TableReader
 
             // Redis has the commands keys and sort, which name a key.
             var isMask = TableStatement.Masks.Contains(word) && rest.AsSpan().IndexOfAny("$*=\"") < 0;
+            if (word == "round" && rest.All(char.IsAsciiDigit))
+                Warn("round names the commands whose replies are rounded: did you mean rounds?");
             if (isMask || word is "protocol" or "let" or "pin")
                 AddLine(new(number, rest.ToLowerInvariant(), word, rest), origin: null);
             else if (word is "section" or "first" or "any" or "last" or "race" or "case" or "then")

@@ -23,6 +23,8 @@ internal sealed record TableStatement(int Line, string Protocol, string Keyword,
     /// <summary>Whether its section has a <c>race</c> or <c>watch</c> row, and so is for dense runs.</summary>
     public bool IsAmongRaces { get; private init; }
 
+    public bool HasKeyword => Keywords.Contains(Keyword);
+
     public static List<TableStatement> ReadAll(string table)
     {
         var (sections, protocol) = (new List<List<TableStatement>>(), "");

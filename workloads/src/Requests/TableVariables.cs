@@ -57,6 +57,8 @@ internal sealed class TableVariables(RequestTable table)
             return new(0, long.TryParse(name.Split(':')[^1], CultureInfo.InvariantCulture, out var size) ? size : 0, 0);
         if (_extents.TryGetValue(name, out var known))
             return known;
+        if (!table.Choices.ContainsKey(name) && name.Split(':') is [("fill" or "noise" or "count") and var kind, _])
+            throw new FormatException($"${{{kind}:N}} takes a number: give 0 to {(kind == "count" ? 9999 : 9999999)}");
         if (!table.Choices.TryGetValue(name, out var choices))
             throw new FormatException($"${{{name}}} is not defined: define it with let, or see docs/requests.md");
         var all = Array.ConvertAll(choices, Measure);

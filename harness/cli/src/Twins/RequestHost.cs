@@ -28,7 +28,7 @@ internal sealed class RequestHost : IAsyncDisposable
             Unencrypted = !file.IsEncrypted && !file.IsAdmin,
             Groups = file.Groups ?? settings.Groups,
             NodeArgs = [.. file.NodeArguments, .. settings.NodeArgs],
-            SnapshotCount = 200_000,
+            SnapshotCount = file.SnapshotCount,
         };
         (_file, _data) = (file, new RoutedTwin(build, settings, folder));
         _admin = new AdminTwin(build, settings, Path.Combine(folder, "admin"));
