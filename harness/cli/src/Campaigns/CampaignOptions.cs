@@ -67,7 +67,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
     private readonly SubjectOptions _subject = new();
-    private readonly KnownIssueOptions _known = new();
+    private readonly KnownIssueOptions _known = new() { TakesReproductions = true };
     private readonly ArchiveOption _archive = new();
     private readonly BaselineOption _baseline = new();
     private readonly RequiredPromisesOption _required = new();
@@ -183,9 +183,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ParseResult parsed, CampaignOrder order, CancellationToken stop) =>
         order is { Against: { } against, KnownIssues.Sources.IsEmpty: true }
         && parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest
-        && !_known.All.Any(option => parsed.GetResult(option) is { Implicit: false })
-            ? await BaseRecognition.ChooseListAsync(
-                against, order.Subjects[0], order.Store, parsed.InvocationConfiguration.Output, stop)
+        && !_known.OfLists.Any(option => parsed.GetResult(option) is { Implicit: false })
+            ? (await BaseRecognition.ChooseListAsync(
+                    against, order.Subjects[0], order.Store, parsed.InvocationConfiguration.Output, stop))
+                .WithReproductionsOf(order.KnownIssues)
             : order.KnownIssues;
 
     private CampaignSource Source(ParseResult parsed)

@@ -10,6 +10,7 @@ using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Series;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -33,6 +34,11 @@ internal sealed class ReproCommand
 
     private readonly Option<bool> _list = new("--list") { Description = "Lists the bugs, and starts no node." };
 
+    private readonly Option<bool> _fixed = new("--fixed")
+    {
+        Description = "Runs the regression tests: the bugs that are marked as fixed, and the files of --reproductions.",
+    };
+
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
         Description = "Checks the files and prints the requests of one round, but starts no node.",
@@ -40,8 +46,8 @@ internal sealed class ReproCommand
 
     private readonly Option<string?> _against = new(DriverRequest.AgainstOption)
     {
-        Description = "Proves a fix: this old build must show the bug. The new one is then tried for bugs with the "
-            + "same root, and must pass the dense scenario of the bug's protocol.",
+        Description = "Proves a fix: this old build must show the bug. The new one must differ from it in nothing "
+            + "else, and pass the scenarios that the bug's workaround altered.",
         HelpName = "BINARY|IMAGE",
     };
 
@@ -56,13 +62,15 @@ internal sealed class ReproCommand
     };
 
     private readonly Option<ulong?> _seed = new("--seed") { Description = "Seeds the first run. [default: random]" };
-    private readonly KnownIssueOptions _known = new() { DefaultsToShipped = true };
+    private readonly KnownIssueOptions _known = new() { DefaultsToShipped = true, TakesReproductions = true };
     private readonly NodeSetupOptions _setup = new();
+    private readonly TwinOptions _twins = new();
     private readonly ClusterOptions _cluster = new();
 
     private IEnumerable<Option> All =>
     [
-        _list, _dryRun, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
+        _list, _fixed, _dryRun, _against, _bisect, _repeat, _seed, .. _known.All, .. _setup.All,
+        .. _twins.All.Where(option => option.Name == "--approved-changes"),
         .. _cluster.All.ExceptBy(_known.All.Select(own => own.Name).Concat(Unused), option => option.Name),
     ];
 
@@ -86,7 +94,7 @@ internal sealed class ReproCommand
         }));
 
     private static IEnumerable<string> Preview(KnownIssue issue, ReproFiles files) =>
-        [$"# {issue.Id} runs {issue.ReproducedBy ?? "nothing"}", .. files.FindRequests(issue)?.ListSent() ?? []];
+        (files.FindRequests(issue)?.ListSent() ?? []).Prepend($"# {issue.Id} runs {issue.ReproducedBy ?? "nothing"}");
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -104,7 +112,14 @@ internal sealed class ReproCommand
         if (parsed.GetValue(_dryRun))
         {
             foreach (var line in issues.SelectMany(issue => Preview(issue, files)))
-                await output.WriteLineAsync(PrintableText.Of(line));
+                await output.WriteLineAsync(PrintableText.Of(line).AsMemory(), stop);
+            return ExitCode.Valid;
+        }
+
+        if (issues is [] && !bisects && parsed.GetValue(_against) is null)
+        {
+            await output.WriteLineAsync("Nothing to test yet: no bug is marked as fixed, and the project has no "
+                + "reproductions. See known-issue --fixed and --reproductions.");
             return ExitCode.Valid;
         }
 
@@ -130,10 +145,18 @@ internal sealed class ReproCommand
 
     private List<KnownIssue> Choose(ParseResult parsed, KnownIssueChoice known)
     {
+        if (parsed.GetValue(_fixed))
+        {
+            if (parsed.GetValue(_ids) is [_, ..])
+                throw new BadInputException("--fixed takes no id: to mark a bug as fixed, run known-issue --fixed ID.");
+            var files = new ReproFiles(known);
+            return [.. HarmOrder.Sort(known.Fixed).OrderBy(files.Estimate)];
+        }
+
         if (parsed.GetValue(_ids) is not { Length: > 0 } ids)
         {
             return HarmOrder.Sort(known.Listed.Where(issue => issue.IsBug)) is [_, ..] bugs
-                ? [.. bugs.OrderBy(issue => known.Dropped.Contains(issue.Id))]
+                ? [.. bugs.OrderBy(issue => known.Dropped.Contains(issue.Id)), .. known.Reproductions]
                 : throw new BadInputException("no bug is listed: name a list with --known-issues.");
         }
 
@@ -141,7 +164,7 @@ internal sealed class ReproCommand
         return HarmOrder.Sort(ids.Select(id => IssueLookup.Find(id, all) ?? id switch
         {
             ['-', ..] => throw new BadInputException($"the option {id} is unknown: see repro --help."),
-            _ when RequestFile.IsPath(id) => new KnownIssue(id, "") { Reproduction = new() { Run = id } },
+            _ when RequestFile.IsPath(id) => PlainReproductions.Create(id),
             _ => throw IssueLookup.Refuse(id, all),
         }));
     }
@@ -158,19 +181,28 @@ internal sealed class ReproCommand
         var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
         if (parsed.GetValue(_bisect))
             ReferenceDefault.RefuseInBisection(template.Subject);
-        var build = new Reproducer(template, _setup.Read(parsed), output) { Repeat = parsed.GetValue(_repeat) };
+        var build = new Reproducer(template, _setup.Read(parsed), output)
+        {
+            Repeat = parsed.GetValue(_repeat),
+            IsInProof = parsed.GetValue(_against) is not null,
+        };
         var session = new ReproSession(build, output, stop)
         {
             Known = known,
             Mark = new Provenance([template.Subject], Started: null).Mark,
-            Project = ProjectOptions.FindSource(parsed) is null ? null
-                : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
-                : [],
         };
         if (parsed.GetValue(_against) is not { } name)
             return issues is [var only] ? await session.TryOneAsync(only) : await session.TryAllAsync(issues);
         AgainstOptions.Check(name, driver.Driver);
         var old = new BaseBuild(Subjects.Name(driver.Driver, name, name, commit: null), Timeout.InfiniteTimeSpan);
-        return await session.ProveFixAsync(issues[0], build with { Template = old.Repeat(template) });
+        var request = _twins.Read(parsed, new RequestFiles([]), template.Subject, old.Node, build.Setup);
+        var proof = new FixProof(session, build, build with { Template = old.Repeat(template) }, stop)
+        {
+            Compare = new ProofComparison(request, known, template.Store, output).RunAsync,
+            Project = ProjectOptions.FindSource(parsed) is null ? null
+                : parsed.GetValue<string?>(ProjectOptions.OptionName) is { } file ? [ProjectOptions.OptionName, file]
+                : [],
+        };
+        return await proof.RunAsync(issues[0]);
     }
 }

@@ -25,7 +25,11 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     public ImmutableArray<KnownIssue> Listed { get; init; } = Issues;
 
     /// <summary>The bugs that are marked as fixed. They are neither avoided nor accepted, but still tested.</summary>
-    public ImmutableArray<KnownIssue> Fixed => Listed.RemoveAll(issue => !issue.IsBug || !Dropped.Contains(issue.Id));
+    public ImmutableArray<KnownIssue> Fixed =>
+        Listed.RemoveAll(issue => !issue.IsBug || !Dropped.Contains(issue.Id)).AddRange(Reproductions);
+
+    /// <summary>The project's own request files. They count as <see cref="Fixed"/>.</summary>
+    public ImmutableArray<KnownIssue> Reproductions { get; init; } = [];
 
     /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; init; } = ImmutableDictionary<string, string>.Empty;
@@ -41,6 +45,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
 
     /// <summary>The rules of a run outside a campaign.</summary>
     public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
+
+    public KnownIssueChoice WithReproductionsOf(KnownIssueChoice other) =>
+        this with { Reproductions = other.Reproductions };
 
     /// <summary>The same lists with exactly these ids marked as fixed.</summary>
     public KnownIssueChoice WithFixed(IEnumerable<string> ids)

@@ -34,7 +34,18 @@ internal sealed class KnownIssueOptions
 
     private readonly Option<bool> _accept = new("--accept-known") { Description = "Runs whose only causes are known issues are not invalid." };
 
-    public IEnumerable<Option> All => [_lists, _drop, _accept];
+    private readonly Option<string?> _reproductions = new("--reproductions")
+    {
+        Description = "A folder of request files (*.txt) that must pass, like those of fixed bugs.",
+        HelpName = "folder",
+    };
+
+    public IEnumerable<Option> OfLists => [_lists, _drop, _accept];
+
+    public IEnumerable<Option> All => TakesReproductions ? OfLists.Append(_reproductions) : OfLists;
+
+    /// <summary>Whether the command runs regression tests.</summary>
+    public bool TakesReproductions { get; init; }
 
     /// <summary>Whether the shipped list applies unless lists are named.</summary>
     public bool DefaultsToShipped { get; init; }
@@ -70,6 +81,7 @@ internal sealed class KnownIssueOptions
         {
             Sources = [.. sources.Select(Resolve)],
             Texts = texts,
+            Reproductions = parsed.GetValue(_reproductions) is { } folder ? PlainReproductions.List(folder) : [],
             IsCarried = isCarried,
             Later = later,
         }.WithFixed([.. dropped, .. own?.DroppedKnownIssues.Where(ids.Contains) ?? []]);

@@ -18,6 +18,7 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
         new("known-issues", ProjectValue.Paths),
         new("accept-known", ProjectValue.Flag),
         new(DropKnown, ProjectValue.Texts, "--known-issues") { IsCumulative = true },
+        new("reproductions", ProjectValue.Path),
         new("formats", ProjectValue.Path),
         new("requests", ProjectValue.Paths, "--plan"),
         new("scenarios", ProjectValue.Paths, "--no-scenarios") { Scope = ProjectScope.NightlyAndGate },

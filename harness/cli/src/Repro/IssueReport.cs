@@ -35,6 +35,7 @@ internal static class IssueReport
                 ("Link", isShipped ? null : Markdown.Text(issue.Link))),
             "## Steps to reproduce",
             .. DescribeSteps(issue, files),
+            .. DescribeProof(issue, files),
         ];
         return string.Join("\n\n", paragraphs);
     }
@@ -69,6 +70,7 @@ internal static class IssueReport
         {
             yield return $"It sends these requests to {DescribeTarget(file)}"
                 + (file.Groups > 1 ? $" with {file.Groups} Raft groups" : "")
+                + (file.TakesSnapshots ? $", with a snapshot every {file.SnapshotCount} entries" : "")
                 + string.Concat(file.NodeArguments.Select(argument => $", {Markdown.Code(argument)}"))
                 + string.Concat(file.Settings.Select(setting => $", with the setting {Markdown.Code(setting)}"))
                 + (file.Rows.Exists(row => row.Sides.Count > 1) ? ". Those joined by `||` are sent at once." : ".");
@@ -87,6 +89,13 @@ internal static class IssueReport
         else
             yield return "This reproduction has not yet shown the bug on the real node.";
     }
+
+    private static string[] DescribeProof(KnownIssue issue, ReproFiles files) => issue.ReproducedBy is null ? [] :
+    [
+        "## Proof of a fix",
+        "With `--against OLD_BUILD`, that command will:",
+        string.Join('\n', FixProof.ListSteps(issue, files.Known).Select(step => $"- {Markdown.Text(step)}")),
+    ];
 
     private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch
     {

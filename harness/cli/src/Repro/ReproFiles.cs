@@ -5,6 +5,7 @@ using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -21,6 +22,8 @@ internal sealed class ReproFiles(KnownIssueChoice known)
             .GroupBy(entry => entry.Issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
     ];
 
+    public KnownIssueChoice Known => (known with { Listed = [.. Issues] }).WithFixed(known.Dropped);
+
     /// <summary>Every entry of the lists, the dropped ones too.</summary>
     public List<KnownIssue> Issues => _entries.ConvertAll(entry => entry.Issue);
 
@@ -36,6 +39,16 @@ internal sealed class ReproFiles(KnownIssueChoice known)
     /// <summary>The name that the runs of its scenario have; null if it is reproduced in another way.</summary>
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
+
+    /// <summary>The plan of its scenario without any options; null if it is reproduced in another way.</summary>
+    public Plan? FindUsualPlan(KnownIssue issue) => FindScenario(issue)?.PlanOf(1, Overrides.None)
+        ?? ScenarioCatalogue.All.FirstOrDefault(one => one.Name == issue.ReproducedBy)
+            ?.PlanOf(1, ScenarioOptions.Usual);
+
+    /// <summary>Roughly how long its reproduction takes on a build without the bug.</summary>
+    public TimeSpan Estimate(KnownIssue issue) => FindUsualPlan(issue) is { } plan
+        ? CampaignTimes.Usual(plan) * (issue.Reproduction?.Runs ?? 1)
+        : TimeSpan.FromSeconds(issue.ReproducedBy is null ? 0 : 10);
 
     /// <summary>The signatures of the other open bugs; null for a file without an entry.</summary>
     public HashSet<string>? FindOtherBugs(KnownIssue issue) => known.Listed.Any(one => one.Id == issue.Id)

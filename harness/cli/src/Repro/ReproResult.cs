@@ -10,8 +10,14 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>The requests or steps that prove it, or that went wrong.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
+    /// <summary>Whether it is invalid for a violation that no entry explains, and not for the bug itself.</summary>
+    public bool IsNewViolation { get; init; }
+
+    public bool ShowsBug => Verdict == Verdict.Invalid && !IsNewViolation;
+
     public string Status => Verdict switch
     {
+        _ when IsNewViolation => "not proven",
         Verdict.Invalid => "still there",
         Verdict.Valid => "gone",
         _ => "not provoked",

@@ -26,6 +26,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     /// <summary>How many rounds or runs must pass; null for what each reproduction says.</summary>
     public int? Repeat { get; init; }
 
+    /// <summary>Whether it is one of the two builds in the proof of a fix.</summary>
+    public bool IsInProof { get; init; }
+
     private KnownIssueChoice Known => Template.KnownIssues;
 
     private ReproFiles Files => field ??= new(Known);
@@ -60,22 +63,30 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
         using var heartbeat = Announce(scenario);
         var run = await LaunchAsync(plan, known, known, stop);
-        if (known.Of(run.Verdict) == Verdict.Unknown)
+
+        // As in a pull request, a fault may be left out for another bug, or because the build lacks it.
+        var policy = known.Policy with { Waives = (_, _) => true };
+        if (policy.Decide(run.Verdict) is { Verdict: Verdict.Unknown, LastingDoubt: null })
         {
             // Most often the machine was busy.
             RunStore.Discard(run.Folder);
             run = await LaunchAsync(plan, known, known, stop);
         }
 
-        var overview = new RunOverview(run.Verdict);
-        if (overview.Outcome.Verdict == Verdict.Valid)
-        {
-            RunStore.Discard(run.Folder);
-            return new(Verdict.Valid, $"the scenario {scenario} passed");
-        }
+        if (policy.Decide(run.Verdict).Verdict != Verdict.Valid)
+            return await DescribeFailureAsync(run, scenario, stop);
+        foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
+            await Output.WriteLineAsync($"  {ErrorLine.Of(gap.Text)}");
+        RunStore.Discard(run.Folder);
+        return new(Verdict.Valid, $"the scenario {scenario} passed");
+    }
 
+    private async Task<ReproResult> DescribeFailureAsync(JudgedRun run, string scenario, CancellationToken stop)
+    {
+        var overview = new RunOverview(run.Verdict);
         return new(overview.Outcome.Verdict, $"the scenario {scenario} is {overview.Conclusion}")
         {
+            IsNewViolation = overview.Outcome.Verdict == Verdict.Invalid,
             Details =
             [
                 .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
@@ -90,7 +101,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
 
     private ITimer Announce(string name)
     {
-        Output.WriteLine($"  {ErrorLine.Of($"running {name} on {Provenance.Name(Template.Subject)}")}");
+        var build = IsInProof ? $"the {(Template.IsBase ? "old" : "new")} build" : Provenance.Name(Template.Subject);
+        Output.WriteLine($"  {ErrorLine.Of($"running {name} on {build}")}");
         return Heartbeat.Start($"running {name}", Output);
     }
 
@@ -128,6 +140,8 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
                 return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
             }
 
+            if (IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid)
+                return await DescribeFailureAsync(run, issue.ReproducedBy!, stop);
             if (result is { Verdict: Verdict.Unknown })
                 return result with { Details = [await KeepAsync(run, stop)] };
             await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");

@@ -99,8 +99,8 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             _hasLostAnswer = exit is not null || sent.Lost is not null;
             if (exit is not null)
                 return End(Verdict.Invalid, "the node exited", exit);
-            if (sent.Lost?.Loss is { } loss)
-                return End(row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, "a request got no answer", loss);
+            if (sent.Lost is { Loss: { } loss, Sent.Name: var name })
+                return End(row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, $"{name} got no answer", loss);
             var reply = sent.Json;
             hasRaced &= sent.Overlapped;
             if (row.HalfCloses && ReplyPattern.HasError(reply))

@@ -14,7 +14,7 @@ internal static class EverydayHelp
                 ["--node-binary", "--image", "--seed", "--time-limit", "--faults", "--workload", "--plan", "--against"],
             ["scenario"] = ["--node-binary", "--image", "--seed", "--repeat", "--against", "--dry-run"],
             ["campaign"] = ["--node-binary", "--image", "--against", "--budget", "--jobs", "--shard"],
-            ["repro"] = ["--list", "--node-binary", "--image", "--against"],
+            ["repro"] = ["--list", "--fixed", "--node-binary", "--image", "--against"],
             ["doctor"] = [],
             ["explain"] = [],
             ["shrink"] = ["--budget", "--cause", "--save-scenario"],

@@ -54,6 +54,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The protocols whose source the change touches.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];
 
+    /// <summary>What the report calls the two builds.</summary>
+    public (string Base, string Node) Names { get; init; } = ("base", "candidate");
+
     public bool AllowsSharedExits { get; init; }
 
     public ApprovedChanges? Approved { get; init; }
@@ -73,5 +76,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TwinReport BeginReport() => Base is null
         ? new(TwinReport.Clear, "encrypted", Seed)
-        : new("base", "candidate", Seed) { AllowsChanges = !NeedsSameAnswers, AllowsSharedExits = AllowsSharedExits };
+        : new(Names.Base, Names.Node, Seed)
+        {
+            AllowsChanges = !NeedsSameAnswers,
+            AllowsSharedExits = AllowsSharedExits,
+        };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Manual;
 using Elastickv.Jepsen.Cli.Repro;
@@ -19,6 +21,8 @@ internal sealed class ReproCommandTests
     [TestCase("repro U-70 --bisect --driver process", "add --node-binary")]
     [TestCase("scenario rollout-quiet --bisect --driver process", "add --node-binary")]
     [TestCase("repro U-70 --repeat 0", "out of range")]
+    [TestCase("repro --fixed U-70", "known-issue --fixed")]
+    [TestCase("repro --fixed --reproductions no-such-folder", "create it")]
     [TestCase("repro none.txt", "does not exist")]
     public async Task Bad_input_is_refused(string line, string reason) =>
         (await CommandLineRun.OfAsync(line.Split(' '))).IsBadInput(reason);
@@ -51,6 +55,32 @@ internal sealed class ReproCommandTests
 
         Assert.That(run.Code, Is.EqualTo(125), run.Output + run.Error);
         Assert.That(report.Output, Does.Contain("loses data").And.Contain("NOSUCH k"));
+    }
+
+    [Test]
+    public async Task The_regression_tests_are_the_fixed_bugs_and_the_folder_of_the_project()
+    {
+        using var folder = new TestFolder();
+        Directory.CreateDirectory(folder.At("tests"));
+        await File.WriteAllTextAsync(folder.At("tests/own.txt"), "GET k => null");
+        await File.WriteAllTextAsync(folder.At("tests/README.md"), "No test.");
+        await File.WriteAllTextAsync(folder.At("p.json"), """{"drop-known":["U-97"],"reproductions":"tests"}""");
+
+        var run = await CommandLineRun.OfAsync("repro", "--fixed", "--dry-run", "--project", folder.At("p.json"));
+
+        Assert.That(run.Output.Split('\n'), Has.Exactly(2).Contains(" runs "), run.Error);
+        Assert.That(run.Output, Does.Contain("u-97.txt").And.Contain("own.txt"));
+    }
+
+    [TestCase(1, """{"body":{"commit_index":"7","success":true}}""", ExpectedResult = Verdict.Valid)]
+    [TestCase(2, """{"body":{"value":"v"}}""", ExpectedResult = Verdict.Valid)]
+    [TestCase(2, """{"body":{}}""", ExpectedResult = Verdict.Invalid)]
+    public Verdict The_file_of_U77_accepts_a_node_that_has_its_service(int row, string reply)
+    {
+        var files = new ReproFiles(KnownIssueChoice.Nothing with { Sources = [KnownIssueFile.Shipped] });
+        var file = files.FindRequests(files.Issues.Single(issue => issue.Id == "U-77"))!;
+
+        return file.Rows[row].Judge(JsonNode.Parse(reply), "");
     }
 
     [Test]

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repro;
@@ -12,6 +13,8 @@ internal sealed class ReproSessionTests
     private static readonly KnownIssueChoice Shipped =
         new(KnownIssueFile.ReadShipped(), Accepts: true) { Sources = [KnownIssueFile.Shipped] };
 
+    private static readonly TwinReport Equal = new("old", "new", 1) { Protocols = [new("redis", 1, 1, 1, [])] };
+
     [TestCase("U-70 U-71 U-92", "U-92 U-72", Verdict.Valid, Verdict.Valid, "known-issue --fixed U-70,U-71\n")]
     [TestCase("U-70", "", Verdict.Unknown, Verdict.Unknown, "NOT PROVEN")]
     [TestCase("U-70", "", Verdict.Invalid, Verdict.Invalid, "NOT PROVEN")]
@@ -21,25 +24,70 @@ internal sealed class ReproSessionTests
         string before, string after, Verdict otherwise, Verdict expected, string text)
     {
         await using var output = new StringWriter();
-        var session = new ReproSession(new Build(after, otherwise), output, CancellationToken.None)
-        {
-            Known = Shipped,
-            Project = [],
-        };
 
-        var verdict = await session.ProveFixAsync(Find("U-70"), new Build(before, otherwise));
+        var verdict = await ProveAsync(new Build(before, otherwise), new Build(after, otherwise), Equal, output);
 
         Assert.That(verdict, Is.EqualTo(expected));
         Assert.That(output.ToString(), Does.Contain(text));
         Assert.That($"{output}".Contains("--fixed", StringComparison.Ordinal), Is.EqualTo(expected == Verdict.Valid));
     }
 
-    [TestCase("U-93", ExpectedResult = "dense-redis")]
-    [TestCase("U-71", ExpectedResult = "dense-groups")]
-    [TestCase("U-22", ExpectedResult = "s3-requests dense-aws")]
-    [TestCase("U-04", ExpectedResult = "older-sidecar start-guards dense-cluster")]
-    public string A_proof_ends_with_the_scenarios_of_the_changed_code(string id) =>
-        string.Join(' ', FixScenarios.List(Find(id), new ReproFiles(Shipped)));
+    [TestCase("U-70", ExpectedResult = Verdict.Valid)]
+    [TestCase("U-92", ExpectedResult = Verdict.Valid)]
+    [TestCase("U-20", ExpectedResult = Verdict.Invalid)]
+    [TestCase(null, ExpectedResult = Verdict.Invalid)]
+    public Task<Verdict> Only_the_outcomes_of_the_bug_and_its_root_may_change(string? fixes) => ProveAsync(
+        new Build("U-70", Verdict.Valid),
+        new Build("", Verdict.Valid),
+        Equal with { Differences = [new("cause", [], "GET", "1", "2") { Fixes = fixes }] });
+
+    [TestCase(Verdict.Valid, ExpectedResult = Verdict.Unknown)]
+    [TestCase(Verdict.Invalid, ExpectedResult = Verdict.Invalid)]
+    public Task<Verdict> A_comparison_without_a_result_proves_nothing_and_hides_no_violation(Verdict scenario) =>
+        ProveAsync(new Build("U-70", scenario), new Build("", scenario), Equal with { Doubts = ["starved"] });
+
+    [TestCase("U-70")]
+    [TestCase("U-71")]
+    public async Task A_new_violation_in_any_reproduction_rejects_the_fix(string id)
+    {
+        await using var output = new StringWriter();
+        var build = new Build(id, Verdict.Valid) { BreaksMore = true };
+
+        var verdict = await ProveAsync(new Build("U-70", Verdict.Valid), build, Equal, output);
+
+        Assert.That(verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That($"{output}", Does.Contain("NOT PROVEN"));
+    }
+
+    [TestCase("U-97", "redis", "dense-redis")]
+    [TestCase("U-71", "redis", "dense-groups")]
+    [TestCase("U-07", "redis", "dense-cluster")]
+    [TestCase("U-22", "s3", "dense-aws")]
+    [TestCase("U-18", "admin", "member-replaced")]
+    [TestCase("U-11", "admin", "follower-misses-bootstrap")]
+    [TestCase("U-06", "admin", "start-guards")]
+    [TestCase("U-12", "admin", "wiped-after-restart")]
+    [TestCase("U-55", "admin", "rolling-upgrade")]
+    public void A_proof_follows_from_the_protocol_and_the_workaround(string id, string protocol, string scenario)
+    {
+        var plan = ProofPlan.Create([Find(id)], Shipped);
+
+        Assert.That(plan.Protocols, Is.EqualTo([protocol]));
+        Assert.That(plan.Scenarios, Does.Contain(scenario));
+        Assert.That(plan.Scenarios, Has.Exactly(protocol == "admin" ? 0 : 1).StartsWith("dense"));
+    }
+
+    [TestCase("", "PASS: a.txt")]
+    [TestCase("a.txt", "FAIL: a.txt")]
+    public async Task A_plain_file_passes_or_fails(string bugs, string text)
+    {
+        await using var output = new StringWriter();
+
+        await new ReproSession(new Build(bugs, Verdict.Valid), output, CancellationToken.None)
+            .TryOneAsync(PlainReproductions.Create("a.txt"));
+
+        Assert.That($"{output}", Does.Contain(text).And.Not.Contain("bug"));
+    }
 
     [Test]
     public void Every_shipped_proof_names_built_in_scenarios() => Assert.That(
@@ -55,10 +103,25 @@ internal sealed class ReproSessionTests
 
     private static KnownIssue Find(string id) => Shipped.Issues.Single(issue => issue.Id == id);
 
+    private static Task<Verdict> ProveAsync(Build old, Build build, TwinReport compared, TextWriter? output = null)
+    {
+        var session = new ReproSession(build, output ?? TextWriter.Null, CancellationToken.None) { Known = Shipped };
+        var proof = new FixProof(session, build, old, CancellationToken.None)
+        {
+            Compare = (_, _, _) => Task.FromResult(compared),
+            Project = [],
+        };
+        return proof.RunAsync(Find("U-70"));
+    }
+
     private sealed class Build(string bugs, Verdict otherwise) : IReproducer
     {
+        public bool BreaksMore { get; init; }
+
         public Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop) => Task.FromResult(
-            new ReproResult(bugs.Contains(issue.Id, StringComparison.Ordinal) ? Verdict.Invalid : Verdict.Valid, ""));
+            bugs.Contains(issue.Id, StringComparison.Ordinal)
+                ? new ReproResult(Verdict.Invalid, "") { IsNewViolation = BreaksMore }
+                : new ReproResult(Verdict.Valid, ""));
 
         public Task<ReproResult> RunWithoutAsync(
             string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop) =>

@@ -28,10 +28,15 @@ internal sealed record FixedBug(string Id, string Reason)
     internal string Title => Verdict switch
     {
         null => $"{Id} was not tested",
+        Checker.Verdicts.Verdict.Valid when IsPlainFile => $"{Id} passed",
+        Checker.Verdicts.Verdict.Invalid when IsPlainFile => $"{Id} failed",
+        _ when IsPlainFile => $"{Id} has no result",
         Checker.Verdicts.Verdict.Valid => $"{Id} did not come back",
         Checker.Verdicts.Verdict.Invalid => $"{Id} is back",
         _ => $"the test of the fixed bug {Id} has no result",
     };
+
+    private bool IsPlainFile => Id.EndsWith(".txt", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Formats the result. For a failure, adds source locations and the replay command.</summary>
     public IEnumerable<string> ListLines(bool isWhole) => !Fails ? [$"{Title}: {Reason}"] :

@@ -1,0 +1,28 @@
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+
+namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
+
+/// <summary>The faults that a node never meets unaided while a workaround is in use.</summary>
+internal static class AlteredFaults
+{
+    /// <summary>How many faults of a scenario an avoidance would remove, or help the node through.</summary>
+    public static int Count(Plan plan, Avoidance avoidance)
+    {
+        var widened = avoidance with { Faults = avoidance.Faults.AddRange(avoidance.Workarounds.SelectMany(List)) };
+        var removedAnyway = AvoidanceForecast.Find(plan).Select(one => one.Fault).ToHashSet(StringComparer.Ordinal);
+        return AvoidanceForecast.Find(plan with { Settings = plan.Settings with { Avoid = [widened] } })
+            .Count(one => !removedAnyway.Contains(one.Fault));
+    }
+
+    private static IEnumerable<AvoidedFault> List(string workaround) => workaround switch
+    {
+        Workaround.RaiseSidecarIndex or Workaround.WriteBeforeRestart =>
+            [new(AvoidedFault.Restarts) { From = RolloutAction.Bootstrap }],
+        Workaround.RegisterBeforeRotation => [new(AvoidedFault.Restarts) { From = RolloutAction.RotateStorage }],
+        Workaround.SeedStore => [new(AvoidedFault.Joins) { From = RolloutAction.Bootstrap }],
+        Workaround.TransferWhenStalled => [new(AvoidedFault.Snapshots)],
+        Workaround.RebuildSidecar => [new("wipe-sidecar"), new("rollback-sidecar")],
+        Workaround.ForwardCanaries => [new(AvoidedFault.Transfers)],
+        _ => [],
+    };
+}
