@@ -8,6 +8,7 @@ using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.Judging;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -63,23 +64,31 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
         using var heartbeat = Announce(scenario);
         var run = await LaunchAsync(plan, known, known, stop);
-
-        // As in a pull request, a fault may be left out for another bug, or because the build lacks it.
-        var policy = known.Policy with { Waives = (_, _) => true };
-        if (policy.Decide(run.Verdict) is { Verdict: Verdict.Unknown, LastingDoubt: null })
+        if (Decide(run.Verdict) is { Verdict: Verdict.Unknown, LastingDoubt: null } first && !Passes(first))
         {
             // Most often the machine was busy.
             RunStore.Discard(run.Folder);
             run = await LaunchAsync(plan, known, known, stop);
         }
 
-        if (policy.Decide(run.Verdict).Verdict != Verdict.Valid)
+        if (!Passes(Decide(run.Verdict)))
             return await DescribeFailureAsync(run, scenario, stop);
         foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
             await Output.WriteLineAsync($"  {ErrorLine.Of(gap.Text)}");
         RunStore.Discard(run.Folder);
         return new(Verdict.Valid, $"the scenario {scenario} passed");
     }
+
+    /// <summary>As in a pull request, a fault may be left out for another bug, or because the build lacks it.</summary>
+    private static RunOutcome Decide(RunVerdict verdict) => new OutcomePolicy
+    {
+        AcceptsKnown = true,
+        Waives = (run, name) => run.NotTested.Any(item => item.Name == name
+            && item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported or UntestedReason.Unavailable),
+    }.Decide(verdict);
+
+    private static bool Passes(RunOutcome outcome) =>
+        outcome is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
 
     private async Task<ReproResult> DescribeFailureAsync(JudgedRun run, string scenario, CancellationToken stop)
     {

@@ -31,18 +31,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     public IReadOnlySet<string>? OtherBugs { get; init; }
 
     /// <exception cref="ClusterException">The node does not start.</exception>
-    public async Task<ReproResult> RunAsync(CancellationToken stop)
-    {
-        ReproResult? result = null;
-        try
-        {
-            return result = await RepeatAsync(Rounds ?? file.Rounds, stop);
-        }
-        finally
-        {
-            await cluster.ReleaseAsync(isReusable: result?.Verdict == Verdict.Valid);
-        }
-    }
+    public Task<ReproResult> RunAsync(CancellationToken stop) => RepeatAsync(Rounds ?? file.Rounds, stop);
 
     private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
 
