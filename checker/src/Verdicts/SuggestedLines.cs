@@ -18,7 +18,7 @@ internal static class SuggestedLines
            {
                Names = [.. Sort(same.SelectMany(line => line.Names))],
                Writes = same.First().Writes is null ? null : [.. Sort(same.SelectMany(line => line.Writes!.Value))],
-               MaxBytes = same.Max(line => line.MaxBytes),
+               MaxBytes = same.First().MaxBytes is null ? null : AddLimits(same),
            },
     ];
 
@@ -30,6 +30,10 @@ internal static class SuggestedLines
         InventoryLine.Local => 2,
         _ => 3,
     };
+
+    private static int AddLimits(IEnumerable<InventoryLine> lines) => Math.Min(
+        InventoryLine.MostMetadataBytes,
+        lines.GroupBy(line => line.Names[0], StringComparer.Ordinal).Sum(same => same.Max(line => line.MaxBytes ?? 0)));
 
     private static IEnumerable<string> Sort(IEnumerable<string> names) =>
         names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);

@@ -43,6 +43,7 @@ public sealed class AccountChecker : IConcurrentChecker
             }
         }
 
+        claims.Close();
         return notes.Result();
     }
 

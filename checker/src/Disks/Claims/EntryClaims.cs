@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Claims;
 /// </summary>
 internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
 {
-    private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Prefix, bool IsAdded)> _reported = [];
 
     /// <summary>
     /// Returns a message suffix citing the user-supplied inventory lines that a differing row may contradict, or an
@@ -31,7 +31,8 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
     /// </summary>
     /// <param name="state">The state. A store need not note the index of every entry.</param>
     /// <param name="row">The row's printable key.</param>
-    public bool Explain(ReplicaState state, string row)
+    /// <param name="isAdded">Whether the row is present. A missing one may be lost, so no line is offered.</param>
+    public bool Explain(ReplicaState state, string row, bool isAdded = false)
     {
         var lines = log.Undecoded.Values.Where(one => !state.IsSnapshot || one.First <= state.Index)
             .Select(one => one.Line).ToList();
@@ -44,16 +45,17 @@ internal sealed class EntryClaims(LoggedVersions log, AuditNotes notes)
         if (lines.Find(line => line.Place is null) is not { } unlisted)
             return false;
         var prefix = RowSample.FindPrefix(row);
-        if (_reported.Add(prefix))
+        if (_reported.Add((prefix, isAdded)))
         {
             var message = $"the rows under {prefix} on {state.Node} are not those that the requests in its log write, "
-                + "but the log also has entries that the suite does not know";
+                + "but the log also has entries that the suite does not know"
+                + (isAdded ? "" : $"; if one is meant to remove them, add {prefix} to the \"writes\" of its line");
             notes.Doubt(new Finding(EvidenceKinds.FormatVersion, message)
             {
                 Node = state.Node,
                 Capture = state.Label,
                 File = state.File,
-                Addition = unlisted with { Writes = [prefix] },
+                Addition = isAdded ? unlisted with { Writes = [prefix] } : null,
             });
         }
 

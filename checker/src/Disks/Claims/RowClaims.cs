@@ -17,6 +17,7 @@ internal sealed class RowClaims(AuditNotes notes)
         new(StringComparer.Ordinal);
 
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
+    private readonly Dictionary<InventoryLine, MetadataSize> _sizes = [];
     private RowLayout? _last;
 
     /// <summary>
@@ -31,7 +32,7 @@ internal sealed class RowClaims(AuditNotes notes)
         {
             if (isLive && !ReferenceEquals(layout, _last))
                 _used.Add((_last = layout).Prefix);
-            if (isLive && layout.Line.Place is not null && FindBreach(layout, row, plain) is { } breach)
+            if (isLive && layout.Line.Place is not null && FindBreach(source, layout, row, plain) is { } breach)
             {
                 var name = PrintableKey.Of((row.HasTimestamp ? row.UserKey : row.Key).Span);
                 notes.WrongClaim(source.Image, source.File.Path, layout.Line, $"the row {name} {breach}");
@@ -45,6 +46,8 @@ internal sealed class RowClaims(AuditNotes notes)
                 _unlisted[prefix] = seen = (new RowSample(prefix, isVersion), source, row.Offset);
             if (isVersion)
                 seen.Sample?.AddKey(key);
+            else if (seen.Sample is { } sample)
+                AddSize(sample.Size, source, row, prefix);
             if (isLive)
                 seen.Sample?.AddValue(key, plain);
         }
@@ -55,17 +58,30 @@ internal sealed class RowClaims(AuditNotes notes)
     {
         foreach (var (prefix, (sample, source, offset)) in _unlisted)
         {
-            var format = new Unlisted($"the row prefix {prefix}", sample.Suggest(_used));
+            var format = sample.Describe(_used);
             notes.UnknownFormat(source.Image, source.File.Path, offset, format, sample.Names.Contains);
         }
     }
 
-    private static string? FindBreach(RowLayout layout, StoredRow row, ReadOnlySpan<byte> plain)
+    /// <summary>A key can hold data too, so its part after the prefix counts.</summary>
+    private static long AddSize(MetadataSize size, RowSource source, StoredRow row, string prefix) => size.Add(
+        (source.Image.QualifiedNode, source.Image.Label, Places.GroupOf(source.File.Path)),
+        Encoding.Latin1.GetString(row.Key.Span),
+        row.Key.Length - prefix.Length + row.Value.Length);
+
+    private string? FindBreach(RowSource source, RowLayout layout, StoredRow row, ReadOnlySpan<byte> plain)
     {
         if (layout.HasVersions != row.HasTimestamp)
             return layout.HasVersions ? "has no version" : "has versions, like data";
         if (plain.Length > layout.Line.MaxBytes)
             return $"has {plain.Length} bytes";
+        if (layout.Line.MaxBytes is { } limit)
+        {
+            _sizes.TryAdd(layout.Line, new());
+            if (AddSize(_sizes[layout.Line], source, row, layout.Prefix) is var sum && sum > limit)
+                return $"brings the rows of that line to {sum} bytes";
+        }
+
         var key = (layout.HasVersions ? row.UserKey : row.Key).Span;
         var rest = Encoding.Latin1.GetString(key[Math.Min(key.Length, layout.Prefix.Length)..]);
         return RowSample.Fits(layout, rest, plain) ? null : $"has another form (its value has {plain.Length} bytes)";

@@ -66,7 +66,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
             {
                 if (row.Header.IsTombstone || row.IsLocal || !store.Meta.Retains(row.CommitTimestamp)
                     || Claims?.Explain(store, PrintableKey.Of(row.UserKey.Span)) == true
-                    || LocalRows.TrySuggest(snapshot, row, notes))
+                    || UnlistedRows.TryReportDifference(snapshot, row, notes))
                     continue;
                 if (versions.Value.Contains(row.CommitTimestamp))
                     Found(snapshot, store, row, "but its store no longer has it");

@@ -80,7 +80,8 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
     private void Found(StoredRow row, string what, ReplicaState where, StoredRow? counterpart = null)
     {
         // The nodes need not agree on a row that a project calls local.
-        if ((row.IsLocal && row.Layout!.Line.Place is not null) || LocalRows.TrySuggest(where, row, notes))
+        if ((row.IsLocal && row.Layout!.Line.Place is not null)
+            || UnlistedRows.TryReportDifference(where, row, notes))
             return;
         Different.Add(RowDigest.OfKey(row));
         var name = PrintableKey.Of((row.Kind == RowKind.Version ? row.UserKey : row.Key).Span);

@@ -45,11 +45,16 @@ internal sealed class UnloggedRows(LoggedVersions log, HashSet<UInt128> told, Au
             unexplained.ExceptWith(before.Read().Select(RowDigest.OfKey));
         if (unexplained.Count == 0)
             return;
+        var logged = new Lazy<HashSet<string>>(() =>
+            [.. state.Read().Where(row => row.IsUnlisted && log.MayHaveWritten(row)).Select(UnlistedRows.FindPrefix)]);
         var since = before is null ? "its beginning" : $"the snapshot at index {before.Index}";
         foreach (var row in state.Read().Where(row => unexplained.Contains(RowDigest.OfKey(row))))
         {
-            var isWritten = Claims?.Explain(state, PrintableKey.Of(row.UserKey.Span)) == true;
-            if (!isWritten && !LocalRows.TrySuggest(state, row, notes))
+            if (Claims?.Explain(state, PrintableKey.Of(row.UserKey.Span), isAdded: true) == true)
+                continue;
+            if (row.IsUnlisted && !logged.Value.Contains(UnlistedRows.FindPrefix(row)))
+                UnlistedRows.ReportLocal(state, row, notes);
+            else if (!UnlistedRows.TryReportDifference(state, row, notes))
                 Found(state, row, since);
         }
     }

@@ -85,7 +85,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
         Predicate<string>? hides = null, string? kind = null)
     {
         Count("unknown-formats");
-        if (!_unknownFormats.Add((image.Node, $"{format.What} {format.Line?.MaxBytes}")))
+        if (!_unknownFormats.Add((image.Node, format.What)))
             return;
         var message = format.Line?.Topic is Topic.File or Topic.Store or Topic.Row
             ? $"{image.Node} has {format.What}, which the suite does not know"

@@ -13,7 +13,8 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     private readonly List<RowLayout> _candidates = Inventory.Shipped.Layouts.FindAll(
         layout => layout.HasVersions && layout.Type != RowLayout.PlainStream);
 
-    private int _longest;
+    /// <summary>The size of the rows, if they have no versions.</summary>
+    public MetadataSize Size { get; } = new();
 
     /// <summary>Whatever in their keys could be the key of a history.</summary>
     public HashSet<string> Names { get; } = new(StringComparer.Ordinal);
@@ -67,7 +68,6 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
 
     public void AddValue(string key, ReadOnlySpan<byte> value)
     {
-        _longest = Math.Max(_longest, value.Length);
         for (var at = _candidates.Count - 1; at >= 0; at--)
         {
             if (!Fits(_candidates[at], key[prefix.Length..], value))
@@ -77,11 +77,11 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
 
     /// <summary>A prefix counts as renamed if its rows fit a layout of a similar name that no live row has.</summary>
     /// <param name="used">The listed prefixes that have live rows.</param>
-    public InventoryLine? Suggest(HashSet<string> used)
+    public Unlisted Describe(HashSet<string> used)
     {
-        var line = new InventoryLine(Topic.Row, [prefix]);
+        var (what, line) = ($"the row prefix {prefix}", new InventoryLine(Topic.Row, [prefix]));
         if (!hasVersions)
-            return (line with { Is = InventoryLine.Metadata }).WithRoomFor(_longest);
+            return Size.Describe(what, line with { Is = InventoryLine.Metadata });
         var words = SplitWords(prefix);
         var renamed =
             from layout in _candidates
@@ -90,9 +90,9 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
             where !used.Contains(layout.Prefix) && shared > (isTelling ? 0 : 1)
             orderby shared descending, layout.Model.ValueBytes.IsEmpty
             select layout.Prefix;
-        return renamed.FirstOrDefault() is { } old
+        return new(what, renamed.FirstOrDefault() is { } old
             ? line with { Like = old }
-            : line with { Is = InventoryLine.Replicated };
+            : line with { Is = InventoryLine.Replicated });
     }
 
     private static string[] SplitWords(string text) =>

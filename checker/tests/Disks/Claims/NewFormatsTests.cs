@@ -39,6 +39,10 @@ public sealed class NewFormatsTests
         ["long-name"] = Row((_, _) => new([.. "_migpromote"u8], [1, .. new byte[29]])),
         ["large-metadata"] = Row((_, _) => new([.. "_migack"u8], new byte[17])),
         ["value-in-metadata"] = Row((cluster, _) => new([.. "_migack"u8], cluster.Canaries[^1].Value.ToArray())),
+        ["tags"] = (_, node) => node.Snapshots[Last].AddRange(
+            Enumerable.Range(0, 20).Select(at => new ForgedRow(Encoding.ASCII.GetBytes($"!tags|{at}"), [1, 2, 3]))),
+        ["pin-not-on-n3"] = (cluster, node) => node.Snapshots[Last].AddRange(
+            node.Name == "n3" ? [] : [Seal(cluster, node, "!pin|a")]),
         ["sidecar"] = (_, node) => node.SidecarEdits = [("\"version\"", "\"version\": 3, \"was\"")],
         ["clear-store"] = (_, node) => AddStore(node, Sealer.Clear("!fs|chk|a", Time, "text"u8)),
         ["sealed-store"] = (cluster, node) => AddStore(node, Seal(cluster, node, "!fs|chk|a")),
@@ -51,7 +55,7 @@ public sealed class NewFormatsTests
     [TestCase("operation", """{ "entry": "operation 3", "writes": [] }""")]
     [TestCase("cache", Local)]
     [TestCase("metadata", Small)]
-    [TestCase("metadata long-name", """{ "row": ["_migack", "_migpromote"], "is": "metadata", "max-bytes": 64 }""")]
+    [TestCase("metadata long-name", """{ "row": ["_migack", "_migpromote"], "is": "metadata", "max-bytes": 80 }""")]
     [TestCase("sidecar", """{ "version": "sidecar 3", "like": "sidecar 2" }""")]
     public void A_harmless_change_is_unknown_until_its_line_is_added(string changes, string line)
     {
@@ -63,9 +67,19 @@ public sealed class NewFormatsTests
     }
 
     [Test]
-    public void New_cryptography_has_no_line()
+    public void The_offered_lines_do_not_excuse_a_row_that_one_replica_lacks()
     {
-        var verdict = Audit("key-operation", "");
+        const string Damage = "tag pin-not-on-n3";
+        var lines = string.Join(", ", SuggestedLines.Of(Audit(Damage, "").Results));
+
+        Assert.That(FindViolations(Damage, lines).Select(one => one.Kind), Has.Member("replica-differs"));
+    }
+
+    [TestCase("key-operation")]
+    [TestCase("tags")]
+    public void New_cryptography_and_many_clear_rows_have_no_line(string change)
+    {
+        var verdict = Audit(change, "");
 
         Assert.That((verdict.Verdict, SuggestedLines.Of(verdict.Results).Count), Is.EqualTo((Verdict.Unknown, 0)));
     }
@@ -77,6 +91,7 @@ public sealed class NewFormatsTests
     [TestCase("tag item", Idle, "row-not-logged")]
     [TestCase("tag field", Moves, "row-not-logged")]
     [TestCase("large-metadata", Small, "wrong-claim")]
+    [TestCase("tags", """{ "row": "!tags|", "is": "metadata", "max-bytes": 64 }""", "wrong-claim")]
     [TestCase("cache", """{ "row": "!cache|", "is": "replicated" }""", "replica-differs")]
     [TestCase("cache", """{ "row": "!cache|", "is": "metadata", "max-bytes": 999 }""", "wrong-claim")]
     [TestCase("cache", """{ "row": "!cache|", "like": "!lst|meta|d|" }""", "wrong-claim")]

@@ -41,6 +41,30 @@ public sealed class NewFormatsTests
     }
 
     [Test]
+    public async Task Many_small_files_get_no_line_and_exceed_a_written_one()
+    {
+        await UnpackAsync("busy-follower");
+        foreach (var number in Enumerable.Range(0, 20))
+            await File.WriteAllTextAsync($"{Data}/tags-{number}", "owner=Ada");
+
+        var unlisted = await JudgeAsync();
+        await File.WriteAllTextAsync($"{Run}/formats.json", """[{ "file": "tags-*", "max-bytes": 64 }]""");
+
+        Assert.That((unlisted.Code, (await JudgeAsync()).Code), Is.EqualTo((2, 1)));
+        Assert.That(unlisted.Output, Does.Not.Contain("max-bytes"));
+    }
+
+    [Test]
+    public async Task A_kill_may_leave_the_probe_of_the_file_system()
+    {
+        await UnpackAsync("busy-follower");
+        await File.WriteAllTextAsync(
+            $"{Run}/captures/final/n1/encryption/.encryption-probe-1234.tmp.final", "encryption-probe\n");
+
+        Assert.That((await JudgeAsync()).Code, Is.Zero);
+    }
+
+    [Test]
     public async Task A_known_bug_on_rows_that_cannot_be_read_is_not_called_new()
     {
         await UnpackAsync("expired-key");

@@ -1,0 +1,33 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+
+namespace Elastickv.Jepsen.Checker.Disks.Claims;
+
+/// <summary>A row with an unlisted prefix is inconclusive until a line says whether it is replicated.</summary>
+internal static class UnlistedRows
+{
+    public static string FindPrefix(StoredRow row) => RowSample.FindPrefix(Encoding.Latin1.GetString(row.UserKey.Span));
+
+    /// <summary>Reports such a row if it is missing or differs. That may be a bug, so the line still checks it.</summary>
+    public static bool TryReportDifference(ReplicaState state, StoredRow row, AuditNotes notes)
+    {
+        if (row.IsUnlisted)
+            Report(state, row, notes, "inconsistent rows under the prefix", InventoryLine.Replicated);
+        return row.IsUnlisted;
+    }
+
+    /// <summary>Reports a row of a prefix under which the log writes nothing.</summary>
+    public static void ReportLocal(ReplicaState state, StoredRow row, AuditNotes notes) =>
+        Report(state, row, notes, "rows of its own under", InventoryLine.Local);
+
+    private static void Report(ReplicaState state, StoredRow row, AuditNotes notes, string what, string role)
+    {
+        var prefix = FindPrefix(row);
+        var format = new Unlisted($"{what} {prefix}", new InventoryLine(Topic.Row, [prefix]) { Is = role });
+        notes.UnknownFormat(new DiskImage(state.Node, state.Label, []), state.File, row.Offset, format);
+    }
+}
