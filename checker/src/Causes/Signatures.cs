@@ -23,7 +23,7 @@ internal static class Signatures
 
     private static string? PlaceOf(Mechanism mechanism, Finding finding) => finding.File is null ? null : Places.Of(finding.File) switch
     {
-        _ when finding.Capture == CaptureLabel.Exports => "export",
+        _ when finding.Capture is CaptureLabel.Exports or CaptureLabel.Printed => "export",
         Place.RaftLog => "raft-log",
         Place.Store => "store",
 

@@ -11,6 +11,15 @@ public static class CaptureLabel
     /// </summary>
     internal const string Exports = "_exports";
 
+    /// <summary>Holds what each node printed in trial starts and offline commands.</summary>
+    internal const string Starts = "_starts";
+
+    /// <summary>What a program printed. Its path is relative to the run's folder.</summary>
+    internal const string Printed = "_printed";
+
+    /// <summary>The nodes' replies, which may hold values but no secret. Paths are relative to the run's folder.</summary>
+    internal const string Replies = "_replies";
+
     /// <summary>Begins the label of a cluster's last capture, before a restored cluster takes its place.</summary>
     public const string Source = "source-at-";
 

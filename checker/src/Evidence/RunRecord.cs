@@ -53,6 +53,15 @@ public sealed record RunRecord
     /// <summary>The folders that the user's programs wrote. They are only searched for values and keys.</summary>
     internal ImmutableArray<DiskImage> Exports { get; init; } = [];
 
+    /// <summary>The ids of the steps whose scenario declares their exports encrypted.</summary>
+    internal ImmutableArray<string> SealedExports { get; init; } = [];
+
+    /// <summary>What nodes and programs printed or replied outside the nodes' logs. It is searched like a disk.</summary>
+    internal ImmutableArray<DiskImage> Outputs { get; init; } = [];
+
+    /// <summary>The nodes' credential for the key service; empty if there is none.</summary>
+    internal ReadOnlyMemory<byte> ServiceToken { get; init; }
+
     /// <summary>The load of the machine; empty if it was not measured.</summary>
     internal ImmutableArray<MachineLoad> Load { get; init; } = [];
 

@@ -136,6 +136,12 @@ internal static class EvidenceKinds
         Lack = Lack.NotOnDisk,
     };
 
+    public static readonly FindingKind OpaqueExport = new("opaque-export")
+    {
+        Advice = "If the export is meant to be encrypted, add \"sealed\": true to its step. Otherwise let the program "
+            + "convert it to text.",
+    };
+
     public static readonly FindingKind BytesUnexplained = new(
         "bytes-unexplained",
         "a data folder holds bytes that belong to no known format",

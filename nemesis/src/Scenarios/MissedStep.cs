@@ -23,7 +23,12 @@ internal static class MissedStep
         var late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Follower(1));
         _ = RolloutAction.InOrder.Contains(action) ? script.RollOut(action) : script.Take(action);
         var cut = script.Begin(new SnapshotLag(), FaultTarget.SameAs(late));
-        return script.Grow(Compacted).End(cut).End(late).Grow(60).Do(new Kill(), 0, FaultTarget.SameAs(late));
+        var kill = script.Grow(Compacted).End(cut).End(late).Grow(60).Begin(new Kill(), FaultTarget.SameAs(late));
+
+        // Its next snapshot replaces the rows that show which key it has used since.
+        if (action is RolloutAction.RotateStorage)
+            script.Capture(kill, $"missed-{action}");
+        return script.End(kill);
     }
 
     /// <summary>Nodes that compact their logs soon.</summary>

@@ -34,14 +34,15 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     {
         var given = ActionBegan.ListCanaries(run.Timeline).ToList();
         var scan = new CanaryScan(given.Count == 0 ? run : run with { Canaries = run.Canaries.AddRange(given) });
-        scan.Run(run.Disks.AddRange(run.Exports), cancellationToken);
+        scan.Run([.. run.Disks, .. run.Exports, .. run.Outputs], cancellationToken);
         var writers = WrittenValues.In(run);
         // Sort, because the parallel scan finds leaks in no fixed order.
         var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
             .ToList();
         var leaks = files.SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
-        var doubts = Doubts(run, scan, writers).Select(doubt => doubt with { IsDoubt = true }).ToList();
+        var doubts = Doubts(run, scan, writers).Concat(OpaqueExports.Find(run, leaks, cancellationToken))
+            .Select(doubt => doubt with { IsDoubt = true }).ToList();
         var verdict = leaks.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
         return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan))
         {
@@ -93,8 +94,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         var origin = leak.Origin;
         var wrapping = string.Join(" inside ", new[] { leak.Marker.Spelling, leak.Layer?.ToString() }.OfType<string>());
         var encoding = wrapping.Length > 0 ? $", as {wrapping}," : "";
-        var place = origin.Image.Label == CaptureLabel.Exports ? "the export" : Places.Describe(origin.Place);
-        var where = $"{place} of {origin.Image.QualifiedNode}" + (leak.Reversed ? ", reversed" : "");
+        var where = DescribePlace(origin) + (leak.Reversed ? ", reversed" : "");
         var part = leak.Part is { } found ? $"{found.Length} of the {leak.Marker.Value.Length} bytes of " : "";
         var (kind, message) = leak.Marker.Canary is { } canary
             ? (ExposureKinds.CanaryLeak,
@@ -104,13 +104,22 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         return new Finding(kind, message)
         {
             Key = leak.Marker.Canary?.Key,
-            Node = origin.Image.Node,
+            Node = origin.Image.Label is CaptureLabel.Replies ? null : origin.Image.Node,
             Capture = origin.Image.Label,
             File = origin.File.Path,
             Offset = origin.Offset,
             Operations = leak.Marker.Canary is { } written ? writers.OperationsOf(written) : [],
         };
     }
+
+    private static string DescribePlace(Origin origin) => origin.Image.Label switch
+    {
+        CaptureLabel.Exports => $"the export of {origin.Image.Node}",
+        CaptureLabel.Printed => $"the output of {origin.Image.Node}",
+        CaptureLabel.Starts => $"the output of a trial start or offline command of {origin.Image.Node}",
+        CaptureLabel.Replies => "a node's reply or error message",
+        _ => $"{Places.Describe(origin.Place)} of {origin.Image.QualifiedNode}",
+    };
 
     private static string Why(Origin origin, CanaryScan scan) => scan.Rewritten.Contains(origin.Image)
         ? "although every old value was rewritten and compacted away"

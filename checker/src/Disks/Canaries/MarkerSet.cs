@@ -23,6 +23,8 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
     {
         var values = Values(run, rules);
         List<Marker> others = [.. values.SelectMany(Spellings.Of), .. Secrets(run)];
+        if (run.ServiceToken.Length >= NeedleIndex.MinimumNeedle)
+            others.Add(new Marker(run.ServiceToken, Canary: null, "the key service's credential"));
 
         // Preallocate, since there may be millions.
         var markers = ImmutableArray.CreateBuilder<Marker>(values.Count + others.Count);

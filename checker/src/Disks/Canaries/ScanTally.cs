@@ -1,6 +1,7 @@
 using System.Collections;
 using Elastickv.Jepsen.Checker.Disks.Canaries.Layers;
 using Elastickv.Jepsen.Checker.Disks.Needles;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Images;
 
@@ -46,6 +47,8 @@ internal sealed class ScanTally(
     /// <param name="layer">The enclosing encoding, or null for raw bytes.</param>
     public void Add(Origin origin, Match match, Layer? layer)
     {
+        if (IsValueInReply(match.Needle, origin))
+            return;
         lock (_lock)
         {
             Seen(origin)[match.Needle] = true;
@@ -65,6 +68,8 @@ internal sealed class ScanTally(
     /// <summary>Records a partial match as a leak, unless the marker is allowed at that location.</summary>
     public void Add(Origin origin, PartMatch part, Layer? layer)
     {
+        if (IsValueInReply(part.Value, origin))
+            return;
         var rank = ranks[part.Value];
         if (rank < 0 || (IsAllowed(rank, origin) && !rewritten.Contains(origin.Image)) || (visible[part.Value] && markers[part.Value].Canary is not null))
             return;
@@ -87,6 +92,9 @@ internal sealed class ScanTally(
             _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? Named : 0);
         return leaks;
     }
+
+    private bool IsValueInReply(int marker, Origin origin) =>
+        origin.Image.Label is CaptureLabel.Replies && markers[marker].Secret is null;
 
     private bool IsAllowed(int rank, Origin origin) =>
         rules.Allows(rank, origin.Place) || (rank < int.MaxValue && leftBehind.Contains(origin.File, origin.Offset));

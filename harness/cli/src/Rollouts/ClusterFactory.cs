@@ -36,6 +36,7 @@ internal static class ClusterFactory
         var service = await KeyServiceHost.StartAsync(kind, stop);
         try
         {
+            service.SaveToken(folder.Root);
             return new KeyServiceCluster(await CreateAsync(request, service, folder, say, stop), service, folder.Root);
         }
         catch

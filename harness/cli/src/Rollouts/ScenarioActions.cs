@@ -26,6 +26,8 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
     /// <summary>A shell's exit codes for a command that could not be started.</summary>
     private const int NotExecutable = 126, NotFound = 127;
 
+    private static readonly string[] ZeroValues = ["false", ":0", "\"\"", "[]"];
+
     private readonly ConcurrentDictionary<string, JsonNode?> _replies = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, ReflectiveClient> _clients = new(StringComparer.Ordinal);
 
@@ -35,16 +37,18 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
         if (CallStep.Reference.Matches(step.Request).FirstOrDefault(match => FindField(match) is null) is { } missing)
             return (new(IsDone: false, $"no earlier reply has {missing.Value}"), true);
 
-        var json = CallStep.Reference.Replace(step.Request, match => FindField(match)!.ToJsonString());
-        var answer = await _clients.GetOrAdd(step.Id, _ => new())
-            .CallAsync(new GrpcClient(port), new Request(step.Call, json), stop)
+        var json = CallStep.Reference.Replace(step.Request, match => ProtoJson.QuoteReply(FindField(match)!));
+        var client = _clients.GetOrAdd(step.Id, _ => new());
+        var answer = await client.CallAsync(new GrpcClient(port), new Request(step.Call, json), stop)
             ?? ReflectiveClient.FormatError(nameof(GrpcStatus.DeadlineExceeded), "no reply");
-        var (reply, error) = (_replies[step.Id] = answer[ReplyJson.Body], answer[ReplyJson.Error]);
+        var (reply, error) = (answer[ReplyJson.Body], answer[ReplyJson.Error]);
+        var complete = _replies[step.Id] = reply is null ? null : client.WithDefaults(step.Call, reply);
         var text = error is null ? ReplyJson.Format(reply!) : $"{error["Code"]}: {error["Message"]}";
         await File.WriteAllTextAsync(NameFile(step, "log"), $"{text}\n", CancellationToken.None);
 
         var isUnknown = $"{error?["Code"]}" is nameof(GrpcStatus.Unimplemented) or "NotSent";
-        var isDone = !isUnknown && (step.CompileUntil()?.IsMatch(text) ?? (error is null || step.MayFail));
+        var isDone = !isUnknown
+            && (step.CompileUntil() is { } until ? Matches(until, text, complete) : error is null || step.MayFail);
         return (new(isDone, TextLayout.Clip(text, MaxOutcome)), isDone || isUnknown || step.Until is null);
     }
 
@@ -57,7 +61,7 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
         await File.WriteAllLinesAsync(list, values, stop);
         var variables = addresses.Add("JEPSEN_OUTPUT", export).Add("JEPSEN_VALUES", list);
 
-        var (code, line) = await ProcessGroup.RunAsync(
+        var (code, line, isCut) = await ProcessGroup.RunAsync(
             new ProcessCommand(program, [.. step.Args ?? []], Path.GetDirectoryName(program)!, variables), log, stop);
 
         var walk =
@@ -66,11 +70,22 @@ internal sealed class ScenarioActions(RunFolder run, IReadOnlyDictionary<string,
         var outcome = $"exit code {code}, {TextLayout.Count(files, "file")} to search"
             + (code == 0 || line is null ? "" : $"; {Path.GetRelativePath(run.Root, log)} ends with: {line}");
         var isDone = code == 0 || (step.MayFail && code is not (NotExecutable or NotFound));
-        return new(isDone, TextLayout.Clip(outcome, MaxOutcome));
+        return isDone && isCut
+            ? new(IsDone: false, "it printed more than can be kept and searched: write to $JEPSEN_OUTPUT instead")
+            : new(isDone, TextLayout.Clip(outcome, MaxOutcome));
     }
 
-    private string NameFile(ActionStep step, string extension) =>
-        Path.Combine(Directory.CreateDirectory(Path.Combine(run.Root, "steps")).FullName, $"{step.Id}.{extension}");
+    /// <summary>A field that was not sent matches only with its value, so its name alone still waits for it.</summary>
+    private static bool Matches(Regex until, string text, JsonNode? complete) => until.IsMatch(text)
+        || (complete is not null && until.Matches(ReplyJson.Format(complete))
+            .Any(match => ZeroValues.Any(zero => match.Value.Contains(zero, StringComparison.Ordinal))));
+
+    private string NameFile(ActionStep step, string extension)
+    {
+        var path = run.StepFile(step.Id, extension);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        return path;
+    }
 
     private JsonNode? FindField(Match reference) => reference.Groups["path"].Value.Split('.').Aggregate(
         _replies.GetValueOrDefault(reference.Groups["step"].Value),

@@ -23,7 +23,7 @@ internal sealed record ScenarioStep
         ("rollout-to", ["when"]),
         ("wait", ["quiet", "id"]),
         ("call", ["with", "until", "target", "timeout", "may-fail", "id", "when"]),
-        ("program", ["args", "target", "timeout", "may-fail", "id", "when"]),
+        ("program", ["args", "sealed", "target", "timeout", "may-fail", "id", "when"]),
     ];
 
     public string? Fault { get; init; }
@@ -43,6 +43,8 @@ internal sealed record ScenarioStep
     public string? Program { get; init; }
 
     public IReadOnlyList<string>? Args { get; init; }
+
+    public bool Sealed { get; init; }
 
     public string? Until { get; init; }
 

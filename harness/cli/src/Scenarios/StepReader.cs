@@ -101,7 +101,7 @@ internal sealed class StepReader
             ?? $"{(step.Call is null ? "program" : "call")}-{_plan.Steps.OfType<ActionStep>().Count() + 1}";
         ActionStep action = step.Call is { } method
             ? new CallStep { Id = id, When = when, Call = method.Replace('/', '.'), With = step.With, Until = step.Until }
-            : new ProgramStep { Id = id, When = when, Program = step.Program!, Args = step.Args };
+            : new ProgramStep { Id = id, When = when, Program = step.Program!, Args = step.Args, Sealed = step.Sealed };
         _plan.Add(action with { Target = step.Target, Timeout = step.Timeout, MayFail = step.MayFail });
     }
 

@@ -38,7 +38,8 @@ internal static class StepWriter
         CaptureStep capture => new() { Capture = capture.Fault, Label = capture.Label, Id = step.Id, When = when },
         RolloutStep rollout => new() { Rollout = rollout.Action, Key = rollout.Key, Id = step.Id == rollout.Action ? null : step.Id, When = when },
         CallStep call => Describe(call, when) with { Call = call.Call, With = call.With, Until = call.Until },
-        ProgramStep program => Describe(program, when) with { Program = program.Program, Args = program.Args },
+        ProgramStep program =>
+            Describe(program, when) with { Program = program.Program, Args = program.Args, Sealed = program.Sealed },
         _ => new() { Wait = when ?? new Trigger(), Quiet = step is WaitStep { Quiet: true }, Id = step.Id },
     };
 

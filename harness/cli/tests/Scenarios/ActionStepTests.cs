@@ -1,6 +1,8 @@
+using System.Globalization;
 using Elastickv.Jepsen.Cli.Commands;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Steps;
@@ -31,13 +33,13 @@ internal sealed class ActionStepTests : IDisposable
     {
         var plan = ScenarioFile.Read(Write("""
             {"call": "A/B", "with": {"n": 1}, "until": "x", "target": "n1"},
-            {"program": "a", "args": ["b"], "timeout": 2, "may-fail": true}
+            {"program": "a", "args": ["b"], "timeout": 2, "may-fail": true, "sealed": true}
             """)).PlanOf(1, Overrides.None);
 
         var again = ScenarioFile.Parse(ScenarioExport.Format(plan, ""), "own.json").PlanOf(1, Overrides.None);
 
         Assert.That(PlanFile.Bytes(again), Is.EqualTo(PlanFile.Bytes(plan)));
-        Assert.That(again.Steps[1] is ProgramStep { Args: ["b"], MayFail: true, Limit.TotalSeconds: 2 });
+        Assert.That(again.Steps[1] is ProgramStep { Args: ["b"], MayFail: true, Sealed: true, Limit.TotalSeconds: 2 });
     }
 
     [TestCase("campaign", "gate")]
@@ -57,6 +59,7 @@ internal sealed class ActionStepTests : IDisposable
 
     [TestCase("exit 3", false, ExpectedResult = false)]
     [TestCase("exit 3", true, ExpectedResult = true)]
+    [TestCase("head -c 17000000 /dev/zero", true, ExpectedResult = false)]
     [TestCase("./missing", true, ExpectedResult = false)]
     public async Task<bool> A_program_may_fail_only_if_its_step_says_so(string script, bool mayFail)
     {
@@ -65,6 +68,23 @@ internal sealed class ActionStepTests : IDisposable
 
         return (await new ScenarioActions(new RunFolder(_folder.Path), programs).RunAsync(step, [], [], default))
             .IsDone;
+    }
+
+    [TestCase("timeout 60")]
+    [TestCase("setsid")]
+    public async Task A_child_that_leaves_the_process_group_ends_with_the_program(string wrapper)
+    {
+        var program = WriteProgram($"""
+            {wrapper} sh -c 'echo $$ >pid; exec sleep 60' >/dev/null 2>&1 &
+            until [ -s pid ]; do sleep 0.05; done
+            """);
+        var programs = new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = program };
+        var step = new ProgramStep { Id = "p", When = new Trigger(), Program = "a" };
+
+        await new ScenarioActions(new RunFolder(_folder.Path), programs).RunAsync(step, [], [], default);
+
+        var pid = int.Parse(await File.ReadAllTextAsync(_folder.At("pid")), CultureInfo.InvariantCulture);
+        Assert.That(() => ProcessIdentity.Of(pid), Is.Null.After(10_000, 20));
     }
 
     [Test]
@@ -81,6 +101,11 @@ internal sealed class ActionStepTests : IDisposable
             {"rollout-to": "enable-raft-envelope"},
             {"call": "EncryptionAdmin.GetCapability", "id": "me", "until": "full_node_id"},
             {"call": "EncryptionAdmin.ResyncSidecar", "with": {"caller_full_node_id": "${me.full_node_id}"}},
+            {"call": "RawKV.RawPut", "with": {"key": "YQ==", "value": "AP+A"}},
+            {"call": "RawKV.RawGet", "id": "token", "with": {"key": "YQ=="}},
+            {"call": "RawKV.RawGet", "id": "none", "with": {"key": "${token.value}"}, "until": "\"exists\":false"},
+            {"call": "RawKV.RawPut", "with": {"key": "${token.value}", "value": "${none.value}"}},
+            {"call": "RawKV.RawGet", "with": {"key": "AP+A"}, "until": "\"exists\":true"},
             {"call": "RaftAdmin.Missing", "id": "missing", "may-fail": true},
             {"program": "export.sh", "id": "clear", "args": "gzip"},
             {"program": "export.sh", "id": "opaque", "args": "sha256sum"},
@@ -99,6 +124,7 @@ internal sealed class ActionStepTests : IDisposable
                 .Select(cause => (cause.Signature, cause.Nodes.Single())),
             Is.EqualTo([("cleartext: export", "clear")]));
         Assert.That(doubts.Select(doubt => doubt.Subject), Is.EqualTo(["missing", "slow"]), run.Output);
+        Assert.That(run.Output, Does.Match("Replay: .* --allow-program .*export.sh"));
     }
 
     private string Write(string steps)

@@ -8,11 +8,13 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 /// <summary>
-/// A key service with one key, started on loopback for one run. Its random token is kept in memory and in the
-/// environment of the nodes only; the service's output, which shows the token, is dropped.
+/// A key service with one key, started on loopback for one run. Its random token is worthless once it has stopped.
 /// </summary>
 public sealed class KeyServiceHost : IAsyncDisposable
 {
+    /// <summary>Named like the KEK's file, so that it is never served.</summary>
+    internal const string TokenFile = "kek-token";
+
     private const string Region = "us-east-1";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
@@ -91,6 +93,18 @@ public sealed class KeyServiceHost : IAsyncDisposable
         if (_process is not null)
             await _process.KillAsync();
         _registry.Dispose();
+    }
+
+    /// <summary>Keeps the token in a run's folder, so that disks and logs can be searched for it.</summary>
+    internal void SaveToken(string runDirectory)
+    {
+        using var file = new StreamWriter(Path.Combine(runDirectory, TokenFile), new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        });
+        file.Write(_token);
     }
 
     private static string? ProgramOf(KeyServiceKind kind) => kind switch

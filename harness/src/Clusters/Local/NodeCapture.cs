@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
@@ -18,6 +19,8 @@ internal sealed class NodeCapture(string root)
         await CaptureFolder.FillAsync(copy, () => CopyAllAsync(folder, copy, pid, cancellationToken));
         return FolderImage.Read(node, label, copy);
     }
+
+    public LogFile OpenTrialLog(string node) => TrialLog.Open(root, node);
 
     public void Discard(string node, string label) => CaptureFolder.Remove(Path.Combine(root, label, node));
 

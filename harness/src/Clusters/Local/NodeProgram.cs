@@ -96,10 +96,21 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     /// <summary>
     /// Runs the executable and returns its exit code and output. Kills it after <paramref name="limit"/>.
     /// </summary>
-    public async Task<CommandResult> RunAsync(ImmutableArray<string> arguments, string folder, TimeSpan limit, CancellationToken cancellationToken)
+    public Task<CommandResult> RunAsync(
+        ImmutableArray<string> arguments, string folder, TimeSpan limit, CancellationToken cancellationToken) =>
+        RunAsync(arguments, folder, limit, log: null, cancellationToken);
+
+    /// <summary>Also copies the output to a log, even if it is cancelled.</summary>
+    public async Task<CommandResult> RunAsync(
+        ImmutableArray<string> arguments, string folder, TimeSpan limit, LogFile? log,
+        CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
-        var process = await SpawnAsync(arguments, folder, line => Keep(output, line));
+        var process = await SpawnAsync(arguments, folder, line =>
+        {
+            log?.Append(line.Span);
+            Keep(output, line);
+        });
         try
         {
             await process.Exited.WaitAsync(limit, time, cancellationToken);

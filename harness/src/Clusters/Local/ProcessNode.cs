@@ -122,8 +122,9 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
             var settings = changed.Apply(_settings);
             var arguments =
                 Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
+            using var log = _capture.OpenTrialLog(Id);
             return await TrialStart.WatchAsync(
-                stop => Program.With(change.TrialVariables).RunAsync(arguments, _folder.Root, limit, stop),
+                stop => Program.With(change.TrialVariables).RunAsync(arguments, _folder.Root, limit, log, stop),
                 ReadinessOf(changed).IsReadyAsync,
                 _time,
                 cancellationToken);
@@ -236,8 +237,9 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
         RequireStopped("stop it before rebuilding its sidecar");
         if (!Build.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
+        using var log = _capture.OpenTrialLog(Id);
         return await Program.RunAsync(
-            Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, cancellationToken);
+            Build.CommandLine.ResyncSidecar(Settings), _folder.Root, ResyncLimit, log, cancellationToken);
     }
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)

@@ -1,38 +1,73 @@
+using System.Globalization;
+using System.Text;
+
 namespace Elastickv.Jepsen.Harness.Clusters.Processes;
 
-/// <summary>Runs a program that may have children of its own, and ends them with it.</summary>
+/// <summary>
+/// Runs a program and ends its descendants with it. Those that leave its process group, as under <c>timeout</c> or
+/// <c>setsid</c>, are recognized by a random variable that they inherit.
+/// </summary>
 internal static class ProcessGroup
 {
     private const long MaxLogBytes = 16 << 20;
 
-    /// <summary>
-    /// A shell wrapper that kills the process group once the program dies. If the suite is killed, the kernel kills
-    /// only the program.
-    /// </summary>
-    private const string Watched =
-        """(while kill -0 $$; do sleep 1; done; kill -s KILL -- -$$) >/dev/null 2>&1 & exec "$0" "$@" """;
+    /// <summary>Bounds the search for descendants that keep forking or do not die.</summary>
+    private const int MaxSweeps = 100;
 
-    /// <summary>
-    /// Runs a command with its output logged to a file, then kills its process group. Returns the exit code and last
-    /// line.
-    /// </summary>
-    public static async Task<(int Code, string? LastLine)> RunAsync(
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>Both outputs go to one file, which is cut off at a limit.</summary>
+    public static async Task<(int Code, string? LastLine, bool IsLogCut)> RunAsync(
         ProcessCommand command, string logPath, CancellationToken stop)
     {
         using var log = new LogFile(logPath, MaxLogBytes);
         using var registry = ProcessRegistry.Open(ProcessRegistry.DefaultFolder);
+        var tag = $"JEPSEN_PROCESS_TAG={Guid.NewGuid():N}";
         var watched =
-            command with { Program = "sh", Arguments = ["-c", Watched, command.Program, .. command.Arguments] };
+            command with { Program = "sh", Arguments = ["-c", Watch(tag), command.Program, .. command.Arguments] };
         var child = await ChildProcess.StartAsync(watched, registry, line => log.Append(line.Span));
         try
         {
-            return (await child.Exited.WaitAsync(stop), child.LastLine);
+            return (await child.Exited.WaitAsync(stop), child.LastLine, log.IsFull);
         }
         finally
         {
             child.Send(Signal.Kill);
             Signals.KillGroup(child.Pid);
+            for (var sweep = 0; sweep < MaxSweeps && KillTagged(Encoding.ASCII.GetBytes(tag)); sweep++)
+                await Task.Delay(SweepInterval, CancellationToken.None);
             await child.Exited;
         }
+    }
+
+    /// <summary>If the suite is killed, the kernel ends only the program. This watchdog then ends the rest.</summary>
+    private static string Watch(string tag) => $"""
+        (
+            while kill -0 $$; do sleep 1; done
+            kill -s KILL $(grep -lF {tag} /proc/[0-9]*/environ | cut -d/ -f3)
+            kill -s KILL -- -$$
+        ) >/dev/null 2>&1 &
+        export {tag}
+        exec "$0" "$@"
+        """;
+
+    private static bool KillTagged(byte[] tag)
+    {
+        var hasKilled = false;
+        foreach (var folder in Directory.GetDirectories("/proc"))
+        {
+            try
+            {
+                hasKilled |= int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var pid)
+                    && File.ReadAllBytes($"{folder}/environ").AsSpan().IndexOf(tag) >= 0
+                    && Signals.Send(pid, Signal.Kill);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // The process has ended, or belongs to another user.
+            }
+        }
+
+        return hasKilled;
     }
 }

@@ -127,6 +127,9 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
+    /// <summary>Captures the disks of the nodes that a fault has just stopped.</summary>
+    internal void Capture(string fault, string label) => _plan.Capture(fault, new Trigger { After = [fault] }, label);
+
     /// <summary>
     /// Adds the next rollout step, and a fault that starts <c>after</c> seconds into it. The following step waits for
     /// both.

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Elastickv.Jepsen.Harness.Plans.Steps;
 
 /// <summary>A step that runs a user's program, whose folder is then scanned like a node's disk.</summary>
@@ -7,6 +9,10 @@ internal sealed record ProgramStep : ActionStep
     public required string Program { get; init; }
 
     public IReadOnlyList<string>? Args { get; init; }
+
+    /// <summary>Whether its export is meant to be ciphertext, so that unreadable bytes are expected.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Sealed { get; init; }
 
     internal override string Title => $"the program {Program}";
 }

@@ -8,8 +8,12 @@ public static class ReplayCommand
 {
     /// <param name="plan">The path of a plan file.</param>
     /// <param name="subject">What the run tested; null if it did not record that.</param>
-    public static string Rollout(string plan, RunSubject? subject) =>
-        ShellWords.Join([OwnCommand.Name, "rollout", "--plan", plan, .. subject is null ? [] : Options(Trim(subject))]);
+    public static string Rollout(string plan, RunSubject? subject) => ShellWords.Join(
+    [
+        OwnCommand.Name, "rollout", "--plan", plan,
+        .. subject is null ? [] : Options(Trim(subject)),
+        .. (subject?.Programs ?? []).SelectMany(path => (string[])["--allow-program", path]),
+    ]);
 
     public static string Judge(string folder, RunSubject? subject) =>
         ShellWords.Join([OwnCommand.Name, "judge", folder, .. subject is null ? [] : KnownIssueOptions(Trim(subject))]);

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -64,6 +65,13 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
 
     private List<string> Circumstances(int maxLines)
     {
+        if (cause.First.Capture is CaptureLabel.Exports or CaptureLabel.Printed)
+        {
+            var programs = run.Plan.Steps.OfType<ProgramStep>().Where(step => cause.Nodes.Contains(step.Id))
+                .Select(step => $"what {step.Program} exported in step {step.Id}");
+            return Field("where", string.Join("; ", programs), maxLines);
+        }
+
         var callers = _calls.Select(call => call.Node).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
         string?[] where =
         [
@@ -100,14 +108,18 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
     private List<string> Proof(int maxLines)
     {
         var finding = cause.First;
-        var place = finding.File is null ? null : $"{Folder(finding)}/{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
+        var place = finding.File is null ? null : $"{Folder(finding)}{finding.File}{(finding.Offset is { } offset ? $", offset {offset}" : "")}";
         var proof = cause.Proof ?? finding.Message;
         return [.. Field(finding.IsDoubt ? "detail" : "proof", proof, maxLines), .. Field("file", place, 1)];
     }
 
     /// <summary>Where a finding's disk is in the run's folder.</summary>
-    internal static string Folder(Finding finding) =>
-        finding.Capture is null or CaptureLabel.LeftBehind ? $"nodes/{finding.Node}" : $"captures/{finding.Capture}/{finding.Node}";
+    private static string Folder(Finding finding) => finding.Capture switch
+    {
+        null or CaptureLabel.LeftBehind => $"nodes/{finding.Node}/",
+        CaptureLabel.Printed or CaptureLabel.Replies => "",
+        _ => $"captures/{finding.Capture}/{finding.Node}/",
+    };
 
     private List<string> Field(string name, string? text, int maxLines) =>
         string.IsNullOrEmpty(text) ? [] : Wrap($"  {(name.Length == 0 ? "" : $"{name}:"),-10}", text, maxLines);

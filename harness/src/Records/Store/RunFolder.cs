@@ -70,6 +70,9 @@ public sealed record RunFolder(string Root)
     /// <summary>The capture of one node's disk.</summary>
     public string Capture(string label, string id) => Path.Combine(Captures, label, id);
 
+    /// <summary>The log or the input of a scenario's call or program.</summary>
+    internal string StepFile(string id, string extension) => Path.Combine(Root, "steps", $"{id}.{extension}");
+
     /// <summary>What the run tested; null if its timeline is missing, damaged or does not say.</summary>
     public RunSubject? ReadSubject()
     {

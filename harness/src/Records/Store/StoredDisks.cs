@@ -49,4 +49,20 @@ internal static class StoredDisks
                ? FolderImage.Read(step.Id, CaptureLabel.Exports, path)
                : new DiskImage(step.Id, CaptureLabel.Exports, []) { Unseen = ["its folder is missing"] },
     ];
+
+    /// <summary>The timeline is among them, because it quotes the errors of admin calls and tools.</summary>
+    public static ImmutableArray<DiskImage> ListOutputs(StoredRun run) =>
+    [
+        .. from id in NodeIds.All(run.Plan.Settings.Nodes)
+           let path = run.Folder.Capture(CaptureLabel.Starts, id)
+           where Directory.Exists(path)
+           select FolderImage.Read(id, CaptureLabel.Starts, path),
+        .. from step in run.Plan.Steps.OfType<ActionStep>()
+           let label = step is ProgramStep ? CaptureLabel.Printed : CaptureLabel.Replies
+           select ReadFile(run.Folder, step.Id, label, run.Folder.StepFile(step.Id, "log")),
+        ReadFile(run.Folder, "the run", CaptureLabel.Replies, run.Folder.Timeline),
+    ];
+
+    private static DiskImage ReadFile(RunFolder folder, string owner, string label, string path) =>
+        new(owner, label, File.Exists(path) ? [FolderImage.File(Path.GetRelativePath(folder.Root, path), path)] : []);
 }

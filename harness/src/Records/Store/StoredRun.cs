@@ -40,6 +40,9 @@ public sealed record StoredRun
     /// <summary>The data keys that a key service has unwrapped; see <see cref="UnwrappedKeys"/>.</summary>
     public ImmutableDictionary<string, byte[]> ServiceKeys { get; init; } = [];
 
+    /// <summary>The nodes' credential for the key service; empty if there is none.</summary>
+    internal ReadOnlyMemory<byte> ServiceToken { get; init; }
+
     /// <summary>What is known to be wrong with its nodes.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
@@ -78,9 +81,11 @@ public sealed record StoredRun
         try
         {
             var run = LoadWithoutKeys(path, faults);
+            var token = Path.Combine(run.Folder.Root, KeyServiceHost.TokenFile);
             return run with
             {
                 ServiceKeys = UnwrappedKeys.Read(Path.Combine(run.Folder.Root, UnwrappedKeys.FileName)),
+                ServiceToken = File.Exists(token) ? File.ReadAllBytes(token) : [],
                 Kek = File.Exists(run.Folder.Kek) ? File.ReadAllBytes(run.Folder.Kek) : [],
                 NextKek = File.Exists(run.Folder.NextKek) ? File.ReadAllBytes(run.Folder.NextKek) : [],
             };

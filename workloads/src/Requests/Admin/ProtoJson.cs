@@ -14,6 +14,8 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 /// </summary>
 internal sealed class ProtoJson
 {
+    private const string Quoted = "$reply";
+
     private readonly Dictionary<string, DescriptorProto> _messages = new(StringComparer.Ordinal);
 
     /// <summary>The methods, as <c>Service.Method</c>.</summary>
@@ -44,6 +46,9 @@ internal sealed class ProtoJson
         return bytes.ToArray();
     }
 
+    /// <summary>Wraps a part of a reply for use in a request, so that its bytes are not read as base64.</summary>
+    public static string QuoteReply(JsonNode part) => new JsonObject { [Quoted] = part.DeepClone() }.ToJsonString();
+
     public void Add(FileDescriptorProto file)
     {
         var scope = file.Package is "" ? "" : $".{file.Package}";
@@ -56,7 +61,7 @@ internal sealed class ProtoJson
     }
 
     /// <exception cref="FormatException">The JSON does not fit the type.</exception>
-    public byte[] Encode(string type, JsonNode? json) => Write(output =>
+    public byte[] Encode(string type, JsonNode? json, bool isReply = false) => Write(output =>
     {
         foreach (var (name, value) in json as JsonObject ?? throw new FormatException($"{type[1..]} takes an object"))
         {
@@ -64,8 +69,7 @@ internal sealed class ProtoJson
             var member = _messages.GetValueOrDefault(type)?.Field
                 .FirstOrDefault(one => one.Name == name || one.Name == declared)
                 ?? throw new FormatException($"there is no field {name}");
-            foreach (var item in value is JsonArray items ? items.ToArray() : [value])
-                WriteField(output, member, item);
+            WriteValues(output, member, value, isReply);
         }
     });
 
@@ -89,6 +93,32 @@ internal sealed class ProtoJson
         return json;
     }
 
+    /// <summary>Adds the fields that are 0, false or empty to a decoded message, and returns it.</summary>
+    public JsonNode AddDefaults(string type, JsonNode json)
+    {
+        foreach (var member in _messages.GetValueOrDefault(type)?.Field ?? [])
+        {
+            if (json[member.Name] is { } value)
+            {
+                var isMap = _messages.GetValueOrDefault(member.TypeName) is { Options.MapEntry: true };
+                JsonNode?[] items = isMap ? [] : value is JsonArray list ? [.. list] : [value];
+                foreach (var item in items.OfType<JsonObject>())
+                    AddDefaults(member.TypeName, item);
+            }
+            else if (member.Label == FieldDescriptorProto.Types.Label.Repeated)
+            {
+                json[member.Name] = new JsonArray();
+            }
+            else if (member is { Type: not FieldKind.Message, HasOneofIndex: false })
+            {
+                var isText = member.Type is FieldKind.String or FieldKind.Bytes;
+                json[member.Name] = ReadValue(member, 0, isText ? ByteString.Empty : null);
+            }
+        }
+
+        return json;
+    }
+
     private static JsonObject CreateMap(JsonNode[] entries)
     {
         var map = new JsonObject();
@@ -106,11 +136,22 @@ internal sealed class ProtoJson
         _ => bytes.ToString(Encoding.Latin1),
     };
 
-    private void WriteField(CodedOutputStream output, FieldDescriptorProto member, JsonNode? value)
+    private void WriteValues(CodedOutputStream output, FieldDescriptorProto member, JsonNode? value, bool isReply)
+    {
+        if ((value as JsonObject)?[Quoted] is { } part)
+            WriteValues(output, member, part, isReply: true);
+        else if (value is JsonArray items)
+            items.ToList().ForEach(item => WriteValues(output, member, item, isReply));
+        else
+            WriteField(output, member, value, isReply);
+    }
+
+    private void WriteField(CodedOutputStream output, FieldDescriptorProto member, JsonNode? value, bool isReply)
     {
         var bytes = member.Type switch
         {
-            FieldKind.Message => Encode(member.TypeName, value),
+            FieldKind.Message => Encode(member.TypeName, value, isReply),
+            FieldKind.String or FieldKind.Bytes when isReply => Encoding.Latin1.GetBytes($"{value}"),
             FieldKind.String => Encoding.UTF8.GetBytes($"{value}"),
             FieldKind.Bytes => Convert.FromBase64String($"{value}"),
             FieldKind.Bool or FieldKind.Enum or FieldKind.Int32 or FieldKind.Int64 or FieldKind.Uint32

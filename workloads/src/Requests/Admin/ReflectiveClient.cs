@@ -86,6 +86,10 @@ internal sealed class ReflectiveClient
         return _schema.Methods.Keys.Where(name => !name.StartsWith("grpc.", StringComparison.Ordinal));
     }
 
+    /// <summary>Copies a reply of a method, and adds the fields that protobuf does not send.</summary>
+    public JsonNode WithDefaults(string method, JsonNode reply) =>
+        _schema.AddDefaults(_schema.Methods[method].OutputType, reply.DeepClone());
+
     private async Task DescribeAsync(GrpcClient port, string service, CancellationToken stop)
     {
         if (_described.Contains(service))

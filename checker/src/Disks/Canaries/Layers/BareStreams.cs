@@ -1,3 +1,4 @@
+using System.Text.Unicode;
 using Elastickv.Jepsen.Checker.Disks.Needles;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 
@@ -27,6 +28,18 @@ internal static class BareStreams
         if (LooksLikeSnappy(text))
             found.Add(Packing.SnappyBlock);
         return found;
+    }
+
+    /// <summary>Tries deflate at every offset of a binary file's beginning, which is too slow for whole disks.</summary>
+    public static void FindAfterHeader(ReadOnlySpan<byte> text, List<(int Offset, Packing Packing)> found)
+    {
+        const int LongestHeader = 4096;
+        var end = Utf8.IsValid(text) ? 0 : Math.Min(LongestHeader, text.Length - NeedleIndex.MinimumNeedle);
+        for (var offset = 1; offset < end; offset++)
+        {
+            if (DeflateProbe.LooksValid(text[offset..]))
+                found.Add((offset, Packing.Deflate));
+        }
     }
 
     /// <summary>Decompresses a stream as one raw Snappy block. Returns null if it is invalid.</summary>

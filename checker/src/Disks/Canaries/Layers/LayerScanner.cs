@@ -1,4 +1,5 @@
 using Elastickv.Jepsen.Checker.Disks.Needles;
+using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
 using Elastickv.Jepsen.Checker.Formats.Rows;
@@ -239,6 +240,8 @@ internal sealed class LayerScanner(NeedleIndex index, PartSearch parts, ScanTall
             FollowCutStreams(text.Length);
         if (seen == 0 && (_depth == 0 ? IsFileAt(0) : _texts[_depth] is not null))
             streams.AddRange(BareStreams.Of(text, _depth == 0 ? _origin.File.Name : "").Select(packing => (0, packing)));
+        if (_depth == 0 && IsFileAt(0) && _origin.Image.Label is CaptureLabel.Exports or CaptureLabel.Printed)
+            BareStreams.FindAfterHeader(text, streams);
         foreach (var (offset, packing) in streams)
         {
             if (offset + packing.HeaderSize <= seen)
