@@ -101,5 +101,7 @@ public static class FaultCatalogue
         new MembershipRace(),
         new StallDisk(),
         new StallGroup(),
+        new RotateServiceKey(),
+        new CutKeyService(),
     ];
 }

@@ -96,11 +96,12 @@ public static class ScenarioCatalogue
         new LargeStore(),
         new StalledDisk(),
         new StalledGroup(),
+        new KeyServiceStates(),
     ];
 
     /// <summary>The scenarios that a campaign runs by default.</summary>
     public static ImmutableArray<Scenario> Usual { get; } =
-        All.RemoveAll(scenario => scenario is Soak or LargeStore or StalledDisk or StalledGroup);
+        All.RemoveAll(scenario => scenario is Soak or LargeStore or StalledDisk or StalledGroup or KeyServiceStates);
 
     /// <summary>
     /// Returns the named scenario with a custom duration, or null if its duration is not configurable.

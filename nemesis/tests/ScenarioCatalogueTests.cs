@@ -12,6 +12,7 @@ public sealed class ScenarioCatalogueTests : IDisposable
     /// <summary>Checkers that some scenarios alone have: of their workloads, and where they ask for one.</summary>
     private static readonly string[] Own = ["list-append", "bank", "expiry", "hashes", "queues", "counters", "sets",
         "sorted-sets", "streams", "scans", "dynamodb", "s3", "sqs",
+        "key-service-calls",
         "long-lists", "dynamodb-conditional", "dynamodb-tables", "sqs-partitioned", "key-operations", "probes", "leaks", "stalls", "collection",
         "redis-model", "dynamodb-model", "s3-model", "sqs-model", "raw-kv", "readable-keys", ShardChecker.Title, ErrorCodeChecker.Title];
 

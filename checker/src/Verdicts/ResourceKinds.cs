@@ -33,5 +33,10 @@ internal static class ResourceKinds
     public static readonly FindingKind ReadsStalled = new(
         "reads-stalled", "reads stall", "reads are answered during rollout steps and snapshots");
 
+    public static readonly FindingKind KeyServiceOverused = new(
+        "key-service-overused",
+        "nodes keep calling the key service",
+        "a node unwraps each data key once, so requests do not depend on the key service");
+
     public static readonly FindingKind TooFewCheckpoints = new("too-few-checkpoints") { Lack = Lack.DidNotHappen };
 }

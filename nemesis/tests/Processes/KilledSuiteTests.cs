@@ -16,6 +16,7 @@ public class KilledSuiteTests
     /// <remarks>This cluster has no key service, no second build, no second Raft group and no points.</remarks>
     private static IEnumerable<string> Faults => FaultCatalogue.All
         .Where(fault => fault is not (PacketFault or KeyServiceOutage or RollbackNode or PointFault or StallGroup))
+        .Where(fault => fault is not (RotateServiceKey or CutKeyService))
         .GroupBy(fault =>
             (fault.Group == FaultGroup.Network, fault.StopsNodes, fault.RestartsNodes, fault.WipesNodes, ToolOf(fault)))
         .SelectMany(alike => alike.Take(Thoroughness.Of(int.MaxValue, quick: 1)))

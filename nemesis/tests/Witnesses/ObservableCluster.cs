@@ -128,5 +128,7 @@ internal sealed class ObservableCluster : IDisposable
         public KeyServiceState State { get; set; }
 
         public long Affected => State == KeyServiceState.Up ? 0 : 1;
+
+        Task IKeyServiceGate.RotateKeyAsync() => Task.CompletedTask;
     }
 }

@@ -119,6 +119,8 @@ internal static class CampaignCatalogue
                 new CampaignPart { Scenarios = [StalledDisk.Title, StalledGroup.Title], Seeds = [seed] });
         }
 
+        if (hasScenarios && planner.Scenarios.Contains(new KeyServiceFails().Name))
+            parts = parts.Prepend(new CampaignPart { Scenarios = [KeyServiceStates.Title], Seeds = [seed] });
         if (hasScenarios && budget >= LargeStoreBudget)
             parts = parts.Prepend(new CampaignPart { Scenarios = [LargeStore.Title], Seeds = [seed] });
         return definition with { Parts = [.. parts] };

@@ -19,7 +19,7 @@ internal static class CampaignFile
     [
         "leaks", "soak", "rollout-guards", "start-guards", "edited-files", "operator-commands", "halting-call",
         "dense-redis", "dense-aws", "dense-cluster", "dense-groups", "large-store", "flag-subsets",
-        "concurrent-operators", "concurrent-operators-groups", "stalled-disk", "stalled-group",
+        "concurrent-operators", "concurrent-operators-groups", "stalled-disk", "stalled-group", "key-service-states",
     ];
 
     /// <exception cref="BadInputException">It cannot be read, or is no campaign.</exception>

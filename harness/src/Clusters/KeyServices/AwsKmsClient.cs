@@ -37,6 +37,12 @@ internal sealed class AwsKmsClient : KeyServiceClient
         return (await kms.CreateKeyAsync(new CreateKeyRequest())).KeyMetadata.Arn;
     }
 
+    private protected override async Task AddVersionAsync()
+    {
+        using var kms = _connect();
+        await kms.RotateKeyOnDemandAsync(new() { KeyId = _key });
+    }
+
     private protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         using var kms = _connect();

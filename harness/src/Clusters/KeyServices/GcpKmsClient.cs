@@ -44,6 +44,10 @@ internal sealed class GcpKmsClient : KeyServiceClient
 
     public static long Crc32C(ByteString bytes) => ~bytes.Aggregate(uint.MaxValue, BitOperations.Crc32C);
 
+    /// <summary>The emulator makes a new version the primary one at once.</summary>
+    private protected override Task AddVersionAsync() =>
+        _kms.Value.CreateCryptoKeyVersionAsync(_key, new CryptoKeyVersion(), _settings);
+
     private protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         var request = new EncryptRequest { Name = _key, Plaintext = ByteString.CopyFrom(key), AdditionalAuthenticatedData = Purpose };

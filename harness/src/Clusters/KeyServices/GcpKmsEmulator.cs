@@ -18,22 +18,32 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
     private const int HeaderSize = 8;
 
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
+    private long _version = 1;
+
+    public override Task<CryptoKeyVersion> CreateCryptoKeyVersion(
+        CreateCryptoKeyVersionRequest request, ServerCallContext context)
+    {
+        Admit(context, request.Parent);
+        return Task.FromResult(new CryptoKeyVersion { Name = NameVersion(Interlocked.Increment(ref _version)) });
+    }
 
     public override Task<EncryptResponse> Encrypt(EncryptRequest request, ServerCallContext context)
     {
         Admit(context, request.Name);
+        var version = Interlocked.Read(ref _version);
+        var header = BitConverter.GetBytes(version);
         var response = new EncryptResponse
         {
-            Name = $"{KeyName}/cryptoKeyVersions/1",
+            Name = NameVersion(version),
             VerifiedPlaintextCrc32C = Verify(request.Plaintext, request.PlaintextCrc32C),
             VerifiedAdditionalAuthenticatedDataCrc32C =
                 Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C),
         };
         var (nonce, body, tag) =
             (RandomNumberGenerator.GetBytes(NonceSize), new byte[request.Plaintext.Length], new byte[TagSize]);
-        using var cipher = new AesGcm(_key, TagSize);
+        using var cipher = new AesGcm(HMACSHA256.HashData(_key, header), TagSize);
         cipher.Encrypt(nonce, request.Plaintext.Span, body, tag, request.AdditionalAuthenticatedData.Span);
-        response.Ciphertext = ByteString.CopyFrom((byte[])[.. new byte[HeaderSize], .. nonce, .. body, .. tag]);
+        response.Ciphertext = ByteString.CopyFrom((byte[])[.. header, .. nonce, .. body, .. tag]);
         response.CiphertextCrc32C = GcpKmsClient.Crc32C(response.Ciphertext);
         return Task.FromResult(response);
     }
@@ -47,7 +57,7 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
         {
             var bytes = request.Ciphertext.Span[HeaderSize..];
             var plain = new byte[bytes[NonceSize..^TagSize].Length];
-            using var cipher = new AesGcm(_key, TagSize);
+            using var cipher = new AesGcm(HMACSHA256.HashData(_key, request.Ciphertext.Span[..HeaderSize]), TagSize);
             cipher.Decrypt(
                 bytes[..NonceSize],
                 bytes[NonceSize..^TagSize],
@@ -69,6 +79,8 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
         checksum is null || checksum == GcpKmsClient.Crc32C(bytes)
         ? checksum is not null
         : throw new RpcException(new Status(StatusCode.InvalidArgument, "a checksum does not match"));
+
+    private static string NameVersion(long version) => $"{KeyName}/cryptoKeyVersions/{version}";
 
     private void Admit(ServerCallContext context, string key)
     {

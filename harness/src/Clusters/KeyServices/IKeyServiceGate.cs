@@ -8,4 +8,8 @@ public interface IKeyServiceGate
 
     /// <summary>The number of requests received since the state was last set.</summary>
     long Affected { get; }
+
+    /// <summary>Gives the service's key a new version. Older versions still unwrap.</summary>
+    /// <exception cref="ClusterException">The service cannot do that.</exception>
+    internal Task RotateKeyAsync() => throw new ClusterException("this key service cannot rotate its key");
 }

@@ -26,10 +26,19 @@ public abstract class KeyServiceClient
     /// <inheritdoc cref="WrapAsync"/>
     public Task<byte[]?> UnwrapAsync(ReadOnlyMemory<byte> wrapped) => CallAsync(() => DecryptAsync(wrapped.ToArray()));
 
+    /// <summary>Gives the key a new version, in a service that the suite has started.</summary>
+    internal Task RotateAsync() => CallAsync(async () =>
+    {
+        await AddVersionAsync();
+        return true;
+    });
+
     private protected static string Require(Func<string, string?> environment, string variable) =>
         environment(variable) is { Length: > 0 } value
             ? value
             : throw new ClusterException($"the key service needs {variable}: set it");
+
+    private protected abstract Task AddVersionAsync();
 
     private protected abstract Task<byte[]> EncryptAsync(byte[] key);
 

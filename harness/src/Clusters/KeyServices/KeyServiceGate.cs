@@ -28,6 +28,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         }
     }
 
+    public Func<Task>? Rotate { get; set; }
+
     public long Affected => Interlocked.Read(ref _affected);
 
     /// <summary>The listen address, as <c>http://host:port</c>.</summary>
@@ -47,6 +49,8 @@ internal sealed class KeyServiceGate : IKeyServiceGate, IAsyncDisposable
         HttpProtocols.Http2,
         services => services.AddSingleton(emulator).AddGrpc(),
         gate => gate._server.MapGrpcService<GcpKmsEmulator>());
+
+    Task IKeyServiceGate.RotateKeyAsync() => Rotate!();
 
     public async ValueTask DisposeAsync()
     {

@@ -83,6 +83,7 @@ public sealed class KeyServiceHost : IAsyncDisposable
         _gate = await (_kind == KeyServiceKind.Gcp
             ? KeyServiceGate.OpenAsync(address, _emulator)
             : KeyServiceGate.OpenAsync(address, _url));
+        _gate.Rotate = () => Connect().RotateAsync();
         return VariablesFor(_kind, _gate.Url, _token);
     }
 

@@ -60,6 +60,9 @@ internal sealed class VaultTransitClient : KeyServiceClient
             _key, new CreateKeyRequestOptions { Type = TransitKeyType.aes256_gcm96 }, _mount);
     }
 
+    private protected override Task AddVersionAsync() =>
+        _vault.V1.Secrets.Transit.RotateEncryptionKeyAsync(_key, _mount);
+
     private protected override async Task<byte[]> EncryptAsync(byte[] key)
     {
         var sealedKey = await _vault.V1.Secrets.Transit.EncryptAsync(

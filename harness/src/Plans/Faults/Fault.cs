@@ -103,6 +103,9 @@ public abstract record Fault
     /// </summary>
     internal virtual bool IsHarmless => false;
 
+    /// <summary>Whether it excuses no failed request by itself.</summary>
+    internal virtual bool ExpectsService => Group == FaultGroup.Clients;
+
     internal bool RunsAlone => Traits.HasFlag(FaultTraits.RunsAlone);
 
     /// <summary>

@@ -22,7 +22,7 @@ internal static class FaultDescription
                 | If(fault.Traits.HasFlag(FaultTraits.StallsDisks), FaultActions.StallsDisks)
                 | If(cuts && !fault.ForcesSnapshot && !fault.RunsAlone, FaultActions.Partitions)
                 | If(fault.DisablesNodes, FaultActions.Disconnects)
-                | If(onlyRemoves || fault.Group == FaultGroup.Clients, FaultActions.SparesOthers),
+                | If(onlyRemoves || fault.ExpectsService, FaultActions.SparesOthers),
         };
     }
 

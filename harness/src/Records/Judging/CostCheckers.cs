@@ -1,6 +1,8 @@
 using Elastickv.Jepsen.Checker.Disks.Replicas;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Resources;
+using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -28,5 +30,7 @@ internal static class CostCheckers
 
         if (run.Plan.Scenario?.Expects(CollectionChecker.Title) == true)
             yield return new CollectionChecker();
+        if (run.Timeline.Any(entry => entry.Data is KeyServiceCounted))
+            yield return new KeyServiceChecker();
     }
 }

@@ -33,6 +33,7 @@ internal static class FindingHarms
             "replica-stalled", "needs-one-leader", "writes-stalled", "reads-stalled", "step-refused",
             "forbidden-call-accepted", "registry-missing", "registry-lost", "registry-malformed", "sidecar-illegal",
             "sidecar-version", "memory-leak", "goroutine-leak", "descriptor-leak", "thread-leak", "log-not-truncated",
+            "key-service-overused",
         ],
         [Harm.Minor] =
         [

@@ -33,6 +33,9 @@ public sealed class KeyServiceTests
         Assert.That(host.Gate.Affected, Is.Positive);
         Assert.That(await host.Connect().UnwrapAsync(wrapped), Is.EqualTo(Key));
         host.Gate.State = KeyServiceState.Up;
+        await host.Gate.RotateKeyAsync();
+        if (kind != KeyServiceKind.Aws)
+            Assert.That((await gated.WrapAsync(Key))[..8], Is.Not.EqualTo(wrapped[..8]), "the key's version");
         Assert.That(await gated.UnwrapAsync(wrapped), Is.EqualTo(Key));
         if (kind == KeyServiceKind.Gcp)
             return;

@@ -1,0 +1,34 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Nemesis.Keys;
+
+namespace Elastickv.Jepsen.Nemesis.Faults;
+
+/// <summary>Data keys that an older version of the KEK wrapped must still open at the next start.</summary>
+internal sealed record RotateServiceKey : KeyServiceFault<ServiceKeyRotated>
+{
+    public override string Name => "rotate-service-key";
+
+    public override string Summary => "With --kek-service, gives the service's key a new version.";
+
+    public override Episode PlanEpisode(Chance chance) =>
+        Episode.Of(this with { Targets = [chance.AnyNode()] }, TimeSpan.Zero);
+
+    public override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await scene.Cluster.KeyService!.RotateKeyAsync().WaitAsync(cancellationToken);
+            scene.Evidence.Observed(Name, scene.Node(Nodes[0]), new ServiceKeyRotated());
+            return null;
+        }
+        catch (ClusterException error)
+        {
+            return error.Message;
+        }
+    }
+
+    public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
+}

@@ -1,0 +1,34 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+
+namespace Elastickv.Jepsen.Nemesis.Keys;
+
+/// <summary>A change of the key service that running nodes must not notice.</summary>
+/// <typeparam name="TEvent">The event that shows that it took place.</typeparam>
+internal abstract record KeyServiceFault<TEvent> : Fault
+    where TEvent : EventData
+{
+    public override string Group => "keys";
+
+    public override FaultTraits Traits => FaultTraits.OnlyByName | FaultTraits.RunsAlone;
+
+    public override string? After => RolloutAction.RotateRaft;
+
+    internal override FaultProof Proof => FaultProof.None;
+
+    internal override bool ExpectsService => true;
+
+    public override ImmutableArray<Witness> Witnesses() =>
+    [
+        Witness.Of(WitnessMoment.Injected, trace =>
+            trace.Events.Select(entry => entry.Data).OfType<TEvent>().FirstOrDefault() is { } seen
+                ? Observation.Seen(seen.Describe())
+                : Observation.Missing("the key service did not change")),
+    ];
+
+    public override Obstacle? ObstacleWith(PlanSettings settings) =>
+        settings.KekService is null ? new Obstacle("it needs a key service", "add --kek-service vault") : null;
+}
