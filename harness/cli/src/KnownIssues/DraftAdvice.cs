@@ -25,6 +25,10 @@ internal static class DraftAdvice
                 : ": add \"avoid\" to its entry, with the \"commands\", \"faults\" or \"node-args\" that get past it.");
     }
 
+    public static string ExplainRefusal(string signature) =>
+        $"No entry is drafted for {signature}: it would accept that damage from any bug. Write one whose \"findings\" "
+        + "explanation has a \"key\" or a \"when\"; see docs/reference/explanations.md.";
+
     public static string MoreRuns =>
         "One run may not show every symptom of a bug. If another seed fails with a new cause from it, add that too: "
         + $"{Executable.Name} known-issue OTHER_RUN --add-to FILE";

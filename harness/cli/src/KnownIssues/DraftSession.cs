@@ -30,7 +30,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
 
     public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
 
-    public List<JsonObject> Entries => _drafts.Entries;
+    public List<JsonObject> Entries => [.. _drafts.Entries.Where(one => !one.IsTooGeneral).Select(one => one.Entry)];
 
     public void Add(string folder, StoredRun run, RunVerdict verdict)
     {
@@ -57,16 +57,17 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
     /// <summary>Widens the entries until they accept every run. Returns false if they never do.</summary>
     public bool Verify(CancellationToken cancellationToken)
     {
-        for (var round = 1; round <= MaxRounds; round++)
+        var isAccepted = false;
+        for (var round = 1; round <= MaxRounds && !isAccepted; round++)
         {
-            var isAccepted = true;
+            isAccepted = true;
             foreach (var (folder, known) in _runs)
                 isAccepted &= Check(folder, known, mayWiden: round < MaxRounds, cancellationToken);
-            if (isAccepted)
-                return true;
         }
 
-        return false;
+        var refused = _drafts.Entries.FindAll(one => one.IsTooGeneral);
+        refused.ForEach(one => Report(DraftAdvice.ExplainRefusal(one.Entry["signature"]!.ToJsonString())));
+        return isAccepted && refused.Count == 0;
     }
 
     private static bool Names(Cause cause, KnownIssue issue) =>
@@ -78,13 +79,16 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         using var waiting = Heartbeat.Start("checking", Console.Error);
 
         // An earlier draft in the list may have the same id.
-        var drafts = Entries.Select(ConfigFile.Bind<KnownIssue>).Select(issue => issue with { Id = $"draft-{issue.Id}" });
+        var drafts = _drafts.Entries.Select(one => ConfigFile.Bind<KnownIssue>(one.Entry))
+            .Select(issue => issue with { Id = $"draft-{issue.Id}" });
         var run = StoredRun.Load(folder, faults) with { KnownIssues = [.. known, .. drafts] };
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
         var verdict = RunJudge.Evaluate(run, workload, cancellationToken);
         var outcome = new OutcomePolicy { AcceptsKnown = true }.Decide(verdict);
         if (outcome.Verdict != Verdict.Invalid)
         {
+            if (_drafts.Entries.Exists(one => one.IsTooGeneral))
+                return true;
             var isValid = outcome.Verdict == Verdict.Valid;
             Report($"The draft accepts {folder}{(isValid ? "" : ", but the run then exits with 2")}.");
             var drafted = verdict.Causes.Where(cause => drafts.Any(issue => Names(cause, issue)));

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Explanations;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
@@ -19,16 +20,18 @@ internal sealed class DraftedList
 
     private readonly SortedSet<string> _lawful = new(StringComparer.Ordinal);
 
-    public List<JsonObject> Entries =>
+    public List<(JsonObject Entry, bool IsTooGeneral)> Entries =>
     [
-        .. _lawful.Select(Complete),
+        .. _lawful.Select(lawful => (Complete(lawful), false)),
         .. from one in _seen
            group one by one.Entry into same
            let entry = KnownIssueDraft.Create(
                [.. same.Select(one => one.Occurrence)],
                same.Select(one => one.Scenario).OfType<string>().FirstOrDefault(),
                signature => _bounds.GetValueOrDefault(signature))
-           select IssuePromises.AddToDraft(entry, [.. same.Select(one => one.Occurrence)]),
+           select (
+               IssuePromises.AddToDraft(entry, [.. same.Select(one => one.Occurrence)]),
+               KnownIssueDraft.IsTooGeneral(ConfigFile.Bind<KnownIssue>(entry), same.First().Occurrence.Cause)),
     ];
 
     /// <summary>Adds the new causes of a run.</summary>

@@ -66,6 +66,18 @@ public static class KnownIssueDraft
         cause.Parts.Any(part => part.Steps is not null)
             ? $"{cause.Signature}: {cause.First.Diagnosis}" : cause.Signature!;
 
+    /// <summary>
+    /// Whether an entry would accept lost or wrong data by a checker's general message alone, and so from any bug.
+    /// </summary>
+    internal static bool IsTooGeneral(KnownIssue draft, Cause cause)
+    {
+        var isSymptom = MechanismCatalogue.All.Any(mechanism => mechanism.Name == cause.Mechanism
+            && (mechanism.Scope is MechanismScope.Key or MechanismScope.Replicas
+                || mechanism == RankedMechanisms.LogNotApplied || mechanism == RankedMechanisms.RowNotLogged));
+        return isSymptom && !draft.Explanations.Any(explanation =>
+            explanation is WrongStepsExplanation or NodeDownExplanation or FindingsExplanation { When: not null });
+    }
+
     private static JsonNode RemoveDefaults(JsonNode node) => node switch
     {
         JsonArray items => new JsonArray([.. items.Select(item => RemoveDefaults(item!))]),
