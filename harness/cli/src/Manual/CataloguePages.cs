@@ -27,8 +27,8 @@ internal static class CataloguePages
 
         A fault counts as tested only if its effect was observed: see [coverage.md](coverage.md). Parameters are set in
         [plans](formats.md#planjson) and [scenario files](scenario-files.md). `elastickv-jepsen doctor` reports what this
-        machine cannot inject. The last column names a planted defect that the fault brings out, or says that a test
-        shows it to find a bug in a small server.
+        machine cannot inject. The last column names a planted defect that the fault brings out; "(mock)" stands
+        for a bug in a mock server of the suite's own tests.
 
         {string.Join("\n\n", faults.GroupBy(fault => fault.Group, StringComparer.Ordinal).Select(FormatGroup))}
 
@@ -72,7 +72,7 @@ internal static class CataloguePages
         fault.Summary,
         Code(ListParameters(fault)),
         string.Join(' ', ListLimits(fault)),
-        fault.Proof switch { null => "a test's bug", { Defect: { } name } => $"`{name}`", _ => "not shown" });
+        fault.Proof switch { null => "(mock)", { Defect: { } name } => $"`{name}`", _ => "not shown" });
 
     private static IEnumerable<string> ListParameters(Fault fault) => fault.GetType().GetProperties()
         .Where(property => property.DeclaringType != typeof(Fault) && property.SetMethod is { IsPublic: true })

@@ -89,6 +89,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
             waiting.RemoveAll(speakers.Contains);
             if (speakers.Count == 0)
                 continue;
+            if (!expectation.Checkers.Any(name => name is "linearizable" or "durable" or "replicas"))
+                speakers = speakers.ConvertAll(result => SplitAnomalies(result, outcomes));
             var isOwn = !expectation.IsCommon();
             var gaps = speakers.SelectMany(Gaps)
                 .Concat(isOwn ? ofPlan : [])
@@ -105,6 +107,25 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         }
 
         return outcomes.ToImmutable();
+    }
+
+    /// <summary>
+    /// The envelope checker also finds lost and repeated writes. Those violate their own rule, and none on encryption.
+    /// </summary>
+    private static CheckResult SplitAnomalies(CheckResult result, ImmutableArray<ExpectationOutcome>.Builder outcomes)
+    {
+        if (result.Checker is not "envelopes" || !result.Violations.Any(IsAnomaly))
+            return result;
+        outcomes.AddRange(result.Violations.Where(IsAnomaly).Select(one => MechanismCatalogue.Of(one.Kind).Expected!)
+            .Distinct(StringComparer.Ordinal)
+            .Select(rule => new Expectation($"{char.ToUpperInvariant(rule[0])}{rule[1..]}.", [result.Checker]))
+            .Select(rule => new ExpectationOutcome(rule, Verdict.Invalid, rule.Checkers)));
+        var rest = result.Findings.RemoveAll(IsAnomaly);
+        var verdict = rest.Any(one => !one.IsDoubt) ? Verdict.Invalid : rest.IsEmpty ? Verdict.Valid : Verdict.Unknown;
+        return result with { Findings = rest, Verdict = verdict };
+
+        static bool IsAnomaly(Finding finding) =>
+            MechanismCatalogue.Of(finding.Kind) is { Scope: MechanismScope.Key, Expected: not null };
     }
 
     private static bool IsIdle(CheckResult result) => Evidence.TryGetValue(result.Checker, out var counter)

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -164,7 +165,9 @@ public static class RunDigest
 
     private static IEnumerable<string> FindRefusedWorkarounds(StoredRun run) => WorkaroundUsed.In(run.Timeline)
         .Where(used => used.Refusal is not null)
-        .Select(used => $"this build refuses the workaround {used.Workaround} for {used.Issue}, so "
+        .Where(used => used.Fallback is null
+            || run.Plan.Steps.Any(step => step is FaultBeginStep { Fault.RestartsNodes: true }))
+        .Select(used => $"the workaround for {used.Issue}, so "
             + (used.Fallback ?? "the run was exposed to that bug"))
         .Distinct(StringComparer.Ordinal);
 

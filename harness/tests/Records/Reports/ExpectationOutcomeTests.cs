@@ -67,6 +67,18 @@ public class ExpectationOutcomeTests
         Assert.That(ExpectationOutcome.Of(new("s", [], Expectation.Always), verdict).Single().Status, Is.EqualTo(expected));
     }
 
+    [TestCase("write-twice", "A write takes effect at most once")]
+    [TestCase("envelope-broken", "No disk holds")]
+    public void A_finding_violates_only_the_expectation_that_it_is_about(string mechanism, string text)
+    {
+        var finding = new Finding(KindCatalogue.All.First(kind => kind.Mechanism?.Name == mechanism), "");
+        var verdict = new RunVerdict([Result("envelopes", Verdict.Invalid) with { Findings = [finding] }]);
+
+        var outcomes = ExpectationOutcome.Of(new("s", [], Expectation.Always), verdict);
+
+        Assert.That(outcomes.Single(one => one.Verdict == Verdict.Invalid).Expectation.Text, Does.StartWith(text));
+    }
+
     private static CheckResult Result(string checker, Verdict verdict) =>
         new(checker, verdict, [], ImmutableSortedDictionary<string, long>.Empty);
 
