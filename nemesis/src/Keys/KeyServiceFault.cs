@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
@@ -25,7 +25,7 @@ internal abstract record KeyServiceFault<TEvent> : Fault
     [
         Witness.Of(WitnessMoment.Injected, trace =>
             trace.Events.Select(entry => entry.Data).OfType<TEvent>().FirstOrDefault() is { } seen
-                ? Observation.Seen(seen.Describe())
+                ? Observation.Seen(seen.Describe()!)
                 : Observation.Missing("the key service did not change")),
     ];
 

@@ -124,6 +124,19 @@ public sealed class ReplicaCheckerTests
         Assert.That(new ReplicaChecker().Check(apart, CancellationToken.None).Verdict, Is.EqualTo(Verdict.Unknown));
     }
 
+    [Test]
+    public void The_log_decides_between_stores_at_different_indexes()
+    {
+        var run = Sketch.Run(CreateNode("n1", value: 2, index: 2), CreateNode("n2", value: 1, index: 3));
+
+        var result = new ReplicaChecker().Check(run, CancellationToken.None);
+
+        Assert.That(result.Violations.Select(one => (one.Kind, one.Node)), Is.EqualTo([("log-not-applied", "n1")]));
+
+        static ForgedNode CreateNode(string name, byte value, ulong index) => Sketch.Node(name, Sketch.Put(2, "a", [1]))
+            .WithStore(Sealer.Clear("a", Sketch.Version(2), [value]), Sketch.Applied(index));
+    }
+
     private static DiskImage StoreOf(string node, ForgedRow row) => StoreOf(node, [row], index: 5);
 
     private static DiskImage StoreOf(string node, ForgedRow[] rows, ulong index)

@@ -20,7 +20,7 @@ internal static class KnownIssueCommand
     {
         var directories = new Argument<string[]>("directory")
         {
-            Description = "Folders of runs or campaigns. More runs give a better entry. [default: store/latest]",
+            Description = "Folders of runs or campaigns. More runs give a better entry. [default: the last one]",
             Arity = ArgumentArity.ZeroOrMore,
         };
         var addTo = new Option<string?>("--add-to")

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Manual;
@@ -28,6 +29,7 @@ internal static class CommandReference
 
             In a clone, the make targets take most options as variables: `make rollout TIME_LIMIT=60` passes
             `--time-limit 60`. `make help` lists the targets. For exit codes, see [verdicts.md](verdicts.md#exit-codes).
+            In elastickv's checkout, read `jepsen-store` for the default folder `store`.
 
             | task | command | what it does |
             |---|---|---|
@@ -78,6 +80,7 @@ internal static class CommandReference
         var value = defaultValue switch
         {
             bool => null,
+            string path when path == RunArgument.Latest => "the last one",
             string[] words => string.Join(' ', words),
             _ => Convert.ToString(defaultValue, CultureInfo.InvariantCulture),
         };

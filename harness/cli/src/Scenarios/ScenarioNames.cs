@@ -42,7 +42,7 @@ internal static class ScenarioNames
         [
             "live", ProgressChecker.Title, CompactionChecker.Title, "persistent-errors", "availability",
             "refusals", "admin", KeyOperationChecker.Title, ProbeChecker.Title, ActionChecker.Title,
-            StallChecker.Title, LeakChecker.Title, CollectionChecker.Title,
+            StallChecker.Title, LeakChecker.Title, CollectionChecker.Title, KeyServiceChecker.Title,
             ErrorCodeChecker.Title, ShardChecker.Title, CoverageChecker.Title, RolloutChecker.Title,
         ];
         return [.. workload.Checkers.Concat(DiskAudit.Checkers).Select(checker => checker.Name).Union(ofRuns, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
