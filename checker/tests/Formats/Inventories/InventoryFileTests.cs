@@ -53,7 +53,7 @@ public sealed class InventoryFileTests
         var sample = new RowSample(RowSample.FindPrefix(key), hasVersions: true);
         sample.AddValue(key, new byte[bytes]);
 
-        var line = sample.Suggest([])!;
+        var line = sample.Describe([]).Line!;
 
         Assert.That((line.Names[0], line.Like), Is.EqualTo((prefix, like)));
         var read = InventoryFile.Parse($"[{line}]", "f").Apply(() => RowKey.Parse(key));
