@@ -145,7 +145,8 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
             return;
         }
 
-        if (CompareWithWritten(source, row, plain) is { } value && writes.IndexOf(row) is null && retired.SealedLate(key, value))
+        if (CompareWithWritten(source, row, plain) is { } value
+            && (writes.IndexOf(row) is null || !retired.IsReplacementLogged(key)) && retired.SealedLate(key, value))
             FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
             Found(source, row, EnvelopeKinds.DoubleEnvelope,
