@@ -26,7 +26,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
 {
     public async Task<JudgedRun> RunAsync(RolloutRequest request, Action<RunFolder> created)
     {
-        ProgramOption.Locate(request.Plan, request.Subject);
+        var programs = ProgramOption.Locate(request.Plan, request.Subject);
         await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
         await output.WriteLineAsync($"{request.Driver}");
         await output.WriteLineAsync(PlanText.Of(request.Plan));
@@ -43,6 +43,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         var ending = new RunEnding(folder, faults, request.KnownIssues with { IsCarried = true, Later = null }, output)
         {
             Archive = request.Archive,
+            Programs = [.. programs.Values],
             Purpose = purpose,
             IsVerbose = request.IsVerbose,
         };

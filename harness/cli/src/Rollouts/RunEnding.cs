@@ -34,6 +34,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
 
     public RunPurpose Purpose { get; init; } = RunPurpose.Single;
 
+    /// <summary>The programs that the user allowed for this run, which its replay needs too.</summary>
+    public ImmutableArray<string> Programs { get; init; } = [];
+
     public static Option<bool> CreateVerboseOption() => new("--verbose")
     {
         Description = "Prints the whole of summary.txt before the verdict, and during a run a progress line every second.",
@@ -44,7 +47,8 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
     {
         var clock = new RunClock(TimeProvider.System);
         var stored = known.ApplyTo(Load());
-        stored = stored with { Subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried } };
+        var subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried, Programs = Programs };
+        stored = stored with { Subject = subject };
         if (stored.IsPruned)
             return ReadKeptVerdict(stored.Tested);
         var previous = PreviousResult.Read(folder);
