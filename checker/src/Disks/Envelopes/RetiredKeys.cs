@@ -47,8 +47,9 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         keys.IsDefaultGroup && key.Purpose == KeyPurpose.Storage
         && (_isRotatedAgain ? WasReplacedBefore(key, value) : IsAfter(value, Phase.RotatedStorage) && IsBeforeRotation(key));
 
-    /// <summary>Whether a log still holds a rotation that replaced the key, so that Raft indexes can decide.</summary>
-    public bool IsReplacementLogged(KnownKey key) => rotations.Retired(key, ulong.MaxValue) is not null;
+    /// <summary>Whether logs hold both a row's entry and the rotation that replaced its key.</summary>
+    public bool IsDecidedByLog(KnownKey key, ulong? index) =>
+        index is { } at && (rotations.Retired(key, at) ?? rotations.Retired(key, ulong.MaxValue)) is not null;
 
     /// <summary>
     /// Returns why an entry's key was provably already replaced, or null. Call for each log's entries in order.

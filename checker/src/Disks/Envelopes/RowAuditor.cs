@@ -146,7 +146,7 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         }
 
         if (CompareWithWritten(source, row, plain) is { } value
-            && (writes.IndexOf(row) is null || !retired.IsReplacementLogged(key)) && retired.SealedLate(key, value))
+            && retired.SealedLate(key, value) && !retired.IsDecidedByLog(key, writes.IndexOf(row)))
             FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
             Found(source, row, EnvelopeKinds.DoubleEnvelope,
