@@ -42,10 +42,11 @@ public sealed class LateUseTests
     }
 
     [Test]
-    public void A_row_that_no_log_has_is_dated_by_its_value()
+    public void A_row_is_dated_by_its_value_if_no_log_has_the_rotation([Values] bool isLogged)
     {
         var value = new byte[40];
-        var node = Sketch.Node("n1").WithStore(Sketch.Sealed("!redis|str|k", 5, body: Sealer.StringBody(value)));
+        var node = Sketch.Node("n1", isLogged ? [Sketch.Put(150, "!redis|str|k", Sealer.StringBody(value))] : [])
+            .WithStore(Sketch.Sealed("!redis|str|k", Sketch.Version(150), body: Sealer.StringBody(value)));
 
         Check(Sketch.Run(node) with
         {

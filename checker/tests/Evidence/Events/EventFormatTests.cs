@@ -36,6 +36,7 @@ public sealed class EventFormatTests
         .. Enum.GetValues<FaultOutcome>().Select(outcome => new FaultWitnessed("f1", outcome, "why")),
         new GroupLeaderSeen(2), new GroupsProbed([], null), new GroupsProbed([2, 3], true),
         new GroupsUnavailable([2, 3], 5), new JoinedWithoutKeys("n4", 9),
+        new KeyServiceCounted(2, 5), new ServiceKeyRotated(),
         new KeyChangeAcknowledged("probe", EncryptionEntryKind.Rotation, 3, 9),
         new KeyOperationCaptured(KeyPromise.Retired, "retired", 2), new KeysNotRewrapped([1, 2], [], true),
         new KeysNotRewrapped([1], [2, 3], false), new KeysReported("probe", 1, 2, [2, 1]) { StorageEnvelope = false },
