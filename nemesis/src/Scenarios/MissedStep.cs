@@ -23,9 +23,12 @@ internal static class MissedStep
         var late = script.Begin(new SlowLink { Delay = Delay }, FaultTarget.Follower(1));
         _ = RolloutAction.InOrder.Contains(action) ? script.RollOut(action) : script.Take(action);
         var cut = script.Begin(new SnapshotLag(), FaultTarget.SameAs(late));
-        var kill = script.Grow(Compacted).End(cut).End(late).Grow(60).Begin(new Kill(), FaultTarget.SameAs(late));
 
-        // Its next snapshot replaces the rows that show which key it has used since.
+        // A snapshot replaces the rows that show which storage key the follower used after missing its rotation. One
+        // can follow the kill, and if a known issue rules out that kill, one follows the next partition.
+        if (action is RolloutAction.RotateRaft)
+            script.Capture(cut, "before-snapshot");
+        var kill = script.Grow(Compacted).End(cut).End(late).Grow(60).Begin(new Kill(), FaultTarget.SameAs(late));
         if (action is RolloutAction.RotateStorage)
             script.Capture(kill, $"missed-{action}");
         return script.End(kill);

@@ -127,7 +127,7 @@ public sealed class Script(int nodes, ulong seed)
         return this;
     }
 
-    /// <summary>Captures the disks of the nodes that a fault has just stopped.</summary>
+    /// <summary>Captures the disks of the nodes that a fault has just stopped or cut off.</summary>
     internal void Capture(string fault, string label) => _plan.Capture(fault, new Trigger { After = [fault] }, label);
 
     /// <summary>
