@@ -11,19 +11,19 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
     private readonly MemoryStream _stream = new();
     private TarWriter? _writer;
 
-    private TarWriter Writer => _writer ??= new TarWriter(new GZipStream(_stream, CompressionLevel.Fastest, leaveOpen: true), TarEntryFormat.Ustar);
+    private TarWriter Writer => _writer ??= new TarWriter(new GZipStream(_stream, CompressionLevel.Fastest, leaveOpen: true), TarEntryFormat.Gnu);
 
     /// <summary>A folder of mode 0700.</summary>
     public VolumeArchive Folder(string path)
     {
-        Writer.WriteEntry(Owned(new UstarTarEntry(TarEntryType.Directory, path) { Mode = FolderMode }));
+        Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.Directory, path) { Mode = FolderMode }));
         return this;
     }
 
     /// <summary>A named pipe of mode 0600.</summary>
     public VolumeArchive Pipe(string path)
     {
-        Writer.WriteEntry(Owned(new UstarTarEntry(TarEntryType.Fifo, path) { Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite }));
+        Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.Fifo, path) { Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite }));
         return this;
     }
 
@@ -36,7 +36,7 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
     /// <param name="content">Can be seeked in.</param>
     public VolumeArchive File(string path, Stream content, UnixFileMode mode)
     {
-        Writer.WriteEntry(Owned(new UstarTarEntry(TarEntryType.RegularFile, path) { Mode = mode, DataStream = content }));
+        Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.RegularFile, path) { Mode = mode, DataStream = content }));
         return this;
     }
 
@@ -55,7 +55,7 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
         _stream.Dispose();
     }
 
-    private UstarTarEntry Owned(UstarTarEntry entry)
+    private GnuTarEntry Owned(GnuTarEntry entry)
     {
         (entry.Uid, entry.Gid) = (owner.Uid, owner.Gid);
         return entry;

@@ -13,23 +13,33 @@ internal static class DiskExport
     /// <param name="cancellationToken">Cancellation leaves a partial copy.</param>
     /// <exception cref="InvalidDataException">The archive is damaged or breaks off.</exception>
     public static Task UnpackAsync(Stream archive, Func<IReadOnlyList<string>, string?> place, CancellationToken cancellationToken) =>
-        Task.Run(() => Unpack(archive, place, cancellationToken), cancellationToken);
+        Task.Run(() => CopyMembersAsync(archive, place, cancellationToken), cancellationToken);
 
-    private static void Unpack(Stream archive, Func<IReadOnlyList<string>, string?> place, CancellationToken cancellationToken)
+    private static async Task CopyMembersAsync(
+        Stream archive, Func<IReadOnlyList<string>, string?> place, CancellationToken cancellationToken)
     {
-        using var buffered = new BufferedStream(archive, BlockSize);
+        await using var buffered = new BufferedStream(archive, BlockSize);
         var tar = new TarWalk(buffered);
         while (tar.Next() is { } member)
         {
-            // Nodes create only regular files and folders.
-            if (member.LinkTo is not null || Parts(member.Name) is not { } parts || place(parts) is not { } path)
+            if (Place(member.Name) is not { } path)
                 continue;
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            using (var target = new FileStream(path, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0))
-                Copy(tar, member, target, cancellationToken);
+            if (member.LinkTo is { } first)
+            {
+                // The tables of a Pebble checkpoint are hard links. An archive has their bytes under one name only.
+                var source = Place(first)
+                    ?? throw new InvalidDataException($"{member.Name} is a link to {first}, which was not copied");
+                await SparseCopy.CopyAsync(source, path, cancellationToken);
+                continue;
+            }
+
+            Copy(tar, member, path, cancellationToken);
             // The mode is evidence, too (a sidecar must be 0600), but the copy has to stay readable.
             File.SetUnixFileMode(path, member.Mode | UnixFileMode.UserRead);
         }
+
+        string? Place(string name) => Parts(name) is { } parts ? place(parts) : null;
     }
 
     /// <summary>
@@ -42,8 +52,9 @@ internal static class DiskExport
         return Array.Exists(parts, part => part is "." or "..") ? null : parts;
     }
 
-    private static void Copy(TarWalk source, TarMember member, FileStream target, CancellationToken cancellationToken)
+    private static void Copy(TarWalk source, TarMember member, string path, CancellationToken cancellationToken)
     {
+        using var target = new FileStream(path, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
         var block = new byte[BlockSize];
         foreach (var extent in member.Extents)
         {

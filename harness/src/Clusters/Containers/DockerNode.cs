@@ -25,6 +25,10 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     /// </summary>
     private const string WriteScript = """rm -f "$2" && umask 077 && printf %s "$1" | base64 -d >"$2" """;
 
+    /// <summary>The Engine unpacks holes as zeros. Where this fails, the files only take more space.</summary>
+    private static readonly string[] DigHoles =
+        ["find", NodePaths.Data, "-type", "f", "-size", "+1M", "-exec", "fallocate", "--dig-holes", "{}", ";"];
+
     private static readonly TimeSpan ResyncLimit = TimeSpan.FromSeconds(60);
 
     private readonly EngineClient _engine;
@@ -184,6 +188,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         using var turn = await _turn.TakeAsync(cancellationToken);
         using var archive = ImageArchive.Of(image, _parts.Owner);
         await _engine.Containers.WriteArchiveAsync(_container, "/", archive.Finish(), cancellationToken);
+        await _parts.Toolbox.TryAsync(DigHoles, cancellationToken, $"{_parts.Owner}");
         _isWiped = false;
         _sidecar.Forget();
         await FlushAsync();

@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Elastickv.Jepsen.Harness.Clusters.Local;
+namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>
 /// Opens files that another process has locked. .NET would request a shared lock, which fails while a running or paused

@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Formats.Images;
 
-namespace Elastickv.Jepsen.Harness.Clusters.Local;
+namespace Elastickv.Jepsen.Harness.Clusters;
 
 /// <summary>Copies a file without filling its holes: a node preallocates log segments of 64 MB that are mostly zeros.</summary>
 internal static class SparseCopy

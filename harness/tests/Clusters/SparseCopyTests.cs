@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
-using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Clusters;
 
-namespace Elastickv.Jepsen.Harness.Tests.Clusters.Local;
+namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 
 public sealed class SparseCopyTests
 {
