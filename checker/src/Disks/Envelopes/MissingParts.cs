@@ -47,6 +47,9 @@ internal sealed class MissingParts(
                 $"Pebble format major version {version}", Versions.Suggest(Versions.Pebble, version)));
         foreach (var name in PebbleFolder.Missing(image))
             Missing(image, name);
+        var lacking = moments.IsLast(image) ? PebbleFolder.MissingContent(image) : PebbleFolder.MissingTables(image);
+        foreach (var what in lacking)
+            Missing(image, what);
         var runs = log.Terms.Runs;
         foreach (var (from, to) in log.Holes())
             Missing(image, $"entries {from} to {to} of its Raft log");
@@ -59,8 +62,6 @@ internal sealed class MissingParts(
             return;
         foreach (var file in image.Files)
             DiskWalk.Guard(image, notes, file.Path, () => JudgeSmall(image, file));
-        foreach (var what in PebbleFolder.MissingContent(image))
-            Missing(image, what);
         var last = runs.Count == 0 ? 0 : runs[^1].Last;
         var known = Math.Max(snapshot, log.Committed);
         var reached = Math.Max(Math.Max(applied, known), keys.AppliedIndexOf(image));

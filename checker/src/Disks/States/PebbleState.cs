@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.States;
 
 /// <summary>
-/// Reconstructs a Pebble store's live rows from the tables and logs in its manifest, or from all files if some are
-/// missing. Each key's highest sequence number wins.
+/// A Pebble store merged from the tables and logs that its manifest lists, or from all files if its newest log is
+/// missing. The operation with the highest sequence number of a key wins. A missing table counts as damage.
 /// </summary>
 internal static class PebbleState
 {
@@ -33,6 +33,7 @@ internal static class PebbleState
             ? []
             : [.. PebbleFolder.FlushedLogs(image), .. image.Files.Where(file => PebbleFolder.IsOutside(image, file))]);
         var (files, isDamaged) = (new List<DiskFile>(), false);
+        DiskWalk.Guard(image, notes, "fsm.db", () => isDamaged = PebbleFolder.MissingTables(image).Any());
         var isRead = DiskWalk.Rows(image, notes, source =>
         {
             if (source is not PebbleRows || outside.Contains(source.File))

@@ -34,13 +34,23 @@ internal static class PebbleFolder
     /// <exception cref="IOException">The manifest cannot be read.</exception>
     public static IEnumerable<string> MissingContent(DiskImage image)
     {
+        foreach (var table in MissingTables(image))
+            yield return table;
         var files = FilesOf(image);
-        if (files.Find(other => other.Name == ManifestOf(files)) is not { } file || ManifestFile.Read(file) is not { } manifest)
+        if (ReadManifest(files) is not { } manifest)
             yield break;
-        foreach (var name in manifest.Tables.Select(table => $"{table:d6}.sst").Where(name => !files.Exists(held => held.Name == name)))
-            yield return $"the table {name}, which the manifest of its store lists";
         if (manifest.FirstLog > 0 && !files.Exists(held => RowSources.IsPebbleLog(held) && string.CompareOrdinal(held.Name, $"{manifest.FirstLog:d6}") >= 0))
             yield return $"the write-ahead log of its store, numbered {manifest.FirstLog:d6} or higher";
+    }
+
+    /// <summary>The tables among <see cref="MissingContent"/>. Pebble writes a table before it lists it.</summary>
+    /// <exception cref="IOException">The manifest cannot be read.</exception>
+    public static IEnumerable<string> MissingTables(DiskImage image)
+    {
+        var files = FilesOf(image);
+        return (ReadManifest(files)?.Tables ?? []).Select(table => $"{table:d6}.sst")
+            .Except(files.Select(file => file.Name), StringComparer.Ordinal)
+            .Select(name => $"the table {name}, which the manifest of its store lists");
     }
 
     /// <summary>The marker of a format major version that is not known here, with that version.</summary>
@@ -104,4 +114,9 @@ internal static class PebbleFolder
     /// <summary>The name of the manifest that counts; null if none is marked.</summary>
     private static string? ManifestOf(List<DiskFile> files) =>
         files.Where(file => file.Name.StartsWith(Marker, StringComparison.Ordinal)).Select(file => file.Name[(file.Name.LastIndexOf('.') + 1)..]).Order(StringComparer.Ordinal).LastOrDefault();
+
+    private static ManifestFile? ReadManifest(List<DiskFile> files) =>
+        ManifestOf(files) is { } name && files.Find(file => file.Name == name) is { } manifest
+            ? ManifestFile.Read(manifest)
+            : null;
 }

@@ -1,8 +1,10 @@
 using Elastickv.Jepsen.Checker.Disks.Envelopes;
 using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Tests.Fixtures;
 using Elastickv.Jepsen.Checker.Tests.Forge;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -10,6 +12,20 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 
 public sealed class MissingPartsOfFolderTests
 {
+    [Test]
+    public void A_table_that_any_capture_lacks_is_named_and_its_store_is_not_compared()
+    {
+        var whole = Captured.Image("restart-after-rotation");
+        var table = whole.Files.Last(file => file.Name.EndsWith(".sst", StringComparison.Ordinal));
+        var early = whole with { Label = "early", Files = whole.Files.Remove(table) };
+
+        var findings = Judge(Sketch.RunOf(early, whole), 0);
+
+        Assert.That(findings.Select(found => found.Message), Has.One.Contains(table.Name));
+        Assert.That(PebbleState.Of(whole, new AuditNotes()), Is.Not.Null);
+        Assert.That(PebbleState.Of(early, new AuditNotes()), Is.Null);
+    }
+
     [Test]
     public void A_folder_has_its_marks_a_store_and_a_log_without_holes() => Assert.That(
         Lacks(Sketch.Node("n1", [.. Sketch.Empty(5, 6), .. Sketch.Empty(400, 400)])),
