@@ -68,8 +68,8 @@ public sealed class ReplicaChecker : IChecker
         var committed = CommittedLog.Of(run);
         var versions = LoggedVersions.Of(run, keys, committed);
         var writes = LogWrites.Of(run, keys, committed, versions);
-        var skipped = new SkippedEntries(run, states, writes, notes);
         var claims = new EntryClaims(versions, notes);
+        var skipped = new SkippedEntries(run, states, writes, claims, notes);
         var log = new LogDiff(writes, keys.Ring, different, notes) { Skipped = skipped, Claims = claims };
         foreach (var state in states)
         {

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Checker.Disks.Claims;
 using Elastickv.Jepsen.Checker.Disks.Logs;
 using Elastickv.Jepsen.Checker.Disks.States;
 using Elastickv.Jepsen.Checker.Disks.Walks;
@@ -15,9 +16,12 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 /// Stores at the same index are compared by <see cref="ReplicaDiff"/>; this covers one that only seems to be behind.
 /// </summary>
 internal sealed class SkippedEntries(
-    RunRecord run, IReadOnlyList<ReplicaState> states, LogWrites writes, AuditNotes notes)
+    RunRecord run, IReadOnlyList<ReplicaState> states, LogWrites writes, EntryClaims claims, AuditNotes notes)
 {
     private ILookup<ulong, string>? _writers;
+
+    private ILookup<LoggedRow, ulong> HeldAt => field ??= states
+        .SelectMany(LoggedRows, (state, row) => (Row: row, state.Index)).ToLookup(one => one.Row, one => one.Index);
 
     private HashSet<int> Applied => field ??= [.. states.SelectMany(LoggedRows).Select(row => row.Request)];
 
@@ -37,7 +41,8 @@ internal sealed class SkippedEntries(
             return false;
         _writers ??= states.SelectMany(LoggedRows, (other, row) => (row.Index, other.Node)).Distinct()
             .ToLookup(written => written.Index, written => written.Node);
-        if (_writers[absent.Index].FirstOrDefault(node => node != state.Node) is not { } peer)
+        if (_writers[absent.Index].FirstOrDefault(node => node != state.Node) is not { } peer
+            || MayBeRemoved(state, absent))
             return false;
         Report(state, state.Index, absent, peer);
         return true;
@@ -67,13 +72,17 @@ internal sealed class SkippedEntries(
         var applied = LoggedRows(store).Select(row => row.Index).ToHashSet();
         var lost = LoggedRows(peer)
             .Where(row => row.Index <= passed && !applied.Contains(row.Index))
-            .Where(row => row.Plaintext is not null && store.Meta.Retains(row.Commit))
+            .Where(row => row.Plaintext is not null && store.Meta.Retains(row.Commit) && !MayBeRemoved(store, row))
             .OrderBy(row => row.Plaintext == RowDigest.Of([]))
             .DistinctBy(row => row.Index)
             .OrderBy(row => row.Index);
         foreach (var row in lost)
             Report(store, passed, row, peer.Node);
     }
+
+    /// <summary>An undecoded entry may delete a row, but then no replica that is as far along has that row.</summary>
+    private bool MayBeRemoved(ReplicaState state, LoggedRow row) =>
+        HeldAt[row].All(index => index < state.Index) && claims.Explain(state, row.Name);
 
     private void Report(ReplicaState state, ulong passed, LoggedRow row, string peer) =>
         notes.Violation(ReplicaKinds.LogNotApplied, state.Node, kind => new Finding(
