@@ -106,6 +106,7 @@ public static class CauseFinder
     {
         if (run.Timeline.Any(happened => happened.Data is StoreFull))
             return [];
+        // A panic has no timestamp in the log, so only its exit in the timeline tells when it happened.
         var stops = NodeStops.Of(run);
         return
             from node in results.SelectMany(result => result.Findings)
@@ -114,7 +115,8 @@ public static class CauseFinder
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
             from halt in logs.FindHalts(node)
-            where !stops.Any(stop => stop.Node == node && stop.Kind != NodeStopKind.Unprovoked && stop.Error.Signature == halt.Variant)
+            where !stops.Any(stop => stop.Node == node && stop.Error.Signature == halt.Variant
+                && (stop.Kind != NodeStopKind.Unprovoked || stop.Error.IsCrash))
             where halt.Time is not { } time
                 || !(NodeStops.HasSpoiltDisk(run, node, time)
                     || NodeStops.HasSpoiltDisk(run, node, time + LogPrecision))

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.IO.Enumeration;
 using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
@@ -49,8 +50,8 @@ internal static class TriggerEvents
                 .Select(At),
             _ => evidence.Attempts
                 .Where(attempt => attempt.Node is not null && attempt.Request.Commands.Any(trigger.HasName))
-                .Select(
-                    attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time)),
+                .Select(attempt => new TriggerWindow([attempt.Node!], attempt.Invocation.Time, attempt.Completion.Time))
+                .Concat(FindInStacks(trigger, evidence)),
         };
 
         IEnumerable<TriggerWindow> FindPeriods(ImmutableArray<Period> periods) =>
@@ -103,6 +104,13 @@ internal static class TriggerEvents
         return lines.Distinct().Select(line =>
             new TriggerWindow([line.Node], line.Time - Parameters.ToNanoseconds(1), line.Time) { Key = line.Key });
     }
+
+    /// <summary>The history lacks the requests of setups, probes and programs. A crash's stack shows any.</summary>
+    private static IEnumerable<TriggerWindow> FindInStacks(IssueTrigger trigger, RunEvidence evidence) =>
+        from stop in evidence.Share(() => NodeStops.Of(evidence.Run).ToList())
+        where stop.Error.Handlers.Any(handler =>
+            trigger.Name.Any(name => FileSystemName.MatchesSimpleExpression(name, handler, ignoreCase: true)))
+        select At(stop.Event);
 
     private static TriggerWindow At(RunEvent entry) => new(entry.Nodes, entry.Time, entry.Time);
 

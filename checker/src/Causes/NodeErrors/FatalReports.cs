@@ -67,6 +67,8 @@ internal static partial class FatalReports
         {
             IsCrash = true,
             Frames = [.. frames.Select(FormatFrame)],
+            Handlers =
+                [.. OwnFrames(lines).SelectMany(frame => Handler().Matches(frame.Function), (_, name) => name.Value)],
             LastLine = lines.FindLast(line => !string.IsNullOrWhiteSpace(line))!,
         };
     }
@@ -120,4 +122,7 @@ internal static partial class FatalReports
 
     [GeneratedRegex(@"(\.func\d+|\.\d+|\[\.\.\.\])+$", Options, Timeout)]
     private static partial Regex Closure();
+
+    [GeneratedRegex(@"(?<=^adapter\.\(\*\w+Server\)\.)\w+", Options, Timeout)]
+    private static partial Regex Handler();
 }
