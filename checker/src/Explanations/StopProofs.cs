@@ -34,7 +34,7 @@ internal static partial class StopProofs
         StopProof.StoreMovedAside => node.Recovery is null ? HasStoreAside(node) : false,
         StopProof.ConflictingKeys => HasConflictingKeys(node),
         StopProof.NoEntryAfterSnapshot => HasLostOnlySnapshot(node),
-        StopProof.SnapshotAboveCommit => node.Groups.All.Max(group => HasSnapshotAboveCommit(node.FindDisk(group.Run))),
+        StopProof.SnapshotAboveCommit => InAnyGroup(node, group => HasSnapshotAboveCommit(node, group)),
         StopProof.FailedWrite => FailedWrites.FindFault(node.Evidence.Run, node.FirstReport) is not null,
         _ => true,
     };
@@ -151,9 +151,12 @@ internal static partial class StopProofs
             .Select(entry => entry.Data).OfType<SnapshotInstalled>().Select(snapshot => snapshot.Index);
         if (logged.Concat(polled).Contains(acknowledged))
             return !node.Groups.All.All(group => group.Run.Disks.Where(IsEarlier).Any(HasLaterEntry));
-        return node.Groups.All.Max(group => node.FindDisk(group.Run) is { } disk
-            ? DiskWalk.Entries(disk, new AuditNotes(), _ => { }).InstalledIndex == acknowledged
-            : logged.Concat(polled).Any() ? false : (bool?)null);
+        return InAnyGroup(node, group => node.FindDisk(group) switch
+        {
+            { } disk when DiskWalk.Entries(disk, new AuditNotes(), _ => { }).InstalledIndex == acknowledged => true,
+            { } disk when !node.RanBefore(disk) => false,
+            _ => logged.Concat(polled).Any() ? false : null,
+        });
 
         bool IsEarlier(DiskImage disk) => disk.Node == node.Node && node.Events
             .Where(entry => entry.Time < node.Time).Reverse()
@@ -163,18 +166,21 @@ internal static partial class StopProofs
             DiskWalk.Entries(disk, new AuditNotes(), _ => { }).Committed > acknowledged;
     }
 
-    private static bool? HasSnapshotAboveCommit(DiskImage? disk)
+    /// <summary>A log is only appended to, so a later one still tells, until its first segment is deleted.</summary>
+    private static bool? HasSnapshotAboveCommit(StoppedNode node, RunRecord group)
     {
-        if (disk is null)
+        if (node.FindDisk(group) is not { } disk)
             return null;
-        var (commit, isAbove) = (0UL, false);
-        WalLog? log = null;
-        log = new WalLog(disk) { OnState = state => (isAbove, commit) = (IsAbove(), state.Commit) };
-        return DiskWalk.Guard(disk, new AuditNotes(), "wal", () => _ = log.Entries().Count()) ? IsAbove() : null;
-
-        bool IsAbove() =>
-            isAbove || log!.NewestSnapshot > Math.Max(commit, Math.Max(log.InstalledIndex, log.FirstSnapshot));
+        var log = new WalLog(disk);
+        if (!DiskWalk.Guard(disk, new AuditNotes(), "wal", () => _ = log.Entries().Count()))
+            return null;
+        var isWhole = log.Files.Any(file => file.Name.StartsWith("0000000000000000-", StringComparison.Ordinal));
+        return log.HasSnapshotAboveCommit ? true : isWhole || !node.RanBefore(disk) ? false : null;
     }
+
+    /// <summary>False only if every group rules it out.</summary>
+    private static bool? InAnyGroup(StoppedNode node, Func<RunRecord, bool?> holds) =>
+        node.Groups.All.Aggregate((bool?)false, (any, group) => any | holds(group.Run));
 
     /// <summary>The rows of the store itself, without those of snapshots.</summary>
     private static IReadOnlyList<StoredRow>? ReadStore(DiskImage disk)

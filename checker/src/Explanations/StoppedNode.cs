@@ -52,4 +52,9 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
         .Where(entry => entry.Kind == RunEventKind.Capture)
         .SelectMany(capture => group.Disks.Where(image => image.Node == Node && image.Label == capture.Name))
         .FirstOrDefault();
+
+    /// <summary>Whether it ran again between the stop and a capture, and so may have changed the evidence.</summary>
+    public bool RanBefore(DiskImage disk) => UntilRepair
+        .TakeWhile(entry => entry.Kind != RunEventKind.Capture || entry.Name != disk.Label)
+        .Any(entry => entry.Data is NodeStarted { Result: StartResult.Ready });
 }

@@ -23,6 +23,42 @@ public sealed class KnownStopTests
         When = new IssueTrigger(TriggerEvent.Start) { Seconds = 5 },
     };
 
+    /// <summary>The node ran again and installed its leader's snapshot before it was captured.</summary>
+    [TestCase(2, 0, ExpectedResult = "known")]
+    [TestCase(3, 0, ExpectedResult = "new")]
+    [TestCase(3, 1, ExpectedResult = "unproven")]
+    public string A_later_log_rules_a_stop_out_only_if_it_is_whole(byte commit, int segment)
+    {
+        var wal = new ForgedWal().Entry(1, 2, []).Entry(1, 3, [])
+            .Append((ulong)WalRecordType.HardState, [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(3, commit)])
+            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 3), .. ForgedWal.Field(2, 1)])
+            .Append((ulong)WalRecordType.Snapshot, [.. ForgedWal.Field(1, 9), .. ForgedWal.Field(2, 2)]);
+        var disk = new Disk("n1").With($"data/n1/wal/{segment:x16}-0000000000000000.wal", wal.ToArray());
+
+        return Check(StopProof.SnapshotAboveCommit, disk.Image, Refused().Start(10.5, "n1"));
+    }
+
+    /// <summary>The history has no such request, and the log's last timestamp is long before the panic.</summary>
+    [TestCase("adapter.(*RedisServer).scan", ExpectedResult = "known")]
+    [TestCase("adapter.(*GRPCServer).RawScanAt.func1", ExpectedResult = "known")]
+    [TestCase("adapter.(*RedisServer).xread", ExpectedResult = "known new")]
+    [TestCase("store.(*Table).Scan", ExpectedResult = "known new")]
+    public string The_handler_in_a_stack_shows_the_request(string caller)
+    {
+        string[] panic =
+        [
+            "panic: runtime error: makeslice: cap out of range", "goroutine 7 [running]:",
+            .. new[] { "kv.f", "kv.g", "kv.h", caller }.Select(name => $"github.com/bootjp/elastickv/{name}(0x1)"),
+            "\t/src/adapter/redis.go:31 +0x1d",
+        ];
+        var sketch = new RunSketch().Log("n1", ["2026/01/01 00:00:00 ready", .. panic]).Exit(10, "n1", panic)
+            .Start(11, "n1").Calls(30, 31, "n1", "write", "another bug");
+        var when = new IssueTrigger(TriggerEvent.Request) { Name = ["SCAN", "RawScan*"], Seconds = 5 };
+
+        return sketch.Explain(Stop with { PanicIn = ["kv.f"], When = when }, new FailuresExplanation("another bug"))
+            .Labels();
+    }
+
     [TestCase(StopProof.KeyEntryReplayed, "restart-after-bootstrap", "known")]
     [TestCase(StopProof.KeyEntryReplayed, "phase1", "new")]
     [TestCase(StopProof.NoRegistryRow, "restart-after-rotation", "known")]
@@ -154,9 +190,9 @@ public sealed class KnownStopTests
 
     private static RunSketch Refused() => new RunSketch().Refuse(10, "n1", Error);
 
-    private static string Check(StopProof proof, DiskImage disk)
+    private static string Check(StopProof proof, DiskImage disk, RunSketch? sketch = null)
     {
-        var run = Refused().Event(11, RunEventKind.Capture, disk.Label, "n1").Run with { Disks = [disk] };
+        var run = (sketch ?? Refused()).Event(11, RunEventKind.Capture, disk.Label, "n1").Run with { Disks = [disk] };
         var verdict = Explaining.Explain(run, new ExplainedIssue("K-1", "K-1", [Stop with { Proof = proof }]));
         return verdict.Remaining.Any(result => result is { Checker: "excused", Verdict: Verdict.Unknown })
             ? "unproven"

@@ -9,6 +9,7 @@ public sealed class WalLog
     private readonly List<WalSegment> _segments;
     private ulong _firstSnapshot;
     private ulong _newestSnapshot;
+    private bool _hasState;
 
     public WalLog(DiskImage image)
     {
@@ -42,6 +43,9 @@ public sealed class WalLog
 
     /// <summary>Up to where the log is known to be committed, as far as <see cref="Entries"/> was read.</summary>
     internal ulong Committed { get; private set; }
+
+    /// <summary>Whether the node ever took a snapshot above the commit index that it had recorded by then.</summary>
+    internal bool HasSnapshotAboveCommit { get; private set; }
 
     /// <summary>Told of every hard state as <see cref="Entries"/> comes by it.</summary>
     internal Action<WalState>? OnState { get; init; }
@@ -134,6 +138,7 @@ public sealed class WalLog
     private void TakeState(WalState state)
     {
         Committed = Math.Max(Committed, state.Commit);
+        _hasState = true;
         OnState?.Invoke(state);
     }
 
@@ -151,6 +156,7 @@ public sealed class WalLog
         var isInReleasedPart = Terms.Runs is [var start, var held, ..]
             && start.Last == _firstSnapshot && index > start.Last && index < held.First && term <= held.Term;
         var isOwn = Terms.At(index) == term || (!isFirst && index < Terms.Runs[0].First) || isInReleasedPart;
+        HasSnapshotAboveCommit |= isOwn && _hasState && index > Committed;
         if (isOwn)
             return;
         Terms.Replace(index, term);

@@ -40,6 +40,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
             await node.DumpAndKillAsync(CancellationToken.None);
             var halted = new NodeExited(ExitCode: null, reason) { Output = node.LastExit?.Output ?? [] };
             timeline.RecordData(RunEventKind.NodeExit, cause, [node.Id], halted);
+            keeper.Find(node).NeedsCapture = cause == ExitReason.Itself;
             await keeper.ReviveAsync(node, RecoveryLimit, cancellationToken);
         }
     }

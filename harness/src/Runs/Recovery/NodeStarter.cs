@@ -9,7 +9,8 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// <summary>Starts nodes, records every start, and notices when going on is pointless.</summary>
 /// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
 internal sealed class NodeStarter(
-    IReadOnlyList<SupervisedNode> nodes, RunWorkarounds workarounds, Timeline timeline, Action? endRun)
+    IReadOnlyList<SupervisedNode> nodes, RunWorkarounds workarounds, RepairEvidence evidence, Timeline timeline,
+    Action? endRun)
 {
     /// <summary>After this a start counts as silent. A container on a very busy machine takes half a minute.</summary>
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
@@ -35,7 +36,11 @@ internal sealed class NodeStarter(
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
         node.RecordExit(timeline);
+        if (reason == StartReason.Restart)
+            await evidence.KeepExitAsync(node);
         var (start, followsKill) = await LaunchPastPointsAsync(node, cancellationToken);
+        // A node that refuses to start exits with 1. Anything higher is a crash.
+        node.NeedsCapture = reason == StartReason.Restart && start is { Ready: false, Exit.ExitCode: > 1 };
         if (FlagRejection.Find(node.Node.Id, start.Exit) is { } rejection)
         {
             _rejection = rejection;

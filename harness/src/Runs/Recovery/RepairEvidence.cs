@@ -19,14 +19,14 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
 {
     /// <summary>Each capture may take as much room as a node's disk.</summary>
-    private const int MaxCaptures = 20;
+    private const int MaxCaptures = 20, MaxExitsOfNode = 3;
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The sidecar that was last taken from each node, until it is compared with the registry.</summary>
     private readonly ConcurrentDictionary<SupervisedNode, SidecarObserved> _taken = new();
 
-    private int _captures;
+    private readonly ConcurrentDictionary<string, int> _captures = new(StringComparer.Ordinal);
 
     public async Task KeepSidecarAsync(SupervisedNode node, byte[]? content, CancellationToken cancellationToken)
     {
@@ -62,18 +62,27 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
         }
     }
 
-    /// <summary>Captures a stopped node. A newcomer without a snapshot may hold only the seed store.</summary>
-    public async Task KeepDiskAsync(SupervisedNode node)
+    /// <summary>Captures a stopped node before a repair.</summary>
+    public Task KeepDiskAsync(SupervisedNode node) => CaptureAsync(node, "before_repair", MaxCaptures);
+
+    /// <summary>Captures a node that stopped unexpectedly: its next start may erase the cause.</summary>
+    public Task KeepExitAsync(SupervisedNode node) => node is { NeedsCapture: true, Node.State: NodeState.Stopped }
+        ? CaptureAsync(node, $"after_exit-{node.Node.Id}", MaxExitsOfNode)
+        : Task.CompletedTask;
+
+    /// <summary>A newcomer without a snapshot may hold only the seed store.</summary>
+    private async Task CaptureAsync(SupervisedNode node, string prefix, int limit)
     {
+        node.NeedsCapture = false;
         var isEmpty = node.Status.Membership == Membership.Joining
             && await DataFile.FindSnapshotIndexAsync(node.Node, CancellationToken.None) == 0;
         if (isEmpty || !node.HasOwnFiles)
             return;
-        var number = Interlocked.Increment(ref _captures);
-        var label = string.Create(CultureInfo.InvariantCulture, $"before_repair-{number}");
-        if (number > MaxCaptures)
+        var number = _captures.AddOrUpdate(prefix, 1, (_, count) => count + 1);
+        var label = string.Create(CultureInfo.InvariantCulture, $"{prefix}-{number}");
+        if (number > limit)
         {
-            Miss(RunNote.CaptureSkipped, $"only the first {MaxCaptures} such disks are kept");
+            Miss(RunNote.CaptureSkipped, $"only the first {limit} such disks are kept");
             return;
         }
 

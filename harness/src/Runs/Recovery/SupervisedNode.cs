@@ -30,6 +30,9 @@ internal sealed class SupervisedNode(INode node)
     /// <summary>Whether it was wiped, and has not been started as a newcomer since.</summary>
     public bool IsBlank { get; set; }
 
+    /// <summary>Whether it stopped unexpectedly, and has been neither captured nor started since.</summary>
+    public bool NeedsCapture { get; set; }
+
     /// <summary>Whether no fault has changed its files.</summary>
     public bool HasOwnFiles => !HasDamagedDisk && Status.Tampering is null;
 
@@ -54,6 +57,7 @@ internal sealed class SupervisedNode(INode node)
             return null;
         isExpected |= PointRecovery.IsKill(node, exit);
         var reason = isExpected ? ExitReason.Excused : exit.WithHost ? ExitReason.Host : ExitReason.Itself;
+        NeedsCapture = reason == ExitReason.Itself;
         var exited = new NodeExited(exit.ExitCode, exit.LastLine) { Output = exit.Output };
         timeline.RecordData(RunEventKind.NodeExit, reason, [node.Id], exited);
         return exit;

@@ -82,7 +82,7 @@ public class ExitWatchTests
     }
 
     [Test]
-    public async Task A_crash_between_two_polls_is_recorded_once_and_before_the_restart([Values] bool isTakenDown)
+    public async Task A_crash_between_two_polls_is_recorded_and_captured_before_the_restart([Values] bool isTakenDown)
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);
@@ -98,7 +98,9 @@ public class ExitWatchTests
         await stop.CancelAsync();
         await watching;
 
-        Assert.That(events.All.Select(entry => entry.Name), Is.EqualTo([ExitReason.Itself, StartReason.Restart]));
+        Assert.That(
+            events.All.Select(entry => entry.Name),
+            Is.EqualTo([ExitReason.Itself, "after_exit-n1-1", StartReason.Restart]));
     }
 
     [Test]
