@@ -124,7 +124,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
             || leadership.FindFirstLead(node, time, time + Parameters.ToNanoseconds(1)) is not null);
 
     private bool IsAffected(TriggerWindow window, Attempt attempt, Leadership leadership) =>
-        window.Covers(attempt.Completion.Time)
+        window.LastsOn(attempt.Node, attempt.Completion.Time)
         && (window.Key is not { } key || attempt.Names(key))
         && (StopsWrites && !window.Nodes.IsEmpty
             ? window.Nodes.Any(node => Leads(leadership, node, attempt.Completion.Time))

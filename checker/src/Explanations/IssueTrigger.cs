@@ -36,6 +36,14 @@ public sealed record IssueTrigger(TriggerEvent Event)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal FaultEffect? Does { get; init; }
 
+    /// <summary>
+    /// The commands that show a node to have caught up after the event; empty for all. On each node,
+    /// <see cref="Seconds"/> then counts from that moment.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImmutableArray<string>? CaughtUpBy { get; init; }
+
     internal static IEnumerable<IssueTrigger> Flatten(IssueTrigger? trigger) =>
         trigger is null ? [] : [trigger, .. Flatten(trigger.During), .. Flatten(trigger.Until)];
 
@@ -48,6 +56,8 @@ public sealed record IssueTrigger(TriggerEvent Event)
             "\"line\" and \"event\": \"log\" belong together: give both or neither");
         Parameters.Require(Does is null || Event == TriggerEvent.Fault, "\"does\" needs \"event\": \"fault\"");
         Parameters.CheckSeconds(Seconds, "seconds");
+        Parameters.CheckTexts(CaughtUpBy ?? [], "caught-up-by");
+        Parameters.Require(CaughtUpBy is null || Seconds is not null, "\"caught-up-by\" needs \"seconds\"");
         Parameters.CheckTexts(Name, "name");
         var names = Event == TriggerEvent.Start ? TriggerEvents.StartReasons : namesOf(Event);
         if (names.Count > 0 && Name.FirstOrDefault(name => !names.Any(known => Matches(name, known))) is { } unknown)
@@ -68,11 +78,20 @@ public sealed record IssueTrigger(TriggerEvent Event)
                 !around.Exists(other => other.Concerns(node)) || !evidence.Leadership.MayHave(Role, node, found.Begin));
             if (nodes.IsEmpty)
                 continue;
-            var until = ends.Where(end => end.Begin > found.End && nodes.Any(end.Concerns))
-                .Select(end => end.Begin)
-                .Append(Seconds is { } seconds ? found.End + Parameters.ToNanoseconds(seconds) : long.MaxValue)
-                .Min();
-            windows.Add(found with { Nodes = AnyNode ? [] : nodes, Until = until });
+            var cut = ends.Where(end => end.Begin > found.End && nodes.Any(end.Concerns))
+                .Select(end => end.Begin).Append(long.MaxValue).Min();
+            windows.Add(found with
+            {
+                Nodes = AnyNode ? [] : nodes,
+                Until = CountFrom(found.End),
+                UntilOn = CaughtUpBy is { } commands
+                    ? CatchUps.Of(evidence).Find(found.End, commands)
+                        .ToDictionary(seen => seen.Node!, seen => CountFrom(seen.Time), StringComparer.Ordinal)
+                    : null,
+            });
+
+            long CountFrom(long time) =>
+                Seconds is { } seconds ? Math.Min(cut, time + Parameters.ToNanoseconds(seconds)) : cut;
         }
 
         return windows;

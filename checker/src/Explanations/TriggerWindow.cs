@@ -11,6 +11,9 @@ internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, l
     /// <summary>The time at which the trigger's effect ends, in nanoseconds since the run began.</summary>
     public long Until { get; init; } = long.MaxValue;
 
+    /// <summary>When its effect ends on the nodes that first had to catch up.</summary>
+    public IReadOnlyDictionary<string, long>? UntilOn { get; init; }
+
     /// <summary>The key that the event names; null if it concerns all.</summary>
     public string? Key { get; init; }
 
@@ -18,5 +21,8 @@ internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, l
 
     public bool Covers(long time) => time >= Begin && time <= Until;
 
-    public bool Covers(string? node, long time) => Concerns(node) && Covers(time);
+    public bool Covers(string? node, long time) => Concerns(node) && LastsOn(node, time);
+
+    public bool LastsOn(string? node, long time) =>
+        Covers(time) || (time >= Begin && time <= UntilOn?.GetValueOrDefault(node ?? "", Until));
 }
