@@ -23,7 +23,9 @@ internal sealed record MakeLeader : NodeFault
 
     protected override async Task<string?> HurtAsync(
         FaultScene scene, string node, CancellationToken cancellationToken) =>
-        await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken) ? null : $"{node} did not become leader";
+        await Leadership.LeadOnceCaughtUpAsync(scene, scene.Node(node), cancellationToken)
+            ? null
+            : $"{node} did not become leader";
 
     protected override Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);

@@ -10,6 +10,27 @@ internal static class Leadership
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ReconnectTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// Makes a node lead that may just have been cut off. After dropped packets, each direction of its link may need
+    /// many seconds to reconnect. A transfer blocks writes, so none is tried before the node has caught up.
+    /// </summary>
+    public static async Task<bool> LeadOnceCaughtUpAsync(
+        FaultScene scene, INode node, CancellationToken cancellationToken)
+    {
+        ulong? committed = null;
+        return node.State == NodeState.Running
+            && await Repeat.UntilAsync(TryAsync, Pause, ReconnectTimeout, scene.Time, cancellationToken);
+
+        async Task<bool> TryAsync(CancellationToken stop)
+        {
+            if (committed is null && await scene.Control.FindLeaderAsync(Limit, stop) is { } leader)
+                committed = (await scene.Control.FindPositionAsync(leader, Limit, stop))?.Committed;
+            var isBehind = (await scene.Control.FindPositionAsync(node, Limit, stop))?.Committed < committed;
+            return !isBehind && await LeadsAsync(scene, node, stop);
+        }
+    }
 
     /// <summary>Asks the leader to hand over to a node, again and again for a while. Whether that leads in the end.</summary>
     public static async Task<bool> LeadAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>

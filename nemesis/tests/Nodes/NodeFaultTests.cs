@@ -52,4 +52,21 @@ public class NodeFaultTests : FaultFixture
 
         Assert.That(await fault.EndAsync(Scene, default), Is.EqualTo("n1 did not regain leadership"));
     }
+
+    [Test]
+    public async Task Leadership_is_transferred_only_once_the_node_has_caught_up()
+    {
+        var polls = 0;
+        Control.Position = node =>
+        {
+            if (node.Id != "n2" || ++polls > 3)
+                return new(9, 9);
+            Control.Calls.Add("behind");
+            return new(1, 1);
+        };
+
+        await BeginAsync(On("n2", new MakeLeader()));
+
+        Assert.That(Control.Calls, Is.EqualTo(["behind", "behind", "behind", "transfer n1 n2"]));
+    }
 }
