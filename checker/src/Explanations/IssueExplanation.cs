@@ -73,6 +73,9 @@ public abstract record IssueExplanation
         keys.Apply(context, accepts);
         StruckKeys.ExcuseErrors(
             context, attempt => steps.MetDamage(attempt, accepts) || keys.MetDamage(attempt, accepts));
+        var attempts = context.Evidence.Attempts;
+        var cutShort = attempts.Where(one => one.AnsweredSteps > 0 && steps.MissedTable(one, accepts));
+        context.Count(cutShort.Count(context.History.ExcuseFailure), attempts.Count, "requests");
     }
 
     /// <inheritdoc cref="LogProofs.FindNewRoutes"/>

@@ -36,6 +36,8 @@ internal sealed record WrongStepsExplanation : IssueExplanation
 
     internal static string NameTrigger(string request) => TriggerMark + request;
 
+    internal static string NameFailedWrite(string? request) => NameTrigger($"{request} whose write failed");
+
     internal override void CheckParameters()
     {
         Parameters.Require(

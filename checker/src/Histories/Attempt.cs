@@ -12,6 +12,15 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     /// <summary>In nanoseconds.</summary>
     public long Latency => Completion.Time - Invocation.Time;
 
+    /// <summary>How many requests of a failed sequence were answered. Its completion ends at the next one.</summary>
+    public int AnsweredSteps => HasFailed && Invocation.Function == "sequence" && Completion.Value != Invocation.Value
+        ? Math.Max(0, Completion.Value.Count - 1)
+        : 0;
+
+    /// <summary>The command at which a sequence failed; null unless an earlier one was answered.</summary>
+    public string? FailedStep =>
+        AnsweredSteps > 0 && Completion.Value[AnsweredSteps].Items is [var command, ..] ? command.Text : null;
+
     public bool IsOk => Completion.Type == OperationType.Ok;
 
     /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>

@@ -87,7 +87,8 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
         var (first, last) = (entries[0], entries[^1]);
         var message = $"{entries.Count} of the requests {what}, "
             + FormattableString.Invariant($"from {first.Time / 1e9:0.0} to {last.Time / 1e9:0.0} s; ")
-            + $"first {first.Attempt.Command}{(first.Attempt.HasFailed ? $", with: {first.Error}" : "")}";
+            + $"first {first.Attempt.FailedStep ?? first.Attempt.Command}"
+            + (first.Attempt.HasFailed ? $", with: {first.Error}" : "");
         return new Finding(kind, message) { Operations = [first.Attempt.Completion.Index] };
     }
 

@@ -74,7 +74,7 @@ public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = nul
         foreach (var node in failures.GroupBy(entry => entry.Attempt.Node, StringComparer.Ordinal))
         {
             var (first, count) = (node.First(), node.Count());
-            var request = (nameOf ?? RequestKind.Of)(first.Attempt.Invocation);
+            var request = first.Attempt.FailedStep ?? (nameOf ?? RequestKind.Of)(first.Attempt.Invocation);
             var what = isOutage
                 ? FormattableString.Invariant(
                     $"every write failed from {failures[0].Time / 1e9:0.0} s on; the first error via {node.Key} was")

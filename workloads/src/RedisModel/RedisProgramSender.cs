@@ -83,7 +83,9 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
                 ? new Completion(OperationType.Ok, Convert(error))
                 : RedisSession.Complete(invocation, Access, exchange, command, reply => Convert(reply));
             if (step.Type != OperationType.Ok)
-                return replies.Count == 0 ? step : Completion.Unknown(step.Failure, invocation.Value, step.Error);
+                return replies.Count == 0
+                    ? step
+                    : Completion.Unknown(step.Failure, FillSteps([.. replies, OperationValue.Nil]), step.Error);
             replies.Add(step.Value);
         }
 
@@ -118,8 +120,9 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
                 .. _commands.SelectMany(words => words.Prepend(Format(words.Length)))]);
     }
 
-    private Completion Succeed(IEnumerable<OperationValue> replies) => new(
-        OperationType.Ok,
+    private Completion Succeed(IEnumerable<OperationValue> replies) => new(OperationType.Ok, FillSteps(replies));
+
+    private OperationValue FillSteps(IEnumerable<OperationValue> replies) =>
         OperationValue.Of([.. invocation.Value.Items!.Value.Zip(
-            replies, (step, reply) => OperationValue.Of([.. step.Items!.Value[..^1], reply]))]));
+            replies, (step, reply) => OperationValue.Of([.. step.Items!.Value[..^1], reply]))]);
 }

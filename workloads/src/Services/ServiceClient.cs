@@ -17,8 +17,9 @@ internal sealed class ServiceClient(IServiceApi api) : IClient
         {
             var answer = await api.AskAsync(ServiceSteps.Parse(step), isRead, cancellationToken);
             if (answer.Reply is null)
-                return (done.Count == 0 ? answer : answer with { Type = OperationType.Info })
-                    .Complete(invocation.Value);
+                return done.Count == 0
+                    ? answer.Complete(invocation.Value)
+                    : (answer with { Type = OperationType.Info }).Complete(OperationValue.Of([.. done, step]));
             done.Add(OperationValue.Of(step[0], step[1], ServiceHistory.Format(answer.Reply)));
         }
 

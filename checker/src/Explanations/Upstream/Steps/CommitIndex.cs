@@ -94,15 +94,15 @@ internal sealed class CommitIndex
     /// Whether the log refused a write of its key while a call ran, or writes may not have reached the log: near a
     /// fault, in a rollout step, or while another write failed without a conflict.
     /// </summary>
-    public bool MayHaveFailed(Call call)
+    public bool MayHaveFailed(string? key, HistorySpan call)
     {
-        var (begin, end) = (TimeOf(call.InvokeIndex), TimeOf(call.CompleteIndex));
-        return Refused[call.Key].Any(span => span.After < call.CompleteIndex && span.Before > call.InvokeIndex)
+        var (begin, end) = (TimeOf(call.After), TimeOf(call.Before));
+        return Refused[key].Any(span => span.After < call.Before && span.Before > call.After)
             || _evidence.Requests.Disturbances.Exists(cause => cause.Overlaps(begin, end, Disturbance.Grace))
             || Period.Steps(_evidence.Run.Timeline).Any(step => step.Covers(end, grace: end - begin))
             || _evidence.Requests.Entries.Any(one => one.Attempt is { HasFailed: true, Request.Writes: true }
                 && one.Meaning is not (ErrorMeaning.Conflict or ErrorMeaning.Busy or ErrorMeaning.Answer)
-                && new HistorySpan(call.InvokeIndex, call.CompleteIndex).Overlaps(one.Attempt));
+                && one.Attempt.Completion.Index != call.Before && call.Overlaps(one.Attempt));
     }
 
     /// <summary>Whether a commit can have been applied after a snapshot that includes it was taken.</summary>

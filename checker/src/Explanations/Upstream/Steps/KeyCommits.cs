@@ -250,8 +250,9 @@ internal sealed class KeyCommits
     private StepPlacement NameCircumstances(StepPlacement placement, int position)
     {
         var (step, fault) = (placement.Step!, placement.Faults[0]);
-        var failed = WrongStepsExplanation.NameTrigger($"{fault.Request} whose write failed");
-        if (fault.Effect == StepEffects.NothingStored && IsListed(failed) && _log.MayHaveFailed(step.Call))
+        var failed = WrongStepsExplanation.NameFailedWrite(fault.Request);
+        if (fault.Effect == StepEffects.NothingStored && IsListed(failed)
+            && _log.MayHaveFailed(step.Call.Key, new(step.Call.InvokeIndex, step.Call.CompleteIndex)))
             fault = fault with { ListedAs = failed };
         else if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
             step.Call, owner => step.Names(owner) && _states[^1].Owners.Contains(owner, StringComparer.Ordinal)))

@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Checker.Consistency.StoredValues;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Explanations.Writes;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Inventories;
 using Elastickv.Jepsen.Checker.Histories;
 using Elastickv.Jepsen.Checker.Verdicts;
 
@@ -91,6 +92,26 @@ internal sealed class StepAnalysis(RunEvidence evidence)
 
         RowSet Store(Func<LoggedCommit, bool> counts) =>
             Log.CommitsOf(key)!.Where(counts).Aggregate(RowSet.Empty, (all, one) => all.With(one.Stored));
+    }
+
+    /// <summary>
+    /// Whether a sequence rightly did not find its table, because the creation just before was acknowledged although
+    /// its write failed.
+    /// </summary>
+    public bool MissedTable(Attempt attempt, Predicate<string> accepts)
+    {
+        const string Create = "CreateTable";
+        var answered = (attempt.Completion.Value.Items ?? []).Take(attempt.AnsweredSteps)
+            .Select(step => step.Items?.FirstOrDefault().Text).ToList();
+        var span = new HistorySpan(attempt.Invocation.Index, attempt.Completion.Index);
+        return answered is [.., Create] && attempt.Invocation.Key is { } key
+            && attempt.Completion.Error?.StartsWith("ResourceNotFoundException", StringComparison.Ordinal) == true
+            && accepts(WrongStepsExplanation.NameFailedWrite(Create))
+            && Log.HasTables && Log.MayHaveFailed(key, span)
+            && Log.CommitsOf(key)?.Count(CreatesTable) < answered.Count(name => name == Create);
+
+        bool CreatesTable(LoggedCommit commit) => Log.SpanOf(commit).After < span.Before
+            && commit.Stored.Any(row => row.Value is not null && RowName.Is(row.Key, RowFamily.Table));
     }
 
     private static IEnumerable<Finding> MergeKinds(List<Finding> findings, Predicate<Finding> isExcused)
