@@ -158,7 +158,8 @@ test: ## Run the quick tests; TIER=recorded, slow or all runs others. The last l
 	@CONFIGURATION=$(CONFIGURATION) TIER=$(call text,TIER) .ci/test
 
 .PHONY: snapshots
-snapshots: ## Write the verdicts of the real recordings again, for review with git diff
+snapshots: ## Write every test snapshot again, for review with git diff
+	@ELASTICKV_JEPSEN_SNAPSHOTS=write dotnet test checker/tests -c $(CONFIGURATION) -p:RunAnalyzers=false --filter 'TestCategory!=Measurement'
 	@CONFIGURATION=$(CONFIGURATION) ELASTICKV_JEPSEN_SNAPSHOTS=write .ci/test A_real_run_keeps_its_verdict
 
 test-one: ## Run the tests whose name contains NAME: make test-one NAME=Sidecar

@@ -27,9 +27,7 @@ internal static class ResultAssertions
         var test = TestContext.CurrentContext.Test;
         var part = string.Concat(test.Name.Where(letter => letter is not ('"' or '/' or '?' or '\\' or '*' or '|')));
         var name = test.ClassName!.Split('.')[^1];
-        if (lines.OfType<string>().ToList() is [_, ..] all)
-            VerifiedText.IsPart(name, part, string.Join('\n', all));
-        else
-            Assert.That(VerifiedText.Read(name), Does.Not.Contain($"== {part}\n"), "the expected text is missing");
+        var text = lines.OfType<string>().ToList() is [_, ..] all ? string.Join('\n', all) : null;
+        VerifiedText.IsPart(name, part, text);
     }
 }

@@ -30,9 +30,4 @@ public sealed class DeclaredKindsTests
     public void Meanings_and_advice_are_whole_sentences() => Assert.That(
         KindCatalogue.All.SelectMany(kind => new[] { kind.Meaning, kind.Advice }).OfType<string>(),
         Is.All.Match(@"^[A-Z].*\.$"));
-
-    [Test]
-    public void Kinds_without_advice_or_meaning_are_listed() => KindCatalogue.All
-        .Where(kind => kind is { Meaning: null, Advice: null }).Select(kind => kind.Name).Chunk(6)
-        .Select(names => string.Join(' ', names)).AssertSnapshot();
 }

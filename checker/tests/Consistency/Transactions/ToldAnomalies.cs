@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Tests.Fixtures;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 
-/// <summary>Everything that is said of a history in the test that runs, compared with what a person has read and found right.</summary>
+/// <summary>Compares the report on the running test's history with its model-labelled snapshot.</summary>
 internal static class ToldAnomalies
 {
     /// <param name="model">Its name is that of the file with the verified texts.</param>

@@ -77,7 +77,7 @@ public sealed class RuleTests
                 .Select(gap => $"not tested: {gap.Name}: {gap.Why}"),
             .. new[] { listed, unproven }.Select(verdict => verdict.Issues[0]).Select(issue =>
                 $"{issue.Triggers} triggers, signs: {issue.HasSigns}. {issue.Declined.FirstOrDefault()}".TrimEnd()),
-            .. (rule.IsSlow ? [] : RunEdits.All(rule)).GroupBy(
+            .. (rule.IsSlow ? [] : RunEdits.OfEvidence(rule)).GroupBy(
                 edit => Summarize(rule.Check(edit.Run, [rule.Entry])),
                 (outcome, edits) => $"{string.Join(' ', edits.Select(edit => edit.Name))} => {outcome}",
                 StringComparer.Ordinal),

@@ -31,17 +31,22 @@ internal static partial class RunEdits
             : [("invented", KeepLog(run, run with { History = new([.. run.History, .. read]) }))];
     }
 
-    public static IEnumerable<(string Name, RunRecord Run)> All(Rule rule)
+    /// <summary>A reply shows nothing, or one more than it did.</summary>
+    public static IEnumerable<(string Name, RunRecord Run)> OfReplies(RunRecord run) =>
+    [
+        .. EditReplies(run, "empty", reply => reply.IsNumber ? 0 : reply.Count >= 0 ? OperationValue.Parse("[]")
+            : default(OperationValue)),
+        .. EditReplies(run, "more", reply => reply.Integer + 1
+            ?? (reply.Items is [.., var last] all ? OperationValue.Of([.. all, last]) : reply)),
+    ];
+
+    public static IEnumerable<(string Name, RunRecord Run)> OfEvidence(Rule rule)
     {
         var run = rule.Create(true);
         var writes = Attempt.Pair(run.History, run.RequestOf ?? ClientRequest.Of)
             .FindAll(one => one.IsOk && one.Request.Writes);
         return
         [
-            .. EditReplies(run, "empty", reply => reply.IsNumber ? 0 : reply.Count >= 0 ? OperationValue.Parse("[]")
-                : default(OperationValue)),
-            .. EditReplies(run, "more", reply => reply.Integer + 1
-                ?? (reply.Items is [.., var last] all ? OperationValue.Of([.. all, last]) : reply)),
             .. Sample(writes).Select(write => Replace(run, "failed", write.Completion with
             {
                 Type = OperationType.Fail,

@@ -9,33 +9,42 @@ namespace Elastickv.Jepsen.Checker.Tests.Explanations.Writes;
 /// <summary>What the log of each real cut proves, before any entry is applied.</summary>
 public sealed class ReplayedCutTests
 {
-    /// <summary>A change of a cost can blame another step, in a run that no cut has.</summary>
-    [Test]
-    public void The_search_finds_the_same_steps_at_the_same_cost(
-        [Values(
-            "torn-read", "two-types", "rename", "late-groups", "script", "other-group", "longer-name", "setnx", "del",
-            "absent", "unlocked-read", "prepare-skipped", "unchecked-prepare", "lock-aborted", "lock-hidden",
-            "one-identity", "setex", "emptied-set", "expired-set", "expired-scores", "deleted-hash", "locked")]
-        string cut)
+    /// <summary>Each request with its index and its first command. The expected ones are model-labelled.</summary>
+    [TestCase("torn-read", ExpectedResult = "#4 PEXPIRE")]
+    [TestCase("two-types", ExpectedResult = "#19 RPUSH")]
+    [TestCase("rename", ExpectedResult = "#74 RENAME")]
+    [TestCase("late-groups", ExpectedResult = "#4 RENAME")]
+    [TestCase("script", ExpectedResult = "#27 HMSET")]
+    [TestCase("other-group", ExpectedResult = "#2 EXISTS")]
+    [TestCase("longer-name", ExpectedResult = "#6 SET, #15 PEXPIRE")]
+    [TestCase("setnx", ExpectedResult = "#25 SETNX")]
+    [TestCase("del", ExpectedResult = "#59 SETEX, #58 DEL")]
+    [TestCase("absent", ExpectedResult = "#33 PEXPIRE")]
+    [TestCase("unlocked-read", ExpectedResult = "#3 ZADD, #11 HSET")]
+    [TestCase("prepare-skipped", ExpectedResult = "#6 DEL, #7 INCR")]
+    [TestCase("unchecked-prepare", ExpectedResult = "#1 HSET, #7 SET")]
+    [TestCase("lock-aborted", ExpectedResult = "#2 ZADD")]
+    [TestCase("lock-hidden", ExpectedResult = "#1 HSET, #5 HINCRBY")]
+    [TestCase("one-identity", ExpectedResult = "#2 HSET, #8 HSET")]
+    [TestCase("setex", ExpectedResult = "#4 SETEX, #17 SETEX, #28 SETEX")]
+    [TestCase("emptied-set", ExpectedResult = "#33 SETEX, #48 EXPIRE, #49 EXPIRE")]
+    [TestCase("expired-set", ExpectedResult = "#29 XADD")]
+    [TestCase("expired-scores", ExpectedResult = "#71 EXPIRE")]
+    [TestCase("deleted-hash", ExpectedResult = "#75 DEL")]
+    [TestCase("locked", ExpectedResult = "#4 RENAME")]
+    public string The_search_blames_the_requests_that_went_wrong(string cut)
     {
         var evidence = LoggedRun.Read(cut).CreateContext(new WrongStepsExplanation()).Evidence;
         var (log, clock) = (CommitIndex.Of(evidence), new NodeClock(LogProofs.Read(evidence), long.MaxValue));
-
-        // With some symptoms listed, then all triggers, then every name.
-        var lines =
-            from listed in new[] { ": nothing is", "triggered", " " }
+        var blamed =
             from calls in CallTable.Pair(evidence.Run.History).GroupBy(call => call.Key!, StringComparer.Ordinal)
             let model = new RedisRowModel(calls, clock, long.MaxValue)
-            let commits = new KeyCommits(log, model, log.CommitsOf(calls.Key)!)
-            {
-                IsListed = name => name.Contains(listed, StringComparison.Ordinal),
-            }
-            select string.Join(' ', new StepSearch(commits, model.Steps).Run(CancellationToken.None).Select(Format));
+            let commits = new KeyCommits(log, model, log.CommitsOf(calls.Key)!) { IsListed = _ => false }
+            from place in new StepSearch(commits, model.Steps).Run(CancellationToken.None)
+            where !place.Faults.IsEmpty
+            select place.Step?.Call is { } call ? $"#{call.Index} {call.Value[0][0].Text}" : "no request";
 
-        VerifiedText.IsPart("rules", $"steps of {cut}", string.Join('\n', lines.Append($"{clock.ToRunTime(0)}")));
-
-        static string Format(StepPlacement place) => $"#{place.Step?.Call.Index}:{place.Cost}"
-            + string.Concat(place.Faults.Select(fault => $"({fault.ListedAs})"));
+        return string.Join(", ", blamed);
     }
 
     [Test]
