@@ -248,6 +248,14 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
         return await _capture.TakeAsync(Id, label, _folder.Root, Pid, cancellationToken);
     }
 
+    /// <summary>Lists the files of the paused or stopped node without copying them.</summary>
+    internal DiskImage ReadInPlace()
+    {
+        if (Living is { Paused: true } life)
+            ProcessIdentity.WaitUntilStopped(life.Pid);
+        return FolderImage.Read(Id, "in place", _folder.Root);
+    }
+
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)
     {
         _capture.Discard(Id, label);
@@ -291,14 +299,13 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
     private static async Task<bool> AcceptsAsync(IPEndPoint port, CancellationToken cancellationToken)
     {
         using var probe = new Socket(port.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            await probe.ConnectAsync(port, cancellationToken);
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
+        using var attempt = new SocketAsyncEventArgs { RemoteEndPoint = port };
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        attempt.Completed += (_, _) => ended.SetResult();
+
+        // This overload reports a refused connection without an exception, which would cost more than the attempt.
+        if (probe.ConnectAsync(attempt))
+            await ended.Task.WaitAsync(cancellationToken);
+        return attempt.SocketError == SocketError.Success;
     }
 }

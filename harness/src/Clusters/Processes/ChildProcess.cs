@@ -93,6 +93,7 @@ public sealed class ChildProcess
         {
             _log(Encoding.UTF8.GetBytes($"elastickv-jepsen: the rest of this output could not be read or kept: {e.Message}"));
         }
+        output.Dispose();
         done.SetResult();
     }
 }
