@@ -7,7 +7,19 @@ namespace Elastickv.Jepsen.Checker.Formats.Images;
 public sealed record DiskFile(string Path, long Length, Func<Stream> Open)
 {
     /// <summary>Creates an in-memory file.</summary>
-    internal static DiskFile Of(string path, byte[] content) => new(path, content.Length, () => new MemoryStream(content, writable: false));
+    internal static DiskFile Of(string path, byte[] content) => new(
+        path, content.Length, () => new MemoryStream(content, 0, content.Length, writable: false, publiclyVisible: true));
+
+    /// <summary>Returns the whole content, without copying it if the file is in memory.</summary>
+    internal ReadOnlyMemory<byte> ReadContent()
+    {
+        using var stream = Open();
+        if (stream is MemoryStream memory && memory.TryGetBuffer(out var held))
+            return held;
+        var bytes = new byte[Length];
+        stream.ReadExactly(bytes);
+        return bytes;
+    }
 
     /// <summary>Its permission bits, where the capture kept them.</summary>
     public UnixFileMode? Mode { get; init; }

@@ -1,0 +1,125 @@
+using System.Text;
+using Elastickv.Jepsen.Checker.Disks.Keys;
+using Elastickv.Jepsen.Checker.Disks.Nonces;
+using Elastickv.Jepsen.Checker.Disks.States;
+using Elastickv.Jepsen.Checker.Disks.Values;
+using Elastickv.Jepsen.Checker.Disks.Walks;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Formats.DataFolders;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Rows;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Checker.Formats.Snapshots;
+using Elastickv.Jepsen.Checker.Formats.Wal;
+
+namespace Elastickv.Jepsen.Checker.Disks.Lives;
+
+/// <summary>The sidecar, rows, log entries and nonces of a small disk, decrypted in a single pass.</summary>
+internal sealed class DecodedDisk
+{
+    public const string Clear = "cleartext";
+
+    private static readonly Dictionary<ushort, string> NodeNames =
+        Enumerable.Range(1, 5).Select(number => $"n{number}").ToDictionary(id => FullNodeId.Short(FullNodeId.Of(id)));
+
+    public DecodedDisk(DiskImage image, KeyRing ring)
+    {
+        (Image, Sidecar) = (image, ReadSidecar(image));
+        var notes = new AuditNotes();
+        foreach (var group in image.Files.GroupBy(file => Places.GroupOf(file.Path) ?? 1))
+        {
+            var part = image with { Files = [.. group] };
+            var store = image with { Files = [.. group.Where(file => Places.Of(file.Path) == Place.Store)] };
+            DiskWalk.Guard(store, notes, "fsm.db", () => AddRows(
+                PebbleState.Of(store, notes)
+                    ?? RowSources.Of(store).Where(source => source.IsWhole).SelectMany(source => source.Read()),
+                ring));
+            if (group.Key == 1)
+                DiskWalk.Entries(part, notes, entry => AddEntry(entry, ring));
+        }
+
+        if (FindSnapshot(image) is { } newest)
+        {
+            using var cursor = new SnapshotCursor(newest);
+            Snapshot = SnapshotFile.Begin(cursor, out var header, out _) is null ? header : null;
+        }
+    }
+
+    public DiskImage Image { get; }
+
+    public Sidecar? Sidecar { get; }
+
+    /// <summary>The header of the default group's newest snapshot, if there is one.</summary>
+    public SnapshotHeader? Snapshot { get; }
+
+    public List<RegistryRow> Registry { get; } = [];
+
+    /// <summary>The live versions of all groups. A seal is <see cref="Clear"/>, or names key, node and epoch.</summary>
+    public List<(byte[] Key, string Seal, byte[] Plain)> Rows { get; } = [];
+
+    /// <summary>The proposals in the default group's log, by index.</summary>
+    public Dictionary<ulong, (string Seal, byte[] Plain)> Entries { get; } = [];
+
+    public List<SealedNonce> Nonces { get; } = [];
+
+    public static Sidecar? ReadSidecar(DiskImage image) =>
+        SidecarFile.Of(image) is { } file ? SidecarReader.Read(file, out _) : null;
+
+    /// <summary>Returns the default group's newest snapshot, or null if it has none.</summary>
+    public static DiskFile? FindSnapshot(DiskImage image) => image.Files
+        .Where(file => SnapshotFile.IndexOf(file) is not null && Places.GroupOf(file.Path) is null or 1)
+        .MaxBy(SnapshotFile.IndexOf);
+
+    public static string NameNode(ushort node) => NodeNames.GetValueOrDefault(node, "another node");
+
+    public bool HasRow(Canary written)
+    {
+        var key = Encoding.UTF8.GetBytes(written.Key);
+        return Rows.Exists(row => row.Key.AsSpan().EndsWith(key));
+    }
+
+    private void AddRows(IEnumerable<StoredRow> rows, KeyRing ring)
+    {
+        foreach (var row in rows)
+        {
+            if (row.Kind == RowKind.Registry && RegistryRow.Parse(row) is { } writer)
+                Registry.Add(writer);
+            if (row.Kind != RowKind.Version || row.Header.IsTombstone)
+                continue;
+            var (key, envelope) = (row.UserKey.ToArray(), new Envelope(row.Body));
+            if (row.Header.Flags == RowHeader.ClearLive)
+                Rows.Add((key, Clear, row.Body.ToArray()));
+            else if (!row.Header.IsSealed || !OpenedRow.TryOpen(row, ring, out var opened))
+                Rows.Add((key, "does not decrypt", []));
+            else
+            {
+                var plain = opened.ToArray();
+                var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
+                Rows.Add((key, AddNonce(envelope, ring.FindOpening(envelope, bound)!, KeyPurpose.Storage), plain));
+            }
+        }
+    }
+
+    /// <summary>Tries to decrypt every proposal, since a damaged sidecar may not know the raft cutover.</summary>
+    private void AddEntry(WalEntry entry, KeyRing ring)
+    {
+        if (entry.Type != 0 || !RaftPayload.TryParse(entry.Data, out var payload))
+            return;
+        var envelope = new Envelope(payload.Body);
+        Entries[entry.Index] = Envelope.Fits(payload.Body)
+            && AssociatedData.OfRaft(envelope) is var bound
+            && ring.FindOpening(envelope, bound) is { } key
+            && ring.TryOpen(key, envelope, bound, out var plain)
+                ? (AddNonce(envelope, key, KeyPurpose.Raft), plain.ToArray())
+                : (Clear, payload.Body.ToArray());
+    }
+
+    /// <summary>Records an envelope's nonce, and returns its seal.</summary>
+    private string AddNonce(Envelope envelope, KnownKey key, KeyPurpose purpose)
+    {
+        var nonce = Nonce.Parse(envelope.NonceBytes);
+        Nonces.Add(new(key.Fingerprint, purpose, nonce, NonceLedger.Tag(envelope)));
+        return $"key {envelope.KeyId}, {NameNode(nonce.Node)}, epoch {nonce.Epoch}";
+    }
+}

@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Checker.Disks.Lives;
+
+/// <summary>The invariants that one step of a life can break. A detail may follow the kind after a colon.</summary>
+internal static class LifeViolations
+{
+    public const string Stops = "stops", PeerStops = "peer-stops", NotServing = "not-serving";
+    public const string LostSet = "lost-set", LostPut = "lost-put", Unreadable = "unreadable";
+    public const string WrongValue = "wrong-value", KeyOnDisk = "key-on-disk";
+    public const string ClearStore = "cleartext-in-store", ClearLog = "cleartext-in-log";
+    public const string StorageNonce = "storage-nonce-reused", RaftNonce = "raft-nonce-reused";
+
+    /// <summary>The description of each kind, the most harmful first.</summary>
+    public static ImmutableArray<(string Kind, string Meaning)> All { get; } =
+    [
+        (KeyOnDisk, "an unwrapped key is on the disk or in the node's output"),
+        (StorageNonce, "a nonce is used twice under a storage key"),
+        (RaftNonce, "a nonce is used twice under a raft key"),
+        (ClearStore, "a value is stored in cleartext after the storage cutover"),
+        (ClearLog, "a value is in the Raft log in cleartext after the raft cutover"),
+        (WrongValue, "a read returns a value that was never written"),
+        (LostPut, "an acknowledged RawPut is lost"),
+        (LostSet, "an acknowledged SET is lost"),
+        (Unreadable, "an acknowledged value cannot be read"),
+        (Stops, "an undamaged node exits or refuses to start"),
+        (PeerStops, "the other, undamaged node exits or refuses to start"),
+        (NotServing, "an undamaged node does not serve"),
+    ];
+
+    public static (string Kind, string Detail) Split(string violation) =>
+        violation.Split(": ", 2) is [var kind, var detail] ? (kind, detail) : (violation, "");
+
+    /// <summary>Returns the position of a violation's kind in <see cref="All"/>, or -1 if it is unknown.</summary>
+    public static int Rank(string violation) => All.Select(one => one.Kind).ToList().IndexOf(Split(violation).Kind);
+
+    public static string Describe(string violation) =>
+        All[Rank(violation)].Meaning + violation[Split(violation).Kind.Length..];
+}
