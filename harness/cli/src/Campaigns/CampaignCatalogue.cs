@@ -62,6 +62,8 @@ internal static class CampaignCatalogue
         "redis-structures",
         "lists-scripts-expiry",
         "leaks",
+        "rollout-guards",
+        "edited-files",
         "dense-redis",
         "dense-aws",
     ];
