@@ -63,6 +63,9 @@ public sealed record StartChange
     /// <summary>Whether the node bootstraps a single-member group.</summary>
     internal bool IsAlone { get; init; }
 
+    /// <summary>Whether the KEKs, the id and the join flags of earlier changes are dropped instead of kept.</summary>
+    internal bool IgnoresEarlier { get; init; }
+
     /// <summary>Whether the KEK file is not one of the cluster's.</summary>
     internal bool HasOwnKek => Kek is not null || KekPlace != KekPlace.File;
 
@@ -70,7 +73,7 @@ public sealed record StartChange
     /// Carries over the persistent parts of an earlier change: the KEKs and build unless overridden, and the join flags
     /// and id until the node joins again.
     /// </summary>
-    internal StartChange After(StartChange earlier) => this with
+    internal StartChange After(StartChange earlier) => IgnoresEarlier ? this : this with
     {
         Keks = Keks ?? earlier.Keks,
         OnPreviousBuild = OnPreviousBuild ?? earlier.OnPreviousBuild,

@@ -2,6 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 
@@ -110,6 +111,14 @@ internal sealed class RequestFile
 
         if (Rows[0].Sides[0][0].Operation != AdminRow.Start || Rows[0].Table != table)
             Rows.Insert(0, new(table, $"{AdminRow.Start} 1 1", [[new Request(AdminRow.Start, "1 1")]]));
+        try
+        {
+            _ = Rows.Select(row => row.Sides[0][0]).Aggregate(default(Life), AdminRow.Continue);
+        }
+        catch (FormatException error)
+        {
+            throw new MalformedInputException(Source, 0, error.Message, error);
+        }
     }
 
     private bool TakeSetting(string keyword, string text)

@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
@@ -11,7 +12,7 @@ namespace Elastickv.Jepsen.Workloads.Twins;
 /// What one build of the base has answered: pairs of digests, of a sequence and of its masked replies. A digest can
 /// only spare the base a sequence. It is never the proof of a difference, so a damaged file only costs time.
 /// </summary>
-internal sealed class StoredAnswers
+internal sealed class StoredAnswers : IStoredOutcomes
 {
     private const int EntryBytes = 16, MaxEntries = 250_000;
 
@@ -70,6 +71,12 @@ internal sealed class StoredAnswers
             return false;
         }
     }
+
+    bool IStoredOutcomes.Has(string life) => Has(Hash([life]));
+
+    bool IStoredOutcomes.Matches(string life, string outcome) => _earlier[Hash([life])] == Hash([outcome]);
+
+    void IStoredOutcomes.Add(string life, string outcome) => _added[Hash([life])] = Hash([outcome]);
 
     private static long Hash(List<Reply> replies, string log) => Hash(replies.Select(reply => reply.Text).Append(log));
 

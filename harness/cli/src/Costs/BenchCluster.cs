@@ -45,10 +45,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
         RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
         CancellationToken cancellationToken, Func<ICluster, Task>? prepare = null)
     {
-        Directory.CreateDirectory(folder);
-        ICluster cluster = node.Driver == RunSubject.DockerDriver
-            ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
-            : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
+        var cluster = await CreateAsync(node, size, tuning, defect, folder, cancellationToken);
         try
         {
             if (prepare is not null)
@@ -63,6 +60,16 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             await cluster.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Creates the nodes without starting them.</summary>
+    public static async Task<ICluster> CreateAsync(
+        RunSubject node, int size, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
+    {
+        Directory.CreateDirectory(folder);
+        return node.Driver == RunSubject.DockerDriver
+            ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
+            : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
 
         ProcessClusterOptions Processes() => new()
         {

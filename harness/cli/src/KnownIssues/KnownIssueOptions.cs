@@ -7,6 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Cli.KnownIssues;
 
@@ -132,6 +133,7 @@ internal sealed class KnownIssueOptions
             {
                 IssuePromises.CheckNames(list, source);
                 KnownIssueValidator.CheckNames(list, source, IssueScenarios.AllowedIn(list), FaultCatalogue.All);
+                LifeBugs.Validate(list, source);
                 QuarantineNames.Check(list, source);
                 Misspellings.Check(list, source);
             }

@@ -25,6 +25,7 @@ internal static class IssueReport
                 ("Trigger", Inline(issue.Trigger)),
                 ("Expected", Markdown.Text(DescribeExpected(issue))),
                 ("Effect", Inline(issue.Effect)),
+                ("Shortest lives", string.Join("; ", issue.Lives.SelectMany(rule => rule.Shortest).Select(Markdown.Code))),
                 ("Seen in", isShipped ? "commit d9a031d, to which line numbers refer" : null),
                 ("Look at", string.Join(", ", issue.Source.Select(Markdown.Code))),
                 ("Root", Markdown.Text(issue.Root)),
@@ -99,7 +100,7 @@ internal static class IssueReport
 
     private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch
     {
-        _ when file.IsAdmin => "the cluster of `START NODES GROUPS`",
+        _ when file.IsAdmin => "the cluster that `START` describes",
         var state when file.Route == Route.Direct => $"one {state} node",
         var state => $"the last node of an {state} cluster whose first group n1 leads",
     };

@@ -33,8 +33,6 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
     public static async Task<AdminCluster> CreateAsync(
         RunSubject subject, PlanSettings settings, Request start, string folder, CancellationToken stop)
     {
-        if (Directory.Exists(folder))
-            Directory.Delete(folder, recursive: true);
         var counts = Array.ConvertAll(AdminRow.ListWords(start), word => int.Parse(word, CultureInfo.InvariantCulture));
         var (tuning, usual) = (settings.Tuning with { Groups = counts[1] }, new StartChange());
         var bench =

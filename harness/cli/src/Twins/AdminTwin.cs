@@ -1,7 +1,10 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Disks.Lives;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.Admin;
 using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Workloads.Lives;
 using Elastickv.Jepsen.Workloads.Requests;
 using Elastickv.Jepsen.Workloads.Requests.Admin;
 using Elastickv.Jepsen.Workloads.Twins;
@@ -15,6 +18,9 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
 
     private readonly ReflectiveClient _client = new();
     private AdminCluster? _cluster;
+    private LifeRunner? _runner;
+    private Life? _life;
+    private LifeOutcome? _outcome;
 
     public LogKinds Logs { get; } = new();
 
@@ -49,6 +55,19 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
     {
         if (Interlocked.Exchange(ref _cluster, null) is { } cluster)
             await cluster.DisposeAsync();
+        if (Interlocked.Exchange(ref _runner, null) is { } runner)
+            await runner.DisposeAsync();
+    }
+
+    /// <summary>Takes a step of a life, unless the undamaged node already failed: the rest would prove nothing.</summary>
+    private async Task<JsonObject> TakeStepAsync(Life life, CancellationToken stop)
+    {
+        if (life is { Parent: { Fault: null }, Step.Verb: not "retry" }
+            && (_outcome!.HasExit || _outcome[LifeOutcome.Violations].Contains(LifeViolations.NotServing)))
+            return ReflectiveClient.FormatError("NotSent", "the undamaged node failed in the step before");
+        _runner ??= LifeSession.CreateRunner(subject, settings, folder);
+        _outcome = await _runner.RunAsync(life, isReplay: false, stop);
+        return _outcome.ToJson();
     }
 
     private async Task<List<Reply>> TrySendAsync(Request request, ReplyFilter filter, CancellationToken stop)
@@ -58,15 +77,20 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
             if (request.Operation == AdminRow.Start)
             {
                 await DiscardAsync();
-                _cluster = await AdminCluster.CreateAsync(subject, settings, request, folder, stop);
+                if (Directory.Exists(folder))
+                    Directory.Delete(folder, recursive: true);
             }
 
-            var answer = await _cluster!.SendAsync(request, _client, stop);
+            _life = AdminRow.Continue(_life, request);
+            if (_life is not null)
+                return [filter.Accept(request, await TakeStepAsync(_life, stop))];
+            _cluster ??= await AdminCluster.CreateAsync(subject, settings, request, folder, stop);
+            var answer = await _cluster.SendAsync(request, _client, stop);
             if (ExitWatcher.FindExit(_cluster.Watched) is { } exit)
                 return [ExitWatcher.Lose(request, exit)];
             return [answer is null ? Reply.Lose(request, "timeout") : filter.Accept(request, answer)];
         }
-        catch (Exception failure) when (failure is ClusterException or GrpcException)
+        catch (Exception failure) when (failure is ClusterException or GrpcException or FormatException)
         {
             return [Reply.Lose(request, failure.Message)];
         }

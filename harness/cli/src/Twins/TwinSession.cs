@@ -64,6 +64,11 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
     /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
     private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
     {
+        var (time, file) = (TimeProvider.System, TwinSetup.FindAnswers(request));
+        var stored = file is null ? null : StoredAnswers.Read(file);
+        var lives = request.Base is not null && request.Tables.Any(table => table.Protocol == RequestTable.Admin)
+            ? await LifeSession.RunAsync(request, empty, stored, Print, stop)
+            : empty;
         await using var baseline = new RoutedTwin(
             request.Base ?? request.Node, TwinSetup.AdmitClients(request.BaselineSettings), Path.Combine(disks, "a"));
         await using var candidate =
@@ -71,8 +76,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         var clusters = await Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
         var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
             .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
-        var (time, file) = (TimeProvider.System, TwinSetup.FindAnswers(request));
-        var pair = new TwinPair(baseline, candidate, time) { Stored = file is null ? null : StoredAnswers.Read(file) };
+        var pair = new TwinPair(baseline, candidate, time) { Stored = stored };
         var comparison = new TwinComparison(pair, [.. byLack[false]], time)
         {
             Avoided = request.Settings.Avoid
@@ -92,7 +96,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, pair.Stored, stop));
         if (pair.Stored?.TryWrite(file!) == false)
             Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
-        return parts[0].Merge(parts[1]).Merge(empty with
+        return parts[0].Merge(parts[1]).Merge(lives).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
             Notes = [.. _added.Describe()],

@@ -101,6 +101,10 @@ public sealed record KnownIssue(string Id, string Link)
     [JsonInclude]
     internal IssueReproduction? Reproduction { get; init; }
 
+    /// <summary>The sequences of admin calls, restarts and damage in which the bug occurs.</summary>
+    [JsonInclude]
+    internal ImmutableArray<IssueLives> Lives { get; init; } = [];
+
     internal Harm MainHarm => Harms is [var first, ..]
         ? first
         : Signature.Concat(Consequences).Append(Mechanism).OfType<string>().DefaultIfEmpty("").Min(FindingHarms.Of);
@@ -122,7 +126,7 @@ public sealed record KnownIssue(string Id, string Link)
     /// Whether the entry has no matching criteria, and only lists exclusions, broken guarantees or a reproduction.
     /// </summary>
     private bool AcceptsNothing => Signature.IsEmpty && Mechanism is null && Message is null
-        && (Avoid is not null || !Breaks.IsEmpty || Reproduction is not null);
+        && (Avoid is not null || !Breaks.IsEmpty || Reproduction is not null || !Lives.IsEmpty);
 
     public override string ToString() => $"{Id} {Link}";
 

@@ -51,6 +51,10 @@ internal sealed record TwinDifference(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsApproved { get; init; }
 
+    /// <summary>Whether <see cref="Requests"/> are the steps of a life, none of which can be left out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfLife { get; init; }
+
     /// <summary>Trims two long responses to the region where they first differ.</summary>
     public static (string One, string Other) Excerpt(string one, string other)
     {

@@ -136,6 +136,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
             null => $"{subject} changes none of {Equal} answers",
             { Fixes: not null } => $"{subject} fixes {string.Join(", ", fixes)}, and changes no other answer",
             { Returns: { } id } => $"{id} is back: {first.Cause}{more}",
+            { IsOfLife: true } when Fails(first) => $"{first.Cause}{more}",
             { SharedExit: not null } => $"both sides have a bug: {first.Cause}{more}",
             { IsApproved: true } => $"{subject} changes answers as approved: {first.Cause}{more}",
             _ when Fails(first) => $"{subject} changes answers: {first.Cause}{more}",

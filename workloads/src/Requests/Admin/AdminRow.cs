@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Elastickv.Jepsen.Harness.Plans.Rollouts;
 using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
@@ -9,13 +10,26 @@ namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 internal static partial class AdminRow
 {
     public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
-    public const string Join = "JOIN", Send = "SEND", Wiped = "wiped", With = "with";
+    public const string Join = "JOIN", Send = "SEND", Step = "STEP", Wiped = "wiped", With = "with";
 
     [GeneratedRegex(@"\.(Raw)?(Get|List|Status|Configuration|Watch|Stream|Scan|Latest|Resync|Verify)",
         RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Read { get; }
 
     public static bool IsCall(Request row) => row.Operation.Contains('.', StringComparison.Ordinal);
+
+    public static bool BeginsLife(Request row) => row.Operation == Start && Life.Worlds.Contains(row.Arguments);
+
+    /// <summary>Returns the life after a row, or null if the row is not part of one.</summary>
+    /// <exception cref="FormatException">The row cannot follow that life.</exception>
+    public static Life? Continue(Life? life, Request row) => (row.Operation, life) switch
+    {
+        (Start, _) => BeginsLife(row) ? Life.Parse(row.Arguments) : null,
+        (Step, null) => throw new FormatException("STEP needs a life: begin with START lone, START pair or START groups"),
+        (Step, _) => life.Then(row.Arguments),
+        (_, null) => null,
+        _ => throw new FormatException($"{row.Operation} is not a step of a life: use STEP, or START 1 1"),
+    };
 
     public static bool IsRead(Request row) => Read.IsMatch(row.Operation);
 
@@ -44,7 +58,9 @@ internal static partial class AdminRow
         {
             _ when IsCall(row) => ReplyJson.Parse(sample) is JsonObject ? null : "a JSON object",
             (Start, [[>= '1' and <= '5'], [>= '1' and <= '5']]) or (Lead or Kill or Join, []) => null,
-            (Start, _) => "the numbers of nodes and of groups, each from 1 to 5",
+            (Start, _) when BeginsLife(row) => null,
+            (Start, _) => "the numbers of nodes and of groups, each from 1 to 5, or lone, pair or groups",
+            (Step, _) => LifeSteps.Find(row.Arguments.Split(" @")[0]) is not null && row.Port == (1, 1) ? null : "no node",
             (Lead or Kill or Join, _) => $"only a node, as in {row.Operation}:n2",
             (Restart, [] or [Wiped] or ["without", ..] or [Wiped, "without", ..]) => null,
             (Restart, [With, var flag, ..]) when flag.IndexOf('=', StringComparison.Ordinal) > 0 => null,
@@ -67,6 +83,8 @@ internal static partial class AdminRow
             return "# " + (row.Operation, ListWords(row)) switch
             {
                 (Start, [var nodes, var groups]) => $"start a cluster that n1 leads (nodes: {nodes}, groups: {groups})",
+                (Start or Step, _) when row.Arguments.Split(" @") is [var name, .. var from] =>
+                    string.Join(' ', [LifeSteps.Find(name).Meaning, .. from]),
                 (Rollout, _) => $"take the rollout steps {row.Arguments}",
                 (Lead, _) => $"make n{node} the leader of group {group}",
                 (Join, _) => $"wipe n{node}, and start it with the flags for joining",

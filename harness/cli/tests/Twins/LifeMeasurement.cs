@@ -1,0 +1,42 @@
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Cli.Tests.Twins;
+
+/// <summary>Measures the suite's own CPU time for each step of a life, and its memory at ten times the steps.</summary>
+[Explicit("It measures, and asserts no time: make bench runs it.")]
+[Category("Measurement")]
+internal sealed class LifeMeasurement
+{
+    private const int FewSteps = 40;
+
+    [Test]
+    public async Task Measure()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        using var end = new CancellationTokenSource();
+        var lanes = Enumerable.Range(1, Environment.ProcessorCount + 1)
+            .Select(lane => new LifeLane(null, LiveLifeTests.CreateRunner($"{disks.Path}/{lane}"))).ToList();
+        var comparison = new LifeComparison(lanes, new([], []), TimeProvider.System) { Budget = TimeSpan.FromHours(1) };
+        var running = comparison.RunAsync(new("expected", "actual", 1), end.Token);
+
+        var (few, many) = (await SampleAsync(FewSteps), await SampleAsync(10 * FewSteps));
+        await end.CancelAsync();
+        await ((Task)running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
+
+        Assert.That(many.Steps, Is.GreaterThanOrEqualTo(10 * FewSteps));
+        await TestContext.Progress.WriteLineAsync(
+            $"  lives: {(many.Cpu - few.Cpu).TotalMilliseconds / (many.Steps - few.Steps):0.0} CPU ms for each step; "
+            + $"{many.Bytes >> 20} MB after {many.Steps} steps, {(double)many.Bytes / few.Bytes:0.00} times that after {few.Steps}");
+
+        async Task<(int Steps, TimeSpan Cpu, long Bytes)> SampleAsync(int steps)
+        {
+            while (comparison.Steps < steps && !running.IsCompleted)
+                await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, end.Token);
+            var cpu = Environment.CpuUsage.TotalTime;
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            return (comparison.Steps, cpu, Environment.WorkingSet);
+        }
+    }
+}

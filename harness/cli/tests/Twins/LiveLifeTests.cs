@@ -1,0 +1,57 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Cli.Tests.Twins;
+
+[TestFixture]
+[Category("Slow")]
+internal sealed class LiveLifeTests
+{
+    public static LifeRunner CreateRunner(string folder, string? defect = null) => LifeSession.CreateRunner(
+        Subjects.Name(Driver.Process, BuiltPrograms.Node, null, commit: null), RandomPlans.Defaults with { Defect = defect }, folder);
+
+    [Test]
+    public async Task A_life_branches_from_stored_folders()
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path);
+        var trunk = Life.Parse("lone, bootstrap, enable-storage, write");
+
+        var refused = await runner.RunAsync(trunk.Then("restart wrong-kek"), isReplay: false, CancellationToken.None);
+        var restarted = await runner.RunAsync(trunk.Then("restart").Then("write"), isReplay: false, CancellationToken.None);
+
+        Assert.That(refused.Exit, Does.Contain("unwrap"));
+        Assert.That(restarted[LifeOutcome.Rows], Is.SupersetOf(["r.3: key 1, n1, epoch 0", "s.5: key 1, n1, epoch 1"]));
+        Assert.That(refused[LifeOutcome.Violations].Concat(restarted[LifeOutcome.Violations]), Is.Empty);
+    }
+
+    [TestCase("lone, bootstrap, enable-raft, write, delete sidecar+store")]
+    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store @2")]
+    public async Task The_reference_node_refuses_a_rollback_that_only_its_log_shows(string life)
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path);
+
+        var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
+
+        Assert.That(outcome.Exit, Does.Contain("local_epoch"));
+        Assert.That(outcome[LifeOutcome.Violations], Is.Empty);
+    }
+
+    [TestCase("lone, bootstrap, enable-storage, write, restart, write, old sidecar+store+log @3, write", null, null)]
+    [TestCase("pair, bootstrap, enable-storage", "storage-envelope-skipped", LifeViolations.ClearStore)]
+    public async Task Only_a_bug_is_a_violation(string life, string? defect, string? violation)
+    {
+        using var disks = TemporaryFolder.Create("lives");
+        await using var runner = CreateRunner(disks.Path, defect);
+
+        var outcome = await runner.RunAsync(Life.Parse(life), isReplay: true, CancellationToken.None);
+
+        Assert.That(outcome[LifeOutcome.Status], Is.EqualTo([LifeOutcome.Runs]));
+        Assert.That(outcome[LifeOutcome.Violations].SingleOrDefault(), Is.EqualTo(violation));
+    }
+}

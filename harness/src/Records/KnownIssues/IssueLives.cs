@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+
+namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+/// <summary>Describes the lives in which a known issue occurs. See docs/lives.md.</summary>
+/// <param name="Trigger">A regular expression that the steps of such a life match.</param>
+internal sealed record IssueLives(string Trigger)
+{
+    /// <summary>The violations that the bug causes: each a kind, optionally with a part of the detail.</summary>
+    public ImmutableArray<string> Shows { get; init; } = [];
+
+    /// <summary>The shortest lives that show the bug, each as steps with commas between them.</summary>
+    public ImmutableArray<string> Shortest { get; init; } = [];
+
+    public bool IsTriggeredBy(string life) => KnownIssue.Pattern(Trigger).IsMatch(life);
+
+    public bool Covers(string violation)
+    {
+        var (kind, detail) = LifeViolations.Split(violation);
+        return Shows.Select(LifeViolations.Split)
+            .Any(one => one.Kind == kind && detail.Contains(one.Detail, StringComparison.Ordinal));
+    }
+}

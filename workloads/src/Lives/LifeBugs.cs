@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>Attributes the violations of lives to listed bugs, and recognizes the outcomes of their fixes.</summary>
+/// <param name="Open">The bugs that the candidate is expected to have.</param>
+/// <param name="Closed">The bugs that are marked as fixed.</param>
+internal sealed record LifeBugs(IReadOnlyList<KnownIssue> Open, IReadOnlyList<KnownIssue> Closed)
+{
+    /// <summary>The bugs that the base was seen to have and the candidate not. Their own outcomes may change.</summary>
+    public ImmutableArray<KnownIssue> Gone { get; init; } = [];
+
+    /// <summary>Returns the first bug whose trigger matches the life and which causes the violation.</summary>
+    public static KnownIssue? Find(IEnumerable<KnownIssue> issues, Life life, string violation)
+    {
+        var text = life.FormatForTriggers();
+        return issues.FirstOrDefault(issue => issue.Lives.Any(rule => rule.Covers(violation) && rule.IsTriggeredBy(text)));
+    }
+
+    /// <exception cref="MalformedInputException">An entry's lives are wrong.</exception>
+    public static void Validate(IEnumerable<KnownIssue> issues, string source)
+    {
+        foreach (var (issue, rule) in issues.SelectMany(issue => issue.Lives, (issue, rule) => (issue, rule)))
+        {
+            try
+            {
+                if (rule?.Trigger is null || UserPatterns.MatchesAnything(rule.Trigger))
+                    throw new FormatException("the trigger matches every life: name the steps that provoke the bug");
+                if (rule.Shows.Any(violation => LifeViolations.Rank(violation ?? "") < 0))
+                    throw new FormatException($"a violation is unknown: use {string.Join(", ", ListKinds())}");
+                if (!rule.Shortest.All(life => rule.IsTriggeredBy(Life.Parse(life ?? "").FormatForTriggers())))
+                    throw new FormatException("the trigger does not match a shortest life: correct one of them");
+            }
+            catch (Exception error) when (error is FormatException or ArgumentException or NotSupportedException)
+            {
+                throw new MalformedInputException(source, 0, $"in the lives of {issue.Id}, {error.Message}", error);
+            }
+        }
+
+        static IEnumerable<string> ListKinds() => LifeViolations.All.Select(one => one.Kind);
+    }
+
+    public IEnumerable<(KnownIssue Issue, Life Life)> ListShortest() =>
+        from issue in Closed.Concat(Open)
+        from text in issue.Lives.SelectMany(rule => rule.Shortest)
+        select (issue, Life.Parse(text));
+
+    /// <summary>
+    /// Checks whether a fix may change the outcome of a life. The life must trigger the bug, and if the base refuses
+    /// the node, that must be the bug's own refusal.
+    /// </summary>
+    public bool IsOutcomeOfFix(LifeTrial trial) => Gone.SelectMany(issue => issue.Lives).Any(rule =>
+        rule.IsTriggeredBy(trial.Life.FormatForTriggers())
+        && (trial.Base?.Exit is not { } exit || rule.Covers($"{LifeViolations.Stops}: {exit}")));
+}

@@ -1,0 +1,109 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>One fact that only the candidate's outcome has, or only the base's.</summary>
+/// <param name="Field">One of <see cref="LifeOutcome.Fields"/>.</param>
+/// <param name="IsAdded">Whether it is the candidate that has the fact.</param>
+internal sealed partial record LifeChange(LifeTrial Trial, string Field, string Fact, bool IsAdded)
+{
+    public const string Protocol = "lives";
+
+    /// <summary>The fixed bug whose violation it is. That fails even if the base shows it too.</summary>
+    public string? Returns { get; init; }
+
+    /// <summary>Whether a single occurrence proves it, because neither load nor a known race can explain it.</summary>
+    public bool CountsOnce { get; init; }
+
+    /// <summary>The same text for all changes that are reported as one cause.</summary>
+    public string Kind => Returns ?? $"{Field} {IsAdded} {Digits.Replace(Fact, "N")}";
+
+    public bool IsViolation => Field == LifeOutcome.Violations;
+
+    [GeneratedRegex("[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Digits { get; }
+
+    /// <summary>Matches the numbers of keys and values, which depend on the life that was found first.</summary>
+    [GeneratedRegex(@"(?<=key |\b[rs]\.)[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex Ids { get; }
+
+    /// <summary>Lists the differences other than violations. If only one side runs, that is the only one.</summary>
+    public static IEnumerable<LifeChange> ListDifferences(LifeTrial trial)
+    {
+        if (trial is not { Base: { } old, Candidate: var now })
+            return [];
+        string[] states = [LifeOutcome.Status, LifeOutcome.Peer, LifeOutcome.Stuck];
+        var stop = states.SelectMany(name => List(name, isAdded: true).Concat(List(name, isAdded: false)))
+            .Where(change => change.Fact != LifeOutcome.Runs).Take(1).ToList();
+        return stop.Count > 0 ? stop : LifeOutcome.Fields.Skip(1).SelectMany(name =>
+            List(name, isAdded: true).Concat(old[name].Count > now[name].Count ? List(name, isAdded: false) : []));
+
+        IEnumerable<LifeChange> List(string name, bool isAdded) => (isAdded ? now : old)[name]
+            .Where(fact => !(isAdded ? old : now)[name].Contains(fact))
+            .Select(fact => new LifeChange(trial, name, fact, isAdded));
+    }
+
+    /// <summary>Checks that the base does not give the change in a replay, and that the candidate repeats it.</summary>
+    public bool Survives(LifeTrial replay) =>
+        (Returns is not null || replay.Base?[Field].Contains(Fact) != IsAdded)
+        && (CountsOnce || replay.Candidate[Field].Contains(Fact) == IsAdded);
+
+    public TwinDifference Describe()
+    {
+        var (cause, wrong) = Explain();
+        var (fact, other) = (Ids.Replace(Fact, "N"), "(absent)");
+        if (Field == LifeOutcome.Status)
+            other = (IsAdded ? Trial.Base! : Trial.Candidate)[Field].FirstOrDefault(other);
+        var (old, now) = IsAdded ? (other, fact) : (fact, other);
+        return new TwinDifference(
+            $"{Protocol}: {cause}",
+            [.. Trial.Life.Describe()],
+            Field,
+            Trial.Base is null ? "none" : FormatOwn(Trial.Base, Trial.Candidate),
+            FormatOwn(Trial.Candidate, Trial.Base))
+        {
+            IsOfLife = true,
+            Wrong = wrong,
+            Returns = Returns,
+            Approval = IsViolation ? null : ApprovedChanges.FormatLine(cause, old, now, $"{Protocol}: {cause}"),
+            Reproduction = FormatFile(),
+        };
+    }
+
+    private (string Cause, string? Wrong) Explain() => Field switch
+    {
+        LifeOutcome.Violations => (LifeViolations.Describe(Fact), "it breaks an invariant, which no approval can allow"),
+        LifeOutcome.Status when !IsAdded && Trial.Life.Fault is not null =>
+            ("a damaged node runs that was refused before", "a guard no longer refuses this node"),
+        LifeOutcome.Status when Trial is { Base.Exit: not null, Candidate.Exit: not null } =>
+            ("a node is refused for another reason", null),
+        LifeOutcome.Status or LifeOutcome.Peer or LifeOutcome.Stuck =>
+            (IsAdded ? "a node stops or stalls that ran before" : "a node runs that stopped or stalled before", null),
+        LifeOutcome.Answer when Trial.Base is { IsUnsupported: false } old && old.IsRefused != Trial.Candidate.IsRefused =>
+            ($"{Trial.Life.Step.Verb} is now {(old.IsRefused ? "accepted" : "refused")}", "that needs an approval"),
+        LifeOutcome.Answer => ($"{Trial.Life.Step.Verb} answers differently", null),
+        LifeOutcome.Writes or LifeOutcome.Reads or LifeOutcome.Queries => ($"{Field} are answered differently", null),
+        _ => ($"the node stores {(Field == LifeOutcome.Rows ? "other" : "another")} {Field}",
+            "a change to stored keys, epochs or envelopes needs an approval"),
+    };
+
+    private string FormatOwn(LifeOutcome side, LifeOutcome? other) => string.Join("; ", side[Field]
+        .Where(fact => IsViolation || other?[Field].Contains(fact) != true).DefaultIfEmpty(IsViolation ? "none" : "(absent)"));
+
+    /// <summary>Returns a request file whose last row expects the base's outcome, or no such violation.</summary>
+    private string FormatFile()
+    {
+        var expected = new JsonObject
+        {
+            [Field] = IsViolation
+                ? new JsonObject { [LifeViolations.Split(Fact).Kind] = null }
+                : Trial.Base!.ToJson()[Field]?.DeepClone(),
+        };
+        var rows = Trial.Life.ListPrefixes().Select(life => $"{(life.Depth == 0 ? "START" : "STEP")} {life.LastStep}");
+        var pattern = expected.ToJsonString().Replace("$", @"\u0024", StringComparison.Ordinal);
+        return $"rounds 3\nprotocol admin\n{string.Join('\n', rows)}\n  => {pattern}\n";
+    }
+}

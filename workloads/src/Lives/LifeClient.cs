@@ -1,0 +1,128 @@
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Proto;
+using Google.Protobuf;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>Writes two new values in a step, and reads back all acknowledged ones.</summary>
+internal sealed class LifeClient(LifeContext step)
+{
+    /// <summary>The key prefixes of RawKV and Redis values. With two groups, they fall into different ones.</summary>
+    private const string Raw = "r.", Text = "s.";
+
+    private const int ValueLength = 40, Tries = 4, RetryMilliseconds = 150;
+
+    public static string NameLoss(Canary written) => IsRaw(written) ? LifeViolations.LostPut : LifeViolations.LostSet;
+
+    public async Task WriteAsync()
+    {
+        await WriteAsync("RawPut", Raw, (key, value, isRetry) =>
+        {
+            // The clock lease in a stored folder runs out, and a follower cannot renew it.
+            var node = step.Subject.IsRunning && !isRetry ? step.Subject : step.Leader;
+            var request = new RawPutRequest { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFrom(value) };
+            return LifeContext.AnswerAsync(
+                node.Ports[0].CallAsync("/RawKV/RawPut", request, RawPutResponse.Parser, step.Timeout, step.Stop));
+        });
+        await WriteAsync("SET", Text, async (key, value, _) =>
+            await step.Leader.SendAsync([RespCommand.Of("SET", key).With(value)], step.Timeout, step.Stop) switch
+            {
+                [] => LifeContext.NoAnswer,
+                [var reply, ..] => reply.IsOk ? LifeOutcome.Accepted : ErrorSignature.Of(reply.Text ?? ""),
+            });
+    }
+
+    /// <summary>Reads each acknowledged value from the subject, by key and by scan.</summary>
+    public async Task ReadAsync()
+    {
+        var (port, byKind) = (step.Subject.Ports[0], step.State.Audit.Written.ToLookup(IsRaw));
+        foreach (var written in byKind[true])
+        {
+            var request = new RawGetRequest { Key = ByteString.CopyFromUtf8(written.Key) };
+            var call = port.CallAsync("/RawKV/RawGet", request, RawGetResponse.Parser, step.Timeout, step.Stop);
+            if (IsAnswered("RawGet", await LifeContext.AnswerAsync(call)))
+                Check(written, (await call).Value.Memory);
+        }
+
+        var range = new RawScanAtRequest
+        {
+            StartKey = ByteString.CopyFromUtf8(Raw),
+            EndKey = ByteString.CopyFromUtf8($"{Raw}~"),
+            Limit = 1000,
+        };
+        var scan = port.CallAsync("/RawKV/RawScanAt", range, RawScanAtResponse.Parser, step.Timeout, step.Stop);
+        if (IsAnswered("RawScanAt", await LifeContext.AnswerAsync(scan)))
+        {
+            var found = (await scan).Kv.ToLookup(one => one.Key.ToStringUtf8(), StringComparer.Ordinal);
+            foreach (var written in byKind[true])
+                Check(written, found[written.Key].FirstOrDefault()?.Value.Memory ?? default);
+        }
+
+        var commands = byKind[false].Select(written => RespCommand.Of("GET", written.Key)).ToList();
+        var replies = commands is [] ? [] : await step.Subject.SendAsync(commands, step.Timeout, step.Stop);
+        foreach (var (at, written) in byKind[false].Index())
+        {
+            var answer = replies is [] ? LifeContext.NoAnswer
+                : replies[at].IsError ? ErrorSignature.Of(replies[at].Text!) : LifeOutcome.Accepted;
+            if (IsAnswered("GET", answer))
+                Check(written, replies[at].Bytes);
+        }
+    }
+
+    /// <summary>Records whether a follower without a leader answers a read, which it must not.</summary>
+    public async Task ReadWithoutQuorumAsync()
+    {
+        var request = new RawGetRequest { Key = ByteString.CopyFromUtf8($"{Raw}0") };
+        var timeout = TimeSpan.FromMilliseconds(2 * RetryMilliseconds);
+        var call = step.Subject.Ports[0].CallAsync("/RawKV/RawGet", request, RawGetResponse.Parser, timeout, step.Stop);
+        if (await LifeContext.AnswerAsync(call) == LifeOutcome.Accepted)
+            step.Outcome.Add(LifeOutcome.Reads, "RawGet succeeds without a leader");
+    }
+
+    private static bool IsRaw(Canary written) => written.Key.StartsWith(Raw, StringComparison.Ordinal);
+
+    private async Task WriteAsync(string name, string prefix, Func<string, byte[], bool, Task<string>> send)
+    {
+        var key = $"{prefix}{step.Life.Depth}";
+        var value = Encoding.ASCII.GetBytes(RandomNumberGenerator.GetHexString(ValueLength));
+        var answer = await send(key, value, false);
+        for (var tried = 1; tried < Tries && answer is not (LifeOutcome.Accepted or LifeContext.NoAnswer); tried++)
+        {
+            await step.SleepAsync(step.CanServe ? (tried - 1) * RetryMilliseconds : 0);
+            answer = await send(key, value, true);
+        }
+
+        if (answer == LifeOutcome.Accepted)
+            step.State = step.State with { Audit = step.State.Audit.Acknowledge(key, value) };
+        else if (answer != LifeContext.NoAnswer)
+            step.Outcome.Add(LifeOutcome.Writes, $"{name} fails: {answer}");
+        else
+            step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
+    }
+
+    /// <summary>Records a failed read. Refusing to read is right for a node whose key was taken away.</summary>
+    private bool IsAnswered(string name, string answer)
+    {
+        if (answer == LifeContext.NoAnswer)
+            step.Outcome.Add(LifeOutcome.Stuck, "a request gets no answer");
+        else if (answer != LifeOutcome.Accepted)
+        {
+            step.Outcome.Add(LifeOutcome.Reads, $"{name} fails: {answer}");
+            if (!step.Life.Has("edit retired-key-dropped"))
+                step.Outcome.Add(LifeOutcome.Violations, LifeViolations.Unreadable);
+        }
+
+        return answer == LifeOutcome.Accepted;
+    }
+
+    private void Check(Canary written, ReadOnlyMemory<byte> read)
+    {
+        if (!read.Span.SequenceEqual(written.Value.Span))
+            step.Outcome.Add(LifeOutcome.Violations, read.IsEmpty ? NameLoss(written) : LifeViolations.WrongValue);
+    }
+}

@@ -1,0 +1,184 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>Runs the short lives of a build within a budget, and compares them with its base's if it has one.</summary>
+/// <remarks>
+/// This is bounded black-box testing in the manner of CrashMonkey and ACE. The shortest lives of the listed bugs come
+/// first, because they show which bugs the candidate fixes. Then <see cref="LifeExplorer"/> hands out lives, each
+/// <see cref="LifeLane"/> runs them, and <see cref="LifeFindings"/> decides what counts. A life is continued only while
+/// it has no violation and no failing difference, so that a cause is not reported again through its effects.
+/// </remarks>
+internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bugs, TimeProvider time)
+{
+    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(10), ProgressPause = TimeSpan.FromSeconds(30);
+
+    private readonly SortedSet<string> _taken = new(StringComparer.Ordinal);
+    private readonly long _began = time.GetTimestamp();
+    private int _steps, _equal, _decrypted, _longest, _tier;
+
+    public required TimeSpan Budget { get; init; }
+
+    public int LastTier { get; init; } = LifeExplorer.Tiers - 1;
+
+    /// <summary>Whether tier 0 runs over the budget if necessary, and the result is unknown without it.</summary>
+    public bool NeedsFirstTier { get; init; }
+
+    public ApprovedChanges? Approved { get; init; }
+
+    public Action<string> Progress { get; init; } = _ => { };
+
+    /// <summary>The number of steps that have been checked so far.</summary>
+    public int Steps => _steps;
+
+    /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
+    public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
+    {
+        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true, Print);
+        var (explorer, listed) = (new LifeExplorer(empty.Seed), new ConcurrentQueue<List<LifeTrial>>());
+        await using var ticker = time.CreateTimer(
+            _ => Print(_steps == 0 ? $"{listed.Count} lives of listed bugs were run" : $"{_steps} steps, now in tier {_tier}"),
+            state: null,
+            ProgressPause,
+            ProgressPause);
+        await ForEachAsync(bugs.ListShortest(), async (one, lane) =>
+        {
+            var trials = new List<LifeTrial>();
+            foreach (var life in one.Life.ListPrefixes())
+                trials.Add(await lane.RunAsync(life, isReplay: false, stop));
+            await findings.DetectFixAsync(one.Issue, trials[^1], lane, stop);
+            listed.Enqueue(trials);
+        });
+        await ForEachAsync(listed, (trials, lane) => CheckAsync(trials, lane, findings, stop), isDue: true);
+        await ForEachAsync(Life.Worlds, (world, lane) => ExtendAsync([Life.Parse(world)], lane));
+        while (_tier <= LastTier && !IsOver(findings))
+        {
+            await DispatchAsync(TakeBatch, stop);
+            _tier += IsOver(findings) ? 0 : 1;
+        }
+
+        return Summarize(empty, findings, explorer);
+
+        Task ForEachAsync<T>(IEnumerable<T> items, Func<T, LifeLane, Task> run, bool isDue = false)
+        {
+            var left = new Queue<T>(items);
+            return DispatchAsync(lane => (isDue || !IsOver(findings)) && left.TryDequeue(out var next) ? run(next, lane) : null, stop);
+        }
+
+        Task? TakeBatch(LifeLane lane)
+        {
+            List<Life> batch;
+            lock (_taken)
+                batch = IsOver(findings) ? [] : explorer.Take(_tier, lane);
+            return batch is [] ? null : ExtendAsync(batch, lane);
+        }
+
+        async Task ExtendAsync(List<Life> batch, LifeLane lane)
+        {
+            foreach (var life in batch.TakeWhile(_ => !IsOver(findings)))
+                Offer(await CheckAsync(await RunWithFollowUpsAsync(life, lane, stop), lane, findings, stop), explorer, lane);
+        }
+    }
+
+    private static async Task<List<LifeTrial>> RunWithFollowUpsAsync(Life life, LifeLane lane, CancellationToken stop)
+    {
+        List<LifeTrial> trials = [await lane.RunAsync(life, isReplay: false, stop)];
+        while (trials[^1] is { Candidate: { HasExit: false, IsUnsupported: false } last, Life: var done }
+            && !(done.IsPair && (last.IsRefused || last[LifeOutcome.Stuck].Count > 0))
+            && LifeOffers.FindFollowUp(done) is { } next)
+            trials.Add(await lane.RunAsync(next, isReplay: false, stop));
+        return trials;
+    }
+
+    /// <summary>Gives each idle lane a job until none is left. A job that ends may make new ones available.</summary>
+    private async Task DispatchAsync(Func<LifeLane, Task?> start, CancellationToken stop)
+    {
+        var running = new Dictionary<LifeLane, Task>();
+        do
+        {
+            foreach (var lane in lanes.Where(lane => running.GetValueOrDefault(lane)?.IsCompletedSuccessfully != false))
+            {
+                running.Remove(lane);
+                if (start(lane) is { } job)
+                    running[lane] = StopAfterAsync(job, lane);
+            }
+        }
+        while (running.Count > 0 && (await Task.WhenAny(running.Values)).IsCompletedSuccessfully);
+        await Task.WhenAll(running.Values);
+
+        async Task StopAfterAsync(Task job, LifeLane lane)
+        {
+            await job;
+            await lane.StopAsync(stop);
+        }
+    }
+
+    private bool IsOver(LifeFindings findings) => findings.IsFull || time.GetElapsedTime(_began)
+        >= (NeedsFirstTier && _tier == 0 && findings.Failures == 0 ? Budget + MaxOvertime : Budget);
+
+    private async Task<List<LifeTrial>> CheckAsync(
+        List<LifeTrial> trials, LifeLane lane, LifeFindings findings, CancellationToken stop)
+    {
+        var passed = await findings.CheckAsync(trials, lane, stop);
+        lock (_taken)
+        {
+            _steps += trials.Count;
+            _equal += passed.Count(trial => !LifeChange.ListDifferences(trial).Any());
+            _decrypted += trials.Count(trial => trial.Candidate.HasDecryptedValue);
+            _longest = Math.Max(_longest, trials[^1].Life.Depth);
+            _taken.UnionWith(trials.Where(trial => !trial.Candidate.IsUnsupported).Select(trial => trial.Life.Step.Name));
+        }
+
+        return passed;
+    }
+
+    /// <summary>Offers the continuations of nodes that exited, or that work and carried out the step.</summary>
+    private void Offer(List<LifeTrial> trials, LifeExplorer explorer, LifeLane lane)
+    {
+        lock (_taken)
+        {
+            if (trials is [{ Candidate.IsUnsupported: true, Life.Step.Name: var name }, ..])
+                explorer.Unsupported.Add(name);
+            foreach (var (life, _, now) in trials.TakeWhile(one => !one.Candidate.IsRefused && one.Base?.IsUnsupported != true))
+            {
+                if (now.Exit is not null || now[LifeOutcome.Violations].Count + now[LifeOutcome.Stuck].Count == 0)
+                    explorer.Add(life, now.Exit, lane);
+            }
+        }
+    }
+
+    private TwinReport Summarize(TwinReport empty, LifeFindings findings, LifeExplorer explorer)
+    {
+        string[] covered =
+        [
+            "calls, restarts and faults after the rollout",
+            "each call and restart in each phase",
+            "each fault in each phase, retries, and overlapping calls",
+            "each step with each feature of a state",
+            "each step from each distinct state",
+        ];
+        var why = findings.IsFull ? $"after {findings.Failures} failures"
+            : _tier > LastTier ? "for the nightly" : "for lack of time";
+        var isVacuous = _tier == 0 || !_taken.IsSupersetOf(["lead", "enable-raft", "old sidecar"]);
+        return empty with
+        {
+            Protocols = NeedsFirstTier || _decrypted > 0 ? [new(LifeChange.Protocol, _equal, _decrypted, _taken.Count, [])] : [],
+            Differences = [.. findings.Differences],
+            Doubts = NeedsFirstTier && isVacuous ? [$"the shortest lives were not all run: {_steps} steps were"] : [],
+            NotCompared = Label(covered.Skip(_tier).Take(1).Select(what => $"tier {_tier} ({what}) is left unfinished, {why}")
+                .Concat(explorer.Unsupported.Take(1).Select(_ => $"the build lacks {string.Join(", ", explorer.Unsupported)}"))
+                .Concat(findings.ListVarying())),
+            Notes = Label(findings.ListNotes().Prepend(
+                $"{_steps} steps were checked in lives of up to {_longest}, with {_taken.Count} of {LifeSteps.All.Length} kinds "
+                + $"of step{(_tier == 0 ? "" : $". Covered: {string.Join("; ", covered.Take(_tier))}")}")),
+        };
+
+        static ImmutableArray<string> Label(IEnumerable<string> lines) =>
+            [.. lines.Select(line => $"{LifeChange.Protocol}: {line}")];
+    }
+
+    private void Print(string line) => Progress($"{LifeChange.Protocol}: {line}");
+}

@@ -1,0 +1,157 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>Decides which violations and differences count, confirms them, and keeps one for each cause.</summary>
+/// <param name="fails">Returns whether a difference fails the comparison, given the approved changes.</param>
+internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fails, Action<string> progress)
+{
+    /// <summary>The number of replays. An outcome that is a coin toss survives them once in 4,000 times.</summary>
+    private const int Replays = 6;
+
+    private const int MaxFailures = 5;
+
+    private readonly ConcurrentDictionary<string, TwinDifference> _found = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Life> _known = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Life> _unlisted = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Life> _varying = new(StringComparer.Ordinal);
+    private readonly Turn _confirming = new();
+    private LifeBugs _bugs = bugs;
+
+    public IEnumerable<TwinDifference> Differences => _found.Values
+        .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal);
+
+    public int Failures => _found.Values.Count(fails);
+
+    /// <summary>Whether so many causes fail that looking for more is not worth the time.</summary>
+    public bool IsFull => Failures >= MaxFailures;
+
+    /// <summary>Describes the facts that differed once, but also vary within one build.</summary>
+    public IEnumerable<string> ListVarying() =>
+        _varying.Select(one => $"{one.Key} after {one.Value}: it did not repeat, or the base varies too");
+
+    /// <summary>Describes the violations that do not fail: listed ones, and those that the base has too.</summary>
+    public IEnumerable<string> ListNotes() => _unlisted.DistinctBy(one => one.Key.Split('\n')[0])
+        .Select(one => $"not listed, but also in the base: {LifeViolations.Describe(one.Key.Split('\n')[0])} ({one.Value})")
+        .Concat(_known.IsEmpty ? [] : [$"known bugs seen: {string.Join(", ", _known.Keys.Order(StringComparer.Ordinal))}"]);
+
+    /// <summary>Records a fix if a bug's shortest life always shows it on the base, and never on the candidate.</summary>
+    public async Task DetectFixAsync(KnownIssue issue, LifeTrial trial, LifeLane lane, CancellationToken stop)
+    {
+        for (var count = 0; count < Replays / 2 && IsFixed() && !_bugs.Gone.Contains(issue); count++)
+            trial = await lane.RunAsync(trial.Life, isReplay: true, stop);
+        if (!IsFixed())
+            return;
+        ImmutableInterlocked.Update(ref _bugs, old => old with { Gone = old.Gone.Add(issue) });
+        var shown = new LifeChange(trial, LifeOutcome.Violations, Find(trial.Base)!, IsAdded: false).Describe();
+        _found.TryAdd($"fixes {issue.Id}", shown with { Fixes = issue.Id, Wrong = null });
+
+        bool IsFixed() => Find(trial.Base) is not null && Find(trial.Candidate) is null;
+
+        string? Find(LifeOutcome? side) => side?[LifeOutcome.Violations]
+            .FirstOrDefault(violation => LifeBugs.Find([issue], trial.Life, violation) is not null);
+    }
+
+    /// <summary>Checks consecutive steps of a life. Returns those that may be continued, with their latest outcomes.</summary>
+    public async Task<List<LifeTrial>> CheckAsync(List<LifeTrial> trials, LifeLane lane, CancellationToken stop)
+    {
+        // A violation says more than the difference that led to it, so violations come first.
+        foreach (var list in (Func<LifeTrial, IEnumerable<LifeChange>>[])[ListViolations, ListDifferences])
+        {
+            for (var at = 0; at < trials.Count; at++)
+            {
+                if (list(trials[at]).ToList() is not [_, ..] changes)
+                    continue;
+                if (await ConfirmAsync(changes, lane, stop) is not { } latest)
+                    return [.. trials.Take(at).TakeWhile(trial => !ListDifferences(trial).Any())];
+                trials[at] = latest;
+            }
+        }
+
+        return trials;
+    }
+
+    private static void KeepShortest(ConcurrentDictionary<string, Life> lives, string key, Life life) =>
+        lives.AddOrUpdate(key, (_, found) => found, (_, old, found) => found.Depth < old.Depth ? found : old, life);
+
+    private IEnumerable<LifeChange> ListDifferences(LifeTrial trial) =>
+        _bugs.IsOutcomeOfFix(trial) ? [] : LifeChange.ListDifferences(trial);
+
+    private IEnumerable<LifeChange> ListViolations(LifeTrial trial)
+    {
+        var life = trial.Life;
+        foreach (var violation in trial.Candidate[LifeOutcome.Violations].OrderBy(LifeViolations.Rank))
+        {
+            var known = LifeBugs.Find(_bugs.Open, life, violation);
+            var closed = known is null ? LifeBugs.Find(_bugs.Closed, life, violation) : null;
+            var (inBase, key) = (trial.Base?[LifeOutcome.Violations].Contains(violation), $"{violation}\n{life.Fault?.Step.Name}");
+            if (known is not null && (inBase != false || _bugs.IsOutcomeOfFix(trial)))
+                KeepShortest(_known, known.Id, life);
+            else if (inBase == true && closed is null)
+                KeepShortest(_unlisted, key, life);
+            else
+            {
+                yield return new LifeChange(trial, LifeOutcome.Violations, violation, IsAdded: true)
+                {
+                    Returns = closed?.Id,
+                    CountsOnce = known is null && violation != LifeViolations.NotServing && !_unlisted.ContainsKey(key),
+                };
+            }
+        }
+    }
+
+    /// <summary>Leaves out each step without which the life still shows the same change.</summary>
+    private async Task<LifeChange> ShrinkAsync(LifeChange change, LifeLane lane, CancellationToken stop)
+    {
+        for (var depth = change.Trial.Life.Depth - 1; depth > 0; depth--)
+        {
+            // Without its bootstrap, a life's other key changes are invalid calls.
+            if (change.Trial.Life.Remove(depth) is not { } shorter
+                || (shorter.Stage is "" && shorter.ListPrefixes().Exists(life => life.Step.ChangesKeys)))
+                continue;
+            var trial = await lane.RunAsync(shorter, isReplay: false, stop);
+            change = ListViolations(trial).Concat(ListDifferences(trial)).FirstOrDefault(
+                one => one.Kind == change.Kind && one.Describe().Approval == change.Describe().Approval, change);
+        }
+
+        return change;
+    }
+
+    /// <summary>Replays the changes of one trial. Returns its latest outcomes, or null if a change fails.</summary>
+    private async Task<LifeTrial?> ConfirmAsync(List<LifeChange> changes, LifeLane lane, CancellationToken stop)
+    {
+        using var turn = await _confirming.TakeAsync(stop);
+        var trial = changes[0].Trial;
+        if (changes.Exists(change => _found.ContainsKey(change.Kind)) || IsFull)
+            return null;
+        changes.RemoveAll(change => _found.ContainsKey(change.Describe().Approval ?? ""));
+        for (var count = 0; count < Replays && changes.Exists(NeedsReplay); count++)
+        {
+            if (count == 1)
+                progress($"confirming a difference after {trial.Life}");
+            trial = await lane.RunAsync(trial.Life, isReplay: true, stop);
+            foreach (var change in changes.Where(change => !change.Survives(trial)))
+                KeepShortest(_varying, change.Field, trial.Life);
+            changes.RemoveAll(change => !change.Survives(trial));
+        }
+
+        if (changes.Find(change => fails(change.Describe())) is { } failed)
+        {
+            _found[failed.Kind] = failed.Describe();
+            progress($"FAILED after {trial.Life}: {failed.Describe().Cause[(LifeChange.Protocol.Length + 2)..]}");
+            _found[failed.Kind] = (await ShrinkAsync(failed, lane, stop)).Describe();
+            return null;
+        }
+
+        foreach (var passed in changes.Select(change => change.Describe()))
+            _found[passed.Approval!] = passed;
+        return trial;
+
+        static bool NeedsReplay(LifeChange change) => !change.CountsOnce || change is { Trial.Base: not null, Returns: null };
+    }
+}

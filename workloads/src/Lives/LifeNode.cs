@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Images;
+using Elastickv.Jepsen.Checker.Formats.Sidecars;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Keys;
+using Elastickv.Jepsen.Workloads.Redis;
+using Elastickv.Proto;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>A node of a life, with its clients and what is known of its current process.</summary>
+internal sealed class LifeNode(INode node, TimeProvider time)
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>Allows one start for each core, so that starts do not starve the nodes that already run.</summary>
+    private static readonly SemaphoreSlim Starting = new(Environment.ProcessorCount);
+
+    private bool _hasAnswered;
+
+    public INode Node => node;
+
+    public string Id { get; private set; } = node.Id;
+
+    public ulong FullId => FullNodeId.Of(Id);
+
+    public NodePeer Addresses => node.Peers.First(peer => peer.Id == node.Id);
+
+    public ImmutableArray<GrpcClient> Ports { get; } = [.. node.GroupAdmins.Select(port => new GrpcClient(port, time))];
+
+    public RaftAdmin Raft => new(Ports[0]);
+
+    public EncryptionAdmin Encryption => new(Ports[0]);
+
+    /// <summary>Whether its folder belongs to the current life and has not been copied since it stopped.</summary>
+    public bool IsInUse { get; set; }
+
+    public bool IsRunning => node.State != NodeState.Stopped;
+
+    /// <summary>Whether its Raft engine has stopped. The process can outlive that (U-50).</summary>
+    public bool IsHalted { get; private set; }
+
+    /// <summary>Whether its Redis port has answered since the start.</summary>
+    public bool Serves { get; private set; }
+
+    /// <summary>How its process ended by itself in the current life; null if it did not.</summary>
+    public NodeExit? Exit { get => field ??= IsInUse && !IsRunning ? FindOwnExit() : null; private set; }
+
+    public bool HasFailed => IsHalted || Exit is not null;
+
+    public async Task StartAsync(DiskImage image, StartChange change, CancellationToken stop)
+    {
+        await Starting.WaitAsync(stop);
+        try
+        {
+            await (image.Files is [] ? node.WipeAsync(stop) : node.RestoreAsync(image, stop));
+            await node.ChangeStartAsync(change with { IgnoresEarlier = true }, stop);
+            await node.StartAsync(StartTimeout, stop);
+            (Id, IsInUse) = (change.Id ?? node.Id, true);
+        }
+        finally
+        {
+            Starting.Release();
+        }
+    }
+
+    /// <summary>Kills the process and forgets it.</summary>
+    public async Task ResetAsync(CancellationToken stop)
+    {
+        await node.KillAsync(stop);
+        (IsInUse, IsHalted, Serves, _hasAnswered, Exit) = (false, false, false, false, null);
+    }
+
+    /// <summary>Returns the Raft status of a group, counted from 0, or null if the node does not answer.</summary>
+    public async Task<RaftAdminStatusResponse?> FindStatusAsync(int group, TimeSpan timeout, CancellationToken stop)
+    {
+        try
+        {
+            var status = await new RaftAdmin(Ports[group]).StatusAsync(timeout, stop);
+            _hasAnswered |= group == 0;
+            IsHalted |= status.State == RaftAdminState.Shutdown;
+            return status;
+        }
+        catch (GrpcException error)
+        {
+            IsHalted |= _hasAnswered && group == 0 && error.Status == GrpcStatus.Unavailable;
+            return null;
+        }
+    }
+
+    public async Task<bool> PingAsync(TimeSpan timeout, CancellationToken stop) =>
+        Serves = Serves || await SendAsync([RespCommand.Of("PING")], timeout, stop) is not [];
+
+    /// <summary>Sends Redis commands on a new connection. Returns no replies if the node does not answer.</summary>
+    public async Task<ImmutableArray<RespReply>> SendAsync(
+        IReadOnlyList<RespCommand> commands, TimeSpan timeout, CancellationToken stop)
+    {
+        await using var client = new RespClient(node.Redis, time);
+        var exchange = await client.ExchangeAsync(commands, timeout, stop);
+        stop.ThrowIfCancellationRequested();
+        return exchange is RespExchange.Answered answered ? answered.Replies : [];
+    }
+
+    public async Task<Sidecar?> ReadSidecarAsync(CancellationToken stop) =>
+        SidecarContent.Parse(await node.ReadSidecarAsync(stop));
+
+    private NodeExit? FindOwnExit() => node.LastExit is { Requested: false } exit ? exit : null;
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Disks.Lives;
+
+namespace Elastickv.Jepsen.Workloads.Lives;
+
+/// <summary>The state of a node after a step, as named sets of facts without times, ports or log positions.</summary>
+internal sealed class LifeOutcome
+{
+    public const string Status = "status", Peer = "peer", Stuck = "stuck", Violations = "violations";
+    public const string Answer = "reply", Writes = "writes", Reads = "reads", Queries = "queries";
+    public const string Keys = "sidecar", Registry = "registry", Rows = "rows", Entries = "log", Header = "snapshot";
+    public const string Runs = "runs", Exits = "exits: ", Accepted = "accepted", Unimplemented = "Unimplemented";
+
+    private readonly Dictionary<string, SortedSet<string>> _facts = new(StringComparer.Ordinal);
+
+    /// <summary>The fields in the order in which differences are reported.</summary>
+    public static ImmutableArray<string> Fields { get; } =
+        [Violations, Status, Peer, Stuck, Answer, Keys, Registry, Rows, Entries, Header, Writes, Reads, Queries];
+
+    /// <summary>The signature of the node's exit or refusal; null if it has not exited.</summary>
+    public string? Exit => this[Status].FirstOrDefault(IsExit)?[Exits.Length..];
+
+    public bool HasExit => this[Status].Concat(this[Peer]).Any(IsExit);
+
+    /// <summary>Whether the step's admin call was refused.</summary>
+    public bool IsRefused => this[Answer].Count > 0 && !this[Answer].Contains(Accepted);
+
+    public bool IsUnsupported => this[Answer].Contains(Unimplemented);
+
+    /// <summary>Whether a written value was decrypted from the disk: the audit's positive control.</summary>
+    public bool HasDecryptedValue { get; set; }
+
+    public IReadOnlySet<string> this[string name] =>
+        _facts.TryGetValue(name, out var facts) ? facts : ImmutableHashSet<string>.Empty;
+
+    public LifeOutcome Add(string name, params IEnumerable<string> facts)
+    {
+        _facts.TryAdd(name, new(StringComparer.Ordinal));
+        _facts[name].UnionWith(facts);
+        return this;
+    }
+
+    /// <summary>Adds the violations that follow from the status, and drops the facts that depend on a race.</summary>
+    public LifeOutcome Complete(Life life)
+    {
+        Add(Violations, this[Peer].Where(IsExit).Select(text => $"{LifeViolations.PeerStops}: {text[Exits.Length..]}"));
+        if (life.Fault is null && Exit is not null)
+            Add(Violations, $"{LifeViolations.Stops}: {Exit}");
+        else if (life.Fault is null && !HasExit && this[Stuck].Count + this[Writes].Count > 0)
+            Add(Violations, LifeViolations.NotServing);
+
+        // How far a node got before an exit or a time-out is a race, and so is the request that noticed it.
+        string[] kept = (HasExit, this[Stuck].Count > 0) switch
+        {
+            (true, _) => [Violations, Exit is null ? Peer : Status],
+            (_, true) => [Violations, Status, Stuck],
+            _ => [.. Fields],
+        };
+        foreach (var name in Fields.Except(kept, StringComparer.Ordinal))
+            _facts.Remove(name);
+        if (life.ListPrefixes().Exists(one => one.LeavesRegistrationOpen && !life.Has("wait", one.Depth)))
+            _facts.Remove(Registry);
+        return this;
+    }
+
+    /// <summary>Returns the reply of a <c>STEP</c> row. Each violation is a field, so a row can name one.</summary>
+    public JsonObject ToJson()
+    {
+        var violations = new JsonObject();
+        foreach (var (kind, detail) in this[Violations].Select(LifeViolations.Split))
+            violations[kind] = detail is "" ? (JsonNode)true : detail;
+        var json = new JsonObject { ["valid"] = violations.Count == 0, [Violations] = violations };
+        foreach (var name in Fields.Skip(1).Where(name => this[name].Count > 0))
+            json[name] = string.Join("; ", this[name]);
+        return json;
+    }
+
+    public override string ToString() => ToJson().ToJsonString();
+
+    private static bool IsExit(string status) => status.StartsWith(Exits, StringComparison.Ordinal);
+}

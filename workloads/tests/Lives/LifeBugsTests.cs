@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Workloads.Lives;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Lives;
+
+[TestFixture]
+internal sealed class LifeBugsTests
+{
+    private const string Sealed = "lone, bootstrap, enable-storage, write";
+
+    private static ImmutableArray<KnownIssue> Shipped => KnownIssueFile.ShippedIssues;
+
+    [Test]
+    public void Every_violation_of_the_real_node_is_attributed()
+    {
+        var all = RecordedLives.All.SelectMany(one => one.Value[LifeOutcome.Violations], (one, found) => (one.Key, found)).ToList();
+
+        Assert.That(all, Has.Count.GreaterThan(500));
+        Assert.That(all.Where(one => LifeBugs.Find(Shipped, Life.Parse(one.Key), one.found) is null), Is.Empty);
+    }
+
+    [TestCase("lone, bootstrap, restart", "U-05")]
+    [TestCase("lone, bootstrap, rotate-raft, restart", "U-05")]
+    [TestCase("lone, bootstrap, enable-raft, write, restart, restart, restart", "U-05")]
+    [TestCase("lone, bootstrap, snapshot, restart", "U-04")]
+    [TestCase("pair, restart, bootstrap, enable-storage, rotate-storage, restart", "U-06")]
+    [TestCase("pair, restart, bootstrap, enable-raft, stop-follower, rotate-raft, snapshot, restart", "U-11")]
+    [TestCase($"{Sealed}, delete sidecar", "U-12")]
+    [TestCase($"{Sealed}, restart without sidecarPath", "U-15")]
+    [TestCase("pair, restart, restart without enabled, bootstrap, enable-storage", "U-55")]
+    [TestCase("lone, bootstrap, enable-raft, enable-storage, write, old sidecar @2, write", "U-63")]
+    [TestCase("lone, write, delete store", "U-24")]
+    [TestCase($"{Sealed}, old store @2, retry", "U-118 U-24")]
+    [TestCase("pair, restart, bootstrap, enable-storage, enable-raft, delete sidecar+store", "U-119")]
+    [TestCase("pair, restart, bootstrap, enable-storage, snapshot, restart raised, old sidecar+store+log @3", "U-27")]
+    [TestCase("lone, write, restart wrong-groups", "U-120")]
+    public void A_recorded_life_names_its_bugs(string life, string ids) => Assert.That(
+        RecordedLives.All[life][LifeOutcome.Violations].Select(found => LifeBugs.Find(Shipped, Life.Parse(life), found)?.Id)
+            .Distinct(StringComparer.Ordinal),
+        Is.EquivalentTo(ids.Split(' ')));
+
+    [Test]
+    public void No_recorded_violation_is_attributed_without_a_trigger(
+        [Values($"{Sealed}, restart, write", "pair, bootstrap, enable-raft, lead", $"{Sealed}, restart wrong-kek")] string life)
+    {
+        var all = RecordedLives.All.Values.SelectMany(outcome => outcome[LifeOutcome.Violations]).Distinct(StringComparer.Ordinal);
+
+        Assert.That(all.Where(found => LifeBugs.Find(Shipped, Life.Parse(life), found) is not null), Is.Empty);
+    }
+
+    [TestCase("lone, write, delete store", "lost-put")]
+    [TestCase($"{Sealed}, old sidecar @1, write", "cleartext-in-store")]
+    [TestCase($"{Sealed}, restart, write, old sidecar @3, write", "storage-nonce-reused")]
+    [TestCase("pair, bootstrap, enable-storage, replace", "storage-nonce-reused")]
+    [TestCase("lone, bootstrap, restart", "stops: another error")]
+    public void A_bug_covers_only_its_own_violations(string life, string violation) =>
+        Assert.That(LifeBugs.Find(Shipped, Life.Parse(life), violation), Is.Null);
+
+    [Test]
+    public void The_shipped_list_is_valid() => Assert.DoesNotThrow(() => LifeBugs.Validate(Shipped, "shipped"));
+
+    [TestCase(".*", "stops", "lone, restart", "matches every life")]
+    [TestCase("(", "stops", "lone, restart", "in the lives of K-1")]
+    [TestCase("restart", "crashes", "lone, restart", "a violation is unknown")]
+    [TestCase("restart", "stops", "lone, reboot", "not a step")]
+    [TestCase("restart", "stops", "lone, write", "does not match")]
+    public void A_wrong_entry_is_refused(string trigger, string shows, string life, string message)
+    {
+        var issue = new KnownIssue("K-1", "link") { Lives = [new(trigger) { Shows = [shows], Shortest = [life] }] };
+
+        Assert.That(() => LifeBugs.Validate([issue], "list"), Throws.TypeOf<MalformedInputException>().With.Message.Contains(message));
+    }
+}

@@ -1,0 +1,177 @@
+using Elastickv.Jepsen.Checker.Disks.Lives;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Reproductions;
+
+namespace Elastickv.Jepsen.Workloads.Tests.Lives;
+
+[TestFixture]
+internal sealed class LifeComparisonTests
+{
+    private const string NoRow = "exits: writer-registry has no row";
+
+    /// <summary>Adds facts to the outcome of a life, given how often this build has run that life before.</summary>
+    private delegate LifeOutcome Build(Life life, int earlier, LifeOutcome outcome);
+
+    private static Build Correct => (_, _, outcome) => outcome;
+
+    [Test]
+    public async Task Equal_builds_pass_and_report_what_was_covered()
+    {
+        var report = await CompareAsync(Correct, Correct);
+
+        Assert.That((report.Verdict, report.Differences.Length), Is.EqualTo((Verdict.Valid, 0)));
+        Assert.That(report.Equal, Is.GreaterThan(100));
+        Assert.That(report.NotCompared, Has.One.Contains("tier 1"));
+    }
+
+    [Test]
+    public async Task Builds_that_refuse_the_bootstrap_prove_nothing()
+    {
+        var refusing = When(life => life.Step.Verb == "bootstrap", LifeOutcome.Answer, "FailedPrecondition");
+
+        Assert.That((await CompareAsync(refusing, refusing)).Verdict, Is.EqualTo(Verdict.Unknown));
+    }
+
+    [TestCase("pair, bootstrap, enable-storage, rotate-storage", LifeOutcome.Registry, null, null)]
+    [TestCase("groups, bootstrap, restart", LifeOutcome.Keys, LifeOutcome.Status, NoRow)]
+    [TestCase("pair, bootstrap, delete sidecar+log, restart", LifeOutcome.Queries, LifeOutcome.Stuck, "no node leads")]
+    [TestCase("pair, restart without enabled, bootstrap, enable-raft, lead", LifeOutcome.Writes, LifeOutcome.Peer, NoRow)]
+    public void State_that_has_not_settled_is_not_compared(string steps, string racing, string? name, string? fact)
+    {
+        var life = Life.Parse(steps);
+
+        Assert.That(LifeChange.ListDifferences(new(life, Observe("early"), Observe("late"))), Is.Empty);
+
+        LifeOutcome Observe(string text) => new LifeOutcome().Add(racing, text)
+            .Add(name ?? LifeOutcome.Status, fact ?? LifeOutcome.Runs).Complete(life);
+    }
+
+    [Test]
+    public async Task An_outcome_that_varies_in_either_build_is_no_difference(
+        [Values(LifeOutcome.Registry, LifeOutcome.Queries, LifeOutcome.Stuck)] string name, [Values] bool inBase)
+    {
+        var always = When(life => life.Step.Name == "restart rotating", name, "racing");
+        Build late = (life, earlier, outcome) => earlier == 5 ? always(life, earlier, outcome) : outcome;
+        Build early = (life, earlier, outcome) => earlier < 5 ? always(life, earlier, outcome) : outcome;
+
+        var report = await (inBase ? CompareAsync(late, always) : CompareAsync(Correct, early));
+
+        Assert.That(report.Differences, Is.Empty);
+        Assert.That(report.NotCompared, Has.Some.Contains("did not repeat"));
+    }
+
+    [Test]
+    public async Task A_violation_counts_even_once_and_has_no_approval([Values] bool hasBase)
+    {
+        Build once = (life, earlier, outcome) => life.Step.Name == "rotate-raft" && earlier == 0
+            ? outcome.Add(LifeOutcome.Violations, LifeViolations.RaftNonce)
+            : outcome;
+
+        var report = await CompareAsync(hasBase ? Correct : null, once);
+
+        var found = report.Differences.Single();
+        Assert.That((report.Verdict, found.Approval, found.Requests.Length), Is.EqualTo((Verdict.Invalid, (string?)null, 3)));
+        var row = RequestFile.Parse(found.Reproduction!, "life.txt").Rows[^1];
+        Assert.That(row.Judge(new LifeOutcome().ToJson(), ""), Is.EqualTo(Verdict.Valid));
+        Assert.That(row.Judge(once(Life.Parse("lone, rotate-raft"), 0, new()).ToJson(), ""), Is.EqualTo(Verdict.Invalid));
+    }
+
+    [Test]
+    public async Task An_unlisted_violation_of_both_builds_is_only_named()
+    {
+        var leaking = When(life => life.Step.Name == "snapshot", LifeOutcome.Violations, LifeViolations.KeyOnDisk);
+
+        var report = await CompareAsync(leaking, leaking);
+
+        Assert.That(report.Verdict, Is.EqualTo(Verdict.Valid));
+        Assert.That(report.Notes, Has.One.Contains("also in the base"));
+    }
+
+    [Test]
+    public async Task Accepted_damage_needs_one_approval_for_each_reason_of_refusal()
+    {
+        Build strict = (life, _, outcome) => life.Fault?.Step.Verb is "edit" or "old"
+            ? outcome.Add(LifeOutcome.Status, $"exits: {life.Fault.Step.Verb}")
+            : outcome;
+
+        var lines = (await CompareAsync(strict, Correct)).Differences.Select(one => one.Approval).ToList();
+
+        Assert.That(lines, Has.Count.EqualTo(2));
+        Assert.That((await CompareAsync(strict, Correct, approved: lines[0]!)).Verdict, Is.EqualTo(Verdict.Invalid));
+        Assert.That((await CompareAsync(strict, Correct, approved: string.Join('\n', lines))).Verdict, Is.EqualTo(Verdict.Valid));
+    }
+
+    [Test]
+    public async Task A_reworded_answer_passes_and_hides_no_later_change()
+    {
+        var reworded = When(_ => true, LifeOutcome.Queries, "new words");
+        var epoch = When(life => life.Has("rotate-raft"), LifeOutcome.Keys, "key 3: Raft, epoch 1");
+
+        var report = await CompareAsync(Correct, (life, earlier, outcome) => epoch(life, earlier, reworded(life, earlier, outcome)));
+
+        Assert.That(report.Differences.Select(report.Label), Is.EqualTo(["changed", "failed"]));
+    }
+
+    [Test]
+    public async Task A_fix_of_U_06_may_not_switch_off_its_guard([Values] bool isCareful)
+    {
+        var old = When(life => life.Has("delete store+log") || IsTrigger(life), LifeOutcome.Status, NoRow);
+        var careful = When(life => life.Has("delete store+log"), LifeOutcome.Status, NoRow);
+
+        var report = await CompareAsync(old, isCareful ? careful : Correct, closed: "U-06");
+
+        string[] labels = isCareful ? ["fixes U-06"] : ["fixes U-06", "failed"];
+        Assert.That(report.Differences.Select(report.Label), Is.EquivalentTo(labels));
+
+        static bool IsTrigger(Life life) => life is { Step.IsStart: true, Parent.LeavesRegistrationOpen: true };
+    }
+
+    [TestCase(LifeViolations.ClearLog, "U-18 is back")]
+    [TestCase(LifeViolations.StorageNonce, "failed")]
+    public async Task A_fix_of_U_18_must_hold_in_every_phase(string left, string label)
+    {
+        var old = When(life => life.Has("join") || life.Has("replace"), LifeOutcome.Violations, LifeViolations.ClearStore);
+        var partial = When(life => life.Has("replace") && life.Stage == "BSR", LifeOutcome.Violations, left);
+
+        var report = await CompareAsync(old, partial, closed: "U-18");
+
+        Assert.That(report.Differences.Where(report.Fails).Select(report.Label), Is.EqualTo([label]));
+    }
+
+    private static Build When(Func<Life, bool> applies, string name, string fact) =>
+        (life, _, outcome) => applies(life) ? outcome.Add(name, fact) : outcome;
+
+    private static async Task<TwinReport> CompareAsync(Build? old, Build now, string approved = "", string? closed = null)
+    {
+        await using var lane = new LifeLane(old is null ? null : new FakeRunner(old), new FakeRunner(now));
+        var bugs = new LifeBugs([], [.. KnownIssueFile.ShippedIssues.Where(issue => issue.Id == closed)]);
+        var comparison = new LifeComparison([lane], bugs, TimeProvider.System)
+        {
+            Budget = TimeSpan.FromHours(1),
+            LastTier = 0,
+            NeedsFirstTier = true,
+            Approved = new("approved.txt", approved),
+        };
+        var empty = new TwinReport("base", "candidate", 1) { AllowsChanges = true };
+        return comparison.Approved.ApplyTo(await comparison.RunAsync(empty, CancellationToken.None));
+    }
+
+    private sealed class FakeRunner(Build build) : ILifeRunner
+    {
+        private readonly Dictionary<string, int> _runs = new(StringComparer.Ordinal);
+
+        public Task<LifeOutcome> RunAsync(Life life, bool isReplay, CancellationToken stop)
+        {
+            var earlier = _runs[$"{life}"] = _runs.GetValueOrDefault($"{life}", -1) + 1;
+            var outcome = build(life, earlier, new() { HasDecryptedValue = true });
+            return Task.FromResult(outcome.Add(LifeOutcome.Status, outcome.HasExit ? [] : [LifeOutcome.Runs]).Complete(life));
+        }
+
+        public Task StopAsync(CancellationToken stop) => Task.CompletedTask;
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    }
+}
