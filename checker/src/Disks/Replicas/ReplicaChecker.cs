@@ -111,7 +111,10 @@ public sealed class ReplicaChecker : IChecker
             cancellationToken.ThrowIfCancellationRequested();
             var diff = new ReplicaDiff(one, other, keys.Ring, origins, notes);
             diff.Run();
-            different.UnionWith(diff.Different);
+
+            // At different indexes a difference is inconclusive, so the log must still decide it.
+            if (one.Index == other.Index)
+                different.UnionWith(diff.Different);
             return diff.Different.Count > 0;
         }
     }

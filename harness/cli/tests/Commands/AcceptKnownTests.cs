@@ -86,18 +86,6 @@ public sealed class AcceptKnownTests : IDisposable
     }
 
     [Test]
-    public async Task No_entry_is_drafted_from_a_general_message_alone()
-    {
-        await UnpackAsync("groups-lost-write");
-        await CommandLineRun.OfAsync("judge", _run, "--known-issues", "none");
-
-        var drafted = await CommandLineRun.OfAsync("known-issue", _run);
-
-        Assert.That((drafted.Code, drafted.Output.Contains("write-lost", StringComparison.Ordinal)), Is.EqualTo((2, false)));
-        Assert.That(drafted.Error, Does.Contain("No entry is drafted").And.Not.Contain("accepts"));
-    }
-
-    [Test]
     public async Task A_draft_that_is_too_narrow_is_widened_and_leaves_the_verdict_alone()
     {
         await UnpackAsync("scan-panic");

@@ -62,6 +62,19 @@ public sealed class CorruptedRunTests : IDisposable
             ]));
     }
 
+    [Test]
+    public async Task A_cause_with_only_a_general_message_gets_no_draft()
+    {
+        await UnpackAsync("skipped-then-twice");
+        await CommandLineRun.OfAsync("judge", _run, "--known-issues", "none");
+
+        var drafted = await CommandLineRun.OfAsync("known-issue", _run);
+
+        Assert.That(drafted.Code, Is.EqualTo(2));
+        Assert.That(drafted.Output, Does.Contain("write-lost").And.Not.Contain("\"signature\": \"write-twice\""));
+        Assert.That(drafted.Error, Does.Contain("No entry is drafted for \"write-twice\""));
+    }
+
     private static string? Corrupt(string command, string reply) =>
         reply.Contains("CNRY", StringComparison.Ordinal) ? reply.Replace("CNRY", "YRNC", StringComparison.Ordinal)
         : command is "LLEN" or "HLEN" or "SCARD" or "ZCARD" or "XLEN" && reply is [>= '0' and < '9']

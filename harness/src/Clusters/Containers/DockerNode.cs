@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using System.Text;
 using Docker.DotNet.Models;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Formats.DataFolders;
@@ -131,7 +132,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
             var command = await BesideToolboxAsync(changed, line => line.Start(settings, changed), cancellationToken);
             command.Env = [.. command.Env, .. change.TrialVariables.Select(one => $"{one.Key}={one.Value}")];
             return await TrialStart.WatchAsync(
-                stop => _parts.Image.RunAsync($"{Id}-trial", command, limit, stop),
+                stop => RunOfflineAsync("trial", command, limit, stop),
                 ReadinessOf(changed).IsReadyAsync,
                 _time,
                 cancellationToken);
@@ -270,7 +271,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         if (!_parts.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
         var command = await BesideToolboxAsync(_change, line => line.ResyncSidecar(Settings), cancellationToken);
-        return await _parts.Image.RunAsync($"{Id}-resync", command, ResyncLimit, cancellationToken);
+        return await RunOfflineAsync("resync", command, ResyncLimit, cancellationToken);
     }
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)
@@ -352,6 +353,15 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     /// <summary>Closes the log. The cluster removes the container.</summary>
     public void Dispose() => _log.Dispose();
+
+    private async Task<CommandResult> RunOfflineAsync(
+        string purpose, CreateContainerParameters command, TimeSpan limit, CancellationToken stop)
+    {
+        var result = await _parts.Image.RunAsync($"{Id}-{purpose}", command, limit, stop);
+        using var log = TrialLog.Open(Path.Combine(_runDirectory, "captures"), Id);
+        log.Append(Encoding.UTF8.GetBytes(result.Output));
+        return result;
+    }
 
     /// <summary>Starts the container unless it is already running, and returns the current execution.</summary>
     private async Task<ContainerLife> BeginAsync(CancellationToken cancellationToken)
