@@ -4,6 +4,10 @@ inputs:
   campaign:
     description: pull-request, nightly, gate, or the path of a campaign file
     default: pull-request
+  fixed-bugs:
+    description: Whether to run only the tests of fixed bugs, as repro --fixed does, and no campaign (true or false)
+  fail-fast:
+    description: Whether the campaign ends at its first proven failure (true or false)
   project:
     description: The project file, or none. The default is jepsen.json, if there is one. Inputs override it.
   image:
@@ -159,6 +163,8 @@ runs:
       shell: bash
       env:
         INPUT_CAMPAIGN: ${{ inputs.campaign }}
+        INPUT_FIXED_BUGS: ${{ inputs.fixed-bugs }}
+        INPUT_FAIL_FAST: ${{ inputs.fail-fast }}
         INPUT_PROJECT: ${{ inputs.project }}
         INPUT_IMAGE: ${{ inputs.image }}
         INPUT_BINARY: ${{ steps.instrument.outputs.binary || inputs.binary }}

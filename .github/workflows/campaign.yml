@@ -114,6 +114,10 @@ on:
         description: Whether the last two of three or more shards only compare answers and measure cost
         type: boolean
         default: false
+      fail-fast:
+        description: Whether each shard ends at its first proven failure
+        type: boolean
+        default: false
       jobs:
         description: How many clusters each machine runs side by side. With 0, the suite chooses.
         type: number
@@ -299,6 +303,7 @@ jobs:
           budget: ${{ inputs.budget }}
           shard: ${{ matrix.shard }}/${{ inputs.shards }}
           separate: ${{ inputs.separate }}
+          fail-fast: ${{ inputs.fail-fast }}
           jobs: ${{ inputs.jobs || '' }}
           # The default seed is the date, which would differ between shards that start around midnight.
           seed: ${{ inputs.campaign == 'nightly' && format('{0}000', github.run_number) || '' }}

@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -34,10 +36,20 @@ internal sealed partial class InitCommand
         HelpName = "OWNER/REPOSITORY@REF",
     };
 
+    private readonly Option<string?> _jobs = new("--jobs")
+    {
+        Description = $"The jobs of that workflow, from {string.Join(", ", WorkflowTemplate.Names)}. Begin with "
+            + $"fixed, one short job for the fixed bugs. [default: {WorkflowTemplate.DefaultJobs}]",
+        HelpName = "names",
+    };
+
     public static Command Create()
     {
         var init = new InitCommand();
-        var command = new Command("init", Summary) { init._folder, init._binary, init._image, init._workflow };
+        var command = new Command("init", Summary)
+        {
+            init._folder, init._binary, init._image, init._workflow, init._jobs,
+        };
         command.SetAction(init.Run);
         return command;
     }
@@ -56,12 +68,15 @@ internal sealed partial class InitCommand
         var isNew = !Path.Exists(Path.Combine(folder, ProjectFile.Name));
         List<(string Path, string Text)> files =
             [.. isNew ? ProjectTemplates.Companions : [], (ProjectFile.Name, ProjectTemplates.FormatProject(node))];
+        var jobs = ReadJobs(parsed);
         if (parsed.GetValue(_workflow) is { } suite)
-            files.Add((ProjectTemplates.WorkflowPath, FormatWorkflow(suite)));
+            files.Add((WorkflowTemplate.Path, FormatWorkflow(suite, jobs)));
         foreach (var (name, text) in files)
         {
             var isWritten = TryCreate(Path.Combine(folder, name), text);
             output.WriteLine(isWritten ? $"wrote {name}" : $"kept  {name}: it exists");
+            foreach (var line in isWritten && name == WorkflowTemplate.Path ? WorkflowTemplate.ListCosts(jobs) : [])
+                output.WriteLine($"      {line}");
         }
 
         var build = isNew && image is null && !File.Exists(Path.Combine(folder, binary))
@@ -76,10 +91,23 @@ internal sealed partial class InitCommand
             ? binary
             : relative;
 
-    private static string FormatWorkflow(string suite) => Suite().Match(suite) is { Success: true } match
-        ? ProjectTemplates.FormatWorkflow(match.Groups["repository"].Value, match.Groups["revision"].Value)
-        : throw new BadInputException(
-            $"--workflow {suite} does not name the suite on GitHub: write OWNER/REPOSITORY@REF, with a tag or commit.");
+    private ImmutableArray<string> ReadJobs(ParseResult parsed)
+    {
+        var text = parsed.GetValue(_jobs);
+        if (text is not null && parsed.GetValue(_workflow) is null)
+            throw new BadInputException("--jobs needs a workflow: add --workflow OWNER/REPOSITORY@REF.");
+        var names = (text ?? WorkflowTemplate.DefaultJobs)
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return names.Length > 0 && NameChoice.Read("job", [.. names], WorkflowTemplate.Names) is [_, ..] jobs
+            ? jobs
+            : throw new BadInputException("--jobs selects no job: name one, such as fixed.");
+    }
+
+    private static string FormatWorkflow(string suite, ImmutableArray<string> jobs) =>
+        Suite().Match(suite) is { Success: true } match
+            ? WorkflowTemplate.Format(match.Groups["repository"].Value, match.Groups["revision"].Value, jobs)
+            : throw new BadInputException($"--workflow {suite} does not name the suite on GitHub: "
+                + "write OWNER/REPOSITORY@REF, with a tag or commit.");
 
     private static bool TryCreate(string path, string text)
     {

@@ -5,7 +5,6 @@ namespace Elastickv.Jepsen.Cli.Projects;
 /// <summary>The files that <c>init</c> writes.</summary>
 internal static class ProjectTemplates
 {
-    public const string WorkflowPath = ".github/workflows/elastickv-jepsen.yml";
     private const string ApprovedChanges = "jepsen-approved-changes.txt";
 
     /// <summary>The files that a new project file names.</summary>
@@ -53,53 +52,6 @@ internal static class ProjectTemplates
           // The folder of all runs. Git ignores it.
           "store": "jepsen-store"
         }
-
-        """;
-
-    public static string FormatWorkflow(string repository, string revision) => $$$"""
-        # Tests pull requests, searches for bugs every night, and runs the release gate when started by hand.
-        # The options are in jepsen.json.
-        name: elastickv-jepsen
-        on:
-          pull_request:
-            paths-ignore: ["**.md"]
-          push:
-            branches: [main]
-          schedule:
-            - cron: "0 2 * * *"
-          workflow_dispatch:
-        permissions:
-          contents: read
-        # A push to a pull request cancels the jobs of the push before it.
-        concurrency:
-          group: elastickv-jepsen-${{ github.event.pull_request.number || github.run_id }}
-          cancel-in-progress: true
-        jobs:
-          # Runs, answers and cost are three jobs. On the main branch they store the results that pull requests need.
-          pull-request:
-            if: github.event_name == 'pull_request' || github.event_name == 'push'
-            uses: {{{repository}}}/.github/workflows/campaign.yml@{{{revision}}}
-            with:
-              instrument: .
-              commit: ${{ github.sha }}
-              shards: 3
-              separate: true
-              against: ${{ github.event_name == 'push' && 'self' || '' }}
-              diff: ${{ github.event_name == 'pull_request' && 'HEAD^' || '' }}
-              # A change of code that no run executes is reported, but passes.
-              allow-skip: change
-          nightly:
-            if: github.event_name == 'schedule'
-            uses: {{{repository}}}/.github/workflows/nightly.yml@{{{revision}}}
-            with:
-              instrument: .
-              commit: ${{ github.sha }}
-          gate:
-            if: github.event_name == 'workflow_dispatch'
-            uses: {{{repository}}}/.github/workflows/gate.yml@{{{revision}}}
-            with:
-              instrument: .
-              commit: ${{ github.sha }}
 
         """;
 }

@@ -93,7 +93,7 @@ public sealed class ProjectFileTests : IDisposable
         Assert.That(run.Output.Split('\n')[0], Does.StartWith("project ").And.EndWith(ProjectFile.Name));
         Assert.That(await File.ReadAllTextAsync(list), Is.EqualTo("[/* mine */]"));
         Assert.That(
-            await File.ReadAllTextAsync(Path.Combine(_folder, ProjectTemplates.WorkflowPath)),
+            await File.ReadAllTextAsync(Path.Combine(_folder, WorkflowTemplate.Path)),
             Does.Contain("o/r/.github/workflows/gate.yml@v1"));
     }
 

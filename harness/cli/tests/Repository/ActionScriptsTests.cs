@@ -57,6 +57,13 @@ internal sealed class ActionScriptsTests
     }
 
     [Test]
+    public async Task The_short_job_runs_only_the_tests_of_fixed_bugs() => Assert.That(
+        (await ArgumentsAsync(
+            "INPUT_CAMPAIGN=pull-request", "INPUT_FIXED_BUGS=true", "INPUT_BINARY=node", "INPUT_KNOWN_ISSUES=auto",
+            "INPUT_ACCEPT_KNOWN=true"))[..2],
+        Is.EqualTo(["repro", "--fixed"]));
+
+    [Test]
     public async Task Empty_and_false_inputs_are_not_passed() => Assert.That(
         await ArgumentsAsync("INPUT_CAMPAIGN=gate", "INPUT_IMAGE=", "INPUT_ACCEPT_KNOWN=false", "INPUT_KNOWN_ISSUES=elastickv"),
         Is.EqualTo(["campaign", "gate", "--store=jepsen-store", "--known-issues=elastickv"]));

@@ -60,8 +60,7 @@ internal sealed class WorkflowsTests
             await Checkout.RunAsync("cp", "-R", ".github", copy);
             Directory.CreateDirectory(Path.Combine(copy, ".git"));
             File.Copy(Action, Path.Combine(Directory.CreateDirectory(Path.Combine(copy, ".elastickv-jepsen")).FullName, "action.yml"));
-            var caller = ProjectTemplates.FormatWorkflow(".", "").Replace(".yml@", ".yml", StringComparison.Ordinal);
-            await File.WriteAllTextAsync(Path.Combine(copy, ProjectTemplates.WorkflowPath), caller);
+            await WriteEveryChoiceAsync(Path.Combine(copy, ".github/workflows"));
             var campaign = Path.Combine(copy, ".github/workflows/campaign.yml");
             if (right is not null)
                 await File.WriteAllTextAsync(campaign, (await File.ReadAllTextAsync(campaign)).Replace(right, wrong, StringComparison.Ordinal));
@@ -74,6 +73,18 @@ internal sealed class WorkflowsTests
         finally
         {
             Directory.Delete(copy, recursive: true);
+        }
+    }
+
+    private static async Task WriteEveryChoiceAsync(string folder)
+    {
+        var names = WorkflowTemplate.Names;
+        for (var choice = 1; choice < 1 << names.Length; choice++)
+        {
+            var text = WorkflowTemplate.Format(".", "", [.. names.Where((_, at) => (choice & (1 << at)) != 0)])
+                .Replace(".yml@", ".yml", StringComparison.Ordinal)
+                .Replace("uses: .@", "uses: ./.elastickv-jepsen", StringComparison.Ordinal);
+            await File.WriteAllTextAsync(Path.Combine(folder, $"init-{choice}.yml"), text);
         }
     }
 
