@@ -26,6 +26,9 @@ internal sealed class DifferenceJudge
     /// <summary>Whether a difference fails the comparison, with the approvals taken into account.</summary>
     public Predicate<TwinDifference> Fails { get; init; } = _ => true;
 
+    /// <summary>Gets the first failure as soon as replays have confirmed it, from any thread.</summary>
+    public Action<TwinDifference>? Proven { get; init; }
+
     public IEnumerable<string> FixedIds =>
         Listed.Select(issue => issue.Id).Except(Known.Select(issue => issue.Id), StringComparer.Ordinal);
 

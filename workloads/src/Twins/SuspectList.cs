@@ -58,7 +58,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
                 return result;
             progress($"Shrinking: {suspect.Symptom}");
             _leaders.Add(await ShrinkAsync(suspect, stop));
-            Report(_leaders[^1]);
+            await ReportAsync(_leaders[^1], stop);
         }
 
         if (suspect.Actual.IsLost || _failures >= MaxFailures || IsGrouped(suspect) || IsRecurrence(suspect))
@@ -68,7 +68,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             return ReplayResult.Repeated;
         var replay = await ReplayAsync(shrunk, stop);
         if (replay == ReplayResult.Repeated)
-            Report(shrunk with { Like = FindLeader(shrunk)?.Cause });
+            await ReportAsync(shrunk with { Like = FindLeader(shrunk)?.Cause }, stop);
         else
             _shrunk.Remove(shrunk);
         return replay;
@@ -173,10 +173,17 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         ?? _leaders.Where(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
             .ElementAtOrDefault(MaxCausesPerSymptom - 1);
 
-    private void Report(Suspect suspect)
+    private async Task ReportAsync(Suspect suspect, CancellationToken stop)
     {
         _reported.Add(suspect);
-        _failures += judge.Fails(judge.Describe(suspect, again: null)) ? 1 : 0;
+        if (!judge.Fails(judge.Describe(suspect, again: null)) || ++_failures > 1 || judge.Proven is not { } announce)
+            return;
+        var isLost = suspect.Actual.IsLost;
+        if (await pair.ReplayAsync(suspect, isLost ? FinalLossReplays : FinalReplays, stop) != ReplayResult.Repeated)
+            return;
+        var again = isLost ? null : await pair.SendAsync(suspect.Sequence, stop);
+        if (judge.Describe(suspect, again?.Candidate.ElementAtOrDefault(suspect.At)) is var one && judge.Fails(one))
+            announce(one);
     }
 
     private async Task<ReplayResult> ReplayAsync(Suspect suspect, CancellationToken stop)

@@ -21,6 +21,9 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
     /// <summary>Whether there is more than can be done, so that it goes on until its budget is spent.</summary>
     public bool OffersChoice { get; init; }
 
+    /// <summary>Whether a file also runs the scenarios of known bugs. By default, only a complete one does.</summary>
+    public bool? KnownScenarios { get; init; }
+
     /// <summary>Whether it is unknown if the budget leaves out a run.</summary>
     internal bool NeedsEveryRun { get; init; }
 

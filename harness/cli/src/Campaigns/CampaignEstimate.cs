@@ -17,19 +17,13 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
 
     private static readonly TimeSpan SlowElectionTime = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>What follows the last run.</summary>
-    public TimeSpan Afterwards { get; init; }
-
     public static CampaignEstimate Create(CampaignOrder order, int cores)
     {
         var jobs = Math.Max(1, Math.Min(order.Jobs, order.Campaign.Runs.Length));
-        return new(order.Campaign.Runs.ToDictionary(run => run.Id, Expect, StringComparer.Ordinal), jobs)
-        {
-            Afterwards = order.Afterwards,
-        };
+        return new(order.Campaign.Runs.ToDictionary(run => run.Id, Expect, StringComparer.Ordinal), jobs);
 
         double Expect(CampaignRun run) => CampaignTimes.Usual(run.Plan).TotalSeconds * Slowdown(
-            jobs, cores, order.Subjects.First(one => one.DriverName == run.Driver).Support?.Profile.ElectionTime);
+            jobs, cores, order.FindSubject(run).Support?.Profile.ElectionTime);
     }
 
     /// <summary>A run waits for its plan and for a core. The longer of the two dominates.</summary>
@@ -44,6 +38,6 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
         var pace = (PriorSeconds + judged.Sum(run => attempts[run.Key].Sum(entry => entry.Seconds)))
             / (PriorSeconds + judged.Sum(run => run.Value));
         var left = expected.Except(judged).Select(run => run.Value * pace).DefaultIfEmpty().ToList();
-        return (int)Math.Ceiling((Math.Max(left.Sum() / jobs, left.Max()) + Afterwards.TotalSeconds) / 60);
+        return (int)Math.Ceiling(Math.Max(left.Sum() / jobs, left.Max()) / 60);
     }
 }

@@ -4,6 +4,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
 using Elastickv.Jepsen.Workloads;
 
@@ -75,6 +76,22 @@ internal static class CampaignIdentity
             var changed = identity.Keys.Where(key => earlier.GetValueOrDefault(key) != identity[key]).ToList();
             if (!changed.Contains("campaign") && !changed.Contains("shard"))
                 return folder.IsOver ? null : $"not resuming {folder.Root}, because these have changed: {string.Join(", ", changed)}";
+        }
+
+        return null;
+    }
+
+    /// <summary>Lets an unfinished campaign resume of which nothing has changed but the build of the suite.</summary>
+    /// <returns>A note for the user; null if there is no such campaign.</returns>
+    public static string? AdoptFromOtherSuite(string store, IReadOnlyDictionary<string, string> identity)
+    {
+        foreach (var folder in CampaignFolder.All(store).Take(1).Where(latest => !latest.IsOver))
+        {
+            var earlier = ReadOrder(folder);
+            if (earlier.Count != identity.Count || identity.Except(earlier).ToList() is not [{ Key: "suite" }])
+                continue;
+            AtomicFile.Write(folder.Order, stream => JsonSerializer.Serialize(stream, identity));
+            return "another version of the suite checked the finished runs; remove that folder to repeat them";
         }
 
         return null;

@@ -12,16 +12,6 @@ internal static class CampaignJobs
 
     private const int Max = 64;
 
-    /// <summary>
-    /// A cluster keeps about two thirds of a core busy. The shards of a nightly do not follow the machine,
-    /// because they must all choose the same runs. A pull request has little time to repeat a starved run.
-    /// </summary>
-    public static int ChooseDefault(string campaign, Shard shard, int cores) =>
-        campaign is CampaignCatalogue.Gate or CampaignCatalogue.CrashSweep
-            || (campaign == CampaignCatalogue.Nightly && shard.Count == 1)
-            ? Math.Min(cores * 3 / 2, MaxByDefault)
-            : campaign == CampaignCatalogue.PullRequest ? Math.Min(cores, MaxByDefault) : 1;
-
     /// <exception cref="BadInputException">The number is out of range.</exception>
     public static int Check(int jobs) => jobs is >= 1 and <= Max
         ? jobs

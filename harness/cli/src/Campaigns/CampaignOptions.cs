@@ -18,8 +18,6 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <param name="faults">Everything that can go wrong.</param>
 internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 {
-    private static readonly TimeSpan NightlyBudget = TimeSpan.FromHours(1);
-
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
     private readonly Option<string?> _budget = new("--budget")
     {
@@ -63,6 +61,16 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             + "answers, and the others share the runs. Give it to every shard.",
     };
 
+    private readonly Option<bool> _failFast = new("--fail-fast")
+    {
+        Description = "Ends the campaign at the first proven failure.",
+    };
+
+    private readonly Option<bool> _dryRun = new("--dry-run")
+    {
+        Description = "Lists the stages and runs with their time, and starts no node.",
+    };
+
     private readonly RequestsOption _requests = new();
     private readonly ScenariosOption _scenarios = new();
     private readonly NodeSetupOptions _setup = new();
@@ -79,34 +87,29 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
     [
         _budget, _jobs, _shard, _seed, _generator, _noScenarios, .. _subject.All, .. _setup.All, _requests, _allowSkip,
         .. _known.All, _required, _baseline, _archive, _store, .. _against.All, _diff, _scenarios, _separate,
+        _failFast, _dryRun,
     ];
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<CampaignOrder> ReadAsync(
         ParseResult parsed, CancellationToken stop, Action<CampaignOrder>? validate = null)
     {
-        var shard = ReadShard(parsed.GetRequiredValue(_shard));
-        var runShard = ReadRunShard(parsed, shard);
-        var archive = _archive.Read(parsed);
-        var source = await ReadSourceAsync(parsed, archive, shard, stop);
-        var jobs = CampaignJobs.Check(
-            parsed.GetValue(_jobs)
-            ?? CampaignJobs.ChooseDefault(parsed.GetRequiredValue(_campaign), shard, Environment.ProcessorCount));
-        var baseline = _baseline.Read(parsed, faults);
-        var required = _required.Read(parsed);
-        var known = _known.Read(parsed);
-        var setup = _setup.Read(parsed);
-        var files = _requests.Read(parsed);
+        var (kind, shard) = (ReadKind(parsed), ReadShard(parsed.GetRequiredValue(_shard)));
+        var (runShard, archive) = (ReadRunShard(parsed, shard), _archive.Read(parsed));
+        var source = await ReadSourceAsync(parsed, kind, archive, shard, stop);
+        var jobs = CampaignJobs.Check(parsed.GetValue(_jobs) ?? kind.ChooseJobs(shard, Environment.ProcessorCount));
+        var (baseline, required) = (_baseline.Read(parsed, faults), _required.Read(parsed));
+        var (known, setup, files) = (_known.Read(parsed), _setup.Read(parsed), _requests.Read(parsed));
         var named = await _subject.ReadAsync(parsed, recorded: null, stop);
         ImmutableArray<CampaignSubject> subjects =
             [.. named.Select(subject => subject with { Setup = setup, Requests = files, Known = known })];
-        var budget = Budget(parsed);
-        var change = await ReadChangeAsync(parsed, stop);
+        var budget = ReadBudget(parsed, kind);
+        var change = parsed.GetValue(_diff) is { } diff ? await SourceChange.ReadAsync(diff, stop) : null;
         var against = _against.Read(parsed, [.. named.Select(one => one.Driver.Driver)], repeats: false);
         var order = PlanFor(jobs);
         Misspellings.CheckWaivers(order.Campaign.Waivers.Names);
         validate?.Invoke(order);
-        if (!source.NeedsProbe)
+        if (!source.NeedsProbe || order.IsDryRun)
             return order;
 
         // Planning came first so that bad input is refused before anything starts.
@@ -138,6 +141,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
                     RequiredPromises = required,
                     Shard = shard,
                 },
+                Kind = kind,
+                FailsFast = parsed.GetValue(_failFast),
+                IsDryRun = parsed.GetValue(_dryRun),
+                Added = kind.IsFile ? planners[0].Planner.ListAdded(definition, runs) : [],
                 AllRuns = runs,
                 Budget = budget,
                 Shard = shard,
@@ -161,53 +168,50 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
             : throw new BadInputException("--separate needs three or more shards: add --shard 1/3, 2/3 or 3/3.");
 
     private async Task<CampaignSource> ReadSourceAsync(
-        ParseResult parsed, IArchive? archive, Shard shard, CancellationToken stop)
+        ParseResult parsed, CampaignKind kind, IArchive? archive, Shard shard, CancellationToken stop)
     {
-        var source = parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly
-            ? await NightlyAsync(parsed, archive, shard, stop)
-            : Source(parsed);
-        return _scenarios.AddTo(
-            source, parsed, source.Name == CampaignCatalogue.Nightly ? parsed.GetValue(_seed) ?? Today() : 1);
+        var source = kind switch
+        {
+            { IsSeeded: true } => await NightlyAsync(parsed, archive, shard, stop),
+            { Define: { } define } => new(kind.Name, (planner, _) => define(planner)) { NeedsProbe = kind.NeedsProbe },
+            _ => ReadFile(kind.Name),
+        };
+        return _scenarios.AddTo(source, parsed, kind.IsSeeded ? parsed.GetValue(_seed) ?? Today() : 1);
     }
 
     private static Waivers ReadWaivers(IEnumerable<string> lists) =>
         new([.. lists.SelectMany(list => list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))]);
 
-    private async Task<SourceChange?> ReadChangeAsync(ParseResult parsed, CancellationToken stop) =>
-        parsed.GetValue(_diff) is not { } diff ? null
-        : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest ? await SourceChange.ReadAsync(diff, stop)
-        : throw new BadInputException($"--diff is for {CampaignCatalogue.PullRequest} only: leave it out.");
+    private CampaignKind ReadKind(ParseResult parsed)
+    {
+        var kind = CampaignKinds.Find(parsed.GetRequiredValue(_campaign));
+        var errors =
+            from option in All
+            where parsed.GetResult(option) is { Implicit: false } && !kind.OwnOptions.Contains(option.Name)
+            from other in CampaignKinds.All
+            where other.OwnOptions.Contains(option.Name)
+            select $"{option.Name} is for {other.Name} only: leave it out.";
+        return errors.FirstOrDefault() is { } error ? throw new BadInputException(error) : kind;
+    }
 
     /// <summary>The base of a pull request decides on the known issues, unless the user has.</summary>
     private async Task<KnownIssueChoice> ChooseListAsync(
         ParseResult parsed, CampaignOrder order, CancellationToken stop) =>
         order is { Against: { } against, KnownIssues.Sources.IsEmpty: true }
-        && parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest
+        && order.Kind.IsAboutChange
         && !_known.OfLists.Any(option => parsed.GetResult(option) is { Implicit: false })
             ? (await BaseRecognition.ChooseListAsync(
                     against, order.Subjects[0], order.Store, parsed.InvocationConfiguration.Output, stop))
                 .WithReproductionsOf(order.KnownIssues)
             : order.KnownIssues;
 
-    private CampaignSource Source(ParseResult parsed)
+    private static CampaignSource ReadFile(string path)
     {
-        var name = parsed.GetRequiredValue(_campaign);
-        if (new Option[] { _generator, _noScenarios }.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } misplaced)
-            throw new BadInputException($"{misplaced.Name} is for {CampaignCatalogue.Nightly} only: leave it out.");
-        if (parsed.GetValue(_seed) is not null)
-            throw new BadInputException($"--seed is for {CampaignCatalogue.Nightly} only: the other built-in campaigns are always the same, and a file names its seeds.");
-        if (name == CampaignCatalogue.Gate)
-            return new CampaignSource(name, (planner, _) => CampaignCatalogue.GateOf(planner)) { NeedsProbe = true };
-        if (name == CampaignCatalogue.PullRequest)
-            return new(name, (planner, _) => CampaignCatalogue.PullRequestOf(planner)) { NeedsProbe = true };
-        if (name == CampaignCatalogue.CrashSweep)
-            return new CampaignSource(name, (_, _) => CampaignCatalogue.SweepAlone) { NeedsProbe = true };
-        if (name == CampaignCatalogue.Soak)
-            return new CampaignSource(name, (_, _) => CampaignCatalogue.SoakAlone);
-        var definition = CampaignFile.Read(name);
-        return new CampaignSource(Path.GetFileNameWithoutExtension(name), (_, _) => definition)
+        var file = CampaignFile.Read(path);
+        var definition = file with { AddsReproductions = file.KnownScenarios ?? file.Complete };
+        return new CampaignSource(Path.GetFileNameWithoutExtension(path), (_, _) => definition)
         {
-            NeedsProbe = definition.Complete || definition.Parts.Any(part => part.Scenarios.Contains(SwarmGenerator.Name)),
+            NeedsProbe = file.Complete || file.Parts.Any(part => part.Scenarios.Contains(SwarmGenerator.Name)),
         };
     }
 
@@ -227,12 +231,9 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         };
     }
 
-    private TimeSpan Budget(ParseResult parsed) =>
-        parsed.GetValue(_budget) is { } text ? Campaigns.Budget.Parse(text)
-        : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.Nightly ? NightlyBudget
-        : parsed.GetRequiredValue(_campaign) == CampaignCatalogue.PullRequest ? CampaignCatalogue.PullRequestBudget
-            + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget)
-        : Timeout.InfiniteTimeSpan;
+    private TimeSpan ReadBudget(ParseResult parsed, CampaignKind kind) => parsed.GetValue(_budget) is { } text
+        ? Budget.Parse(text)
+        : kind.Budget + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget);
 
     /// <summary>The same for every shard of a night, and with room for the rounds until the next.</summary>
     private static ulong Today() => ulong.Parse(DateTime.UtcNow.ToString("yyyyMMdd000", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);

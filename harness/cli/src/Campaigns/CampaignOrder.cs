@@ -10,7 +10,18 @@ namespace Elastickv.Jepsen.Cli.Campaigns;
 /// <summary>What the user asked for.</summary>
 internal sealed record CampaignOrder
 {
+    public required CampaignKind Kind { get; init; }
+
     public required Campaign Campaign { get; init; }
+
+    /// <summary>Whether it ends at the first proven failure.</summary>
+    public bool FailsFast { get; init; }
+
+    /// <summary>Whether it is only planned and printed.</summary>
+    public bool IsDryRun { get; init; }
+
+    /// <summary>The scenarios of known and fixed bugs that were added to its parts.</summary>
+    public ImmutableArray<string> Added { get; init; } = [];
 
     /// <summary>The runs of all shards together.</summary>
     public required ImmutableArray<CampaignRun> AllRuns { get; init; }
@@ -56,9 +67,6 @@ internal sealed record CampaignOrder
 
     /// <summary>Null for a node without points.</summary>
     public PointTargets? Points { get; init; }
-
-    /// <summary>How long the measurements after its runs take.</summary>
-    public TimeSpan Afterwards { get; init; }
 
     public required string Store { get; init; }
 

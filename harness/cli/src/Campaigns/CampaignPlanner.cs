@@ -122,6 +122,13 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         }
     }
 
+    /// <summary>The names of the runs that no part asks for.</summary>
+    public ImmutableArray<string> ListAdded(CampaignDefinition definition, ImmutableArray<CampaignRun> runs)
+    {
+        var listed = definition.Parts.SelectMany(Runs).Select(run => run.Name);
+        return [.. runs.Select(run => run.Name).Except(listed, StringComparer.Ordinal)];
+    }
+
     private IEnumerable<CampaignRun> Runs(CampaignPart part)
     {
         var random = part.Scenarios.Contains(CampaignPart.Random);

@@ -1,10 +1,11 @@
 using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
-using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -19,17 +20,39 @@ internal sealed class CampaignProgress(
     private readonly List<CampaignEntry> _attempts = [.. recorded];
     private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
 
-    public void Begins(CampaignRun run, int done, TimeSpan expected) => Write(
-        _ended.Contains(run.Id) ? "retry" : "start",
-        string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)"));
+    /// <summary>Whether the start of a first attempt gets no line.</summary>
+    public bool IsBrief { get; init; }
+
+    /// <summary>Gets each invalid run.</summary>
+    public required Action<CampaignOutcome> Failed { get; init; }
+
+    public void Begins(CampaignRun run, int done, TimeSpan expected)
+    {
+        var text = string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)");
+        if (_ended.Contains(run.Id))
+            Write("retry", text);
+        else if (!IsBrief)
+            Write("start", text);
+    }
 
     public void Ended(CampaignOutcome outcome)
     {
         _ended.Add(outcome.Run.Id);
         var reason = Describe(outcome) is { Length: > 0 } text ? $": {text}" : "";
         Write(
-            outcome.Outcome.Verdict == Verdict.Invalid ? "INVALID" : VerdictName.Of(outcome.Outcome.Verdict),
+            outcome.Outcome switch
+            {
+                { Verdict: Verdict.Invalid } => "INVALID",
+                { Reason: OutcomeReason.PreventedByKnownIssue or OutcomeReason.NotTested } => "partial",
+                _ => VerdictName.Of(outcome.Verdict),
+            },
             string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
+        if (outcome.Verdict == Verdict.Invalid)
+        {
+            output.WriteLine(PrintableText.Of($"   replay: {outcome.Run.Command}"));
+            Failed(outcome);
+        }
+
         _attempts.Add(outcome.Entry);
         if (!campaign.FillsBudget && _attempts.Count % RunsPerEstimate == 0 && _ended.Count < campaign.Runs.Length)
             Write("left", string.Create(CultureInfo.InvariantCulture, $"about {estimate.MinutesLeft(_attempts)} min"));
@@ -48,7 +71,7 @@ internal sealed class CampaignProgress(
                 { NewCauses.IsEmpty: false } => "new: " + string.Join(
                     ", ",
                     decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
-                { Reason: OutcomeReason.PreventedByKnownIssue } => "other runs must make up for a known bug",
+                { Reason: OutcomeReason.PreventedByKnownIssue } => $"cut short by {NameKnown(decided)}",
                 { Reason: OutcomeReason.NotTested } => "not tested, to avoid a known bug",
                 { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",
                 _ => OutcomeText.Reason(outcome),
@@ -58,11 +81,16 @@ internal sealed class CampaignProgress(
         return string.Join("; ", parts.Where(part => part.Length > 0));
     }
 
+    private static string NameKnown(RunOutcome run) => string.Join(
+        " or ",
+        run.KnownCauses.Select(cause => IssueReference.Parse(cause.Known!).Id).Distinct(StringComparer.Ordinal)
+            .DefaultIfEmpty("a known bug"));
+
     private void Write(string status, string text)
     {
         var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
         var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
-        output.WriteLine(TextLayout.Clip($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}"));
+        output.WriteLine(ErrorLine.Of($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}"));
         output.Flush();
     }
 }

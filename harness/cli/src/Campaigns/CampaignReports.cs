@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
@@ -25,7 +26,7 @@ internal static class CampaignReports
         await using (var junit = File.Create(folder.JUnit))
             JUnitReport.Write(result, junit);
         await JobSummary.AppendAsync(markdown, output);
-        if (result.Points is { } points)
+        if (result.Find<PointsResult>()?.Points is { } points)
             await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
@@ -39,18 +40,8 @@ internal static class CampaignReports
     private static async Task WritePointsAsync(
         PointReport points, CampaignFolder folder, bool isWhole, TextWriter output)
     {
-        const int MaxLines = 40;
-
         // The next night reads the output of a merge.
         points.Write(folder.Root);
-        foreach (var (title, lines) in SummarySections.ListPoints(points).Where(list => list.Lines.Count > 0))
-        {
-            await output.WriteLineAsync($"{title}:");
-            foreach (var line in lines.Take(MaxLines))
-                await output.WriteLineAsync($"  {ShortText.Of(line)}");
-            await output.WriteLineAsync(
-                lines.Count > MaxLines ? $"  ... and {lines.Count - MaxLines} more in summary.txt\n" : "");
-        }
 
         if (points.Change is not { } change || !isWhole || !Annotations.AreRead)
             return;

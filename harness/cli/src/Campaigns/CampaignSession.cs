@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Elastickv.Jepsen.Cli.Archives;
 using Elastickv.Jepsen.Cli.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
@@ -7,9 +6,11 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
-using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
@@ -19,85 +20,66 @@ internal static class CampaignSession
     private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
         + "Finished runs are kept, and the same command resumes the campaign.";
 
-    /// <param name="compare">Records how the invalid runs compare with a base build.</param>
     public static async Task<int> RunAsync(
         CampaignOrder order,
-        CampaignTwins twins,
-        Func<CampaignResult, CampaignFolder, Task> compare,
+        List<ICampaignStage> stages,
         ImmutableArray<Fault> faults,
         TextWriter output,
         Signals signals)
     {
         // The number of jobs is no part of the identity: a campaign can be resumed with another.
-        var points = order.Points;
         var identity = await CampaignIdentity.OfAsync(
-            (order.ChooseFor?.Invoke(1) ?? order) with { Points = points }, signals.Stop);
+            (order.ChooseFor?.Invoke(1) ?? order) with { Points = order.Points }, signals.Stop);
+        var adoption = CampaignIdentity.AdoptFromOtherSuite(order.Store, identity);
         var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
         var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
         if (order.ChooseFor is { } choose && CampaignJobs.Planned(folder, order.Jobs) is var jobs && jobs != order.Jobs)
-            order = choose(jobs);
+            order = choose(jobs) with { Points = order.Points };
         CampaignJobs.ReserveThreads(order.Jobs);
-        var underWay = new RunUnderWay(folder);
-        while (underWay.Settle() is { } judged)
+        while (new RunUnderWay(folder).Settle() is { } judged)
         {
             ShardFile.KeepVerdict(folder, judged);
             await ArchiveUpload.SendAsync(order.Archive, judged, faults, output, signals.Stop);
         }
 
         using var journal = new Journal<CampaignEntry>(folder.Journal);
-        await AnnounceAsync(order, folder, journal, output);
-        if (!folder.IsResumed && refusal is not null)
-            await output.WriteLineAsync(refusal);
+        await output.WriteLineAsync(CampaignPreview.Summarize(order, stages, journal.Entries));
+        await output.WriteLineAsync(folder.IsResumed
+            ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far"
+            : $"folder {folder.Root}");
+        if ((folder.IsResumed ? adoption : refusal) is { } note)
+            await output.WriteLineAsync(note);
         var campaign = await BeginAsync(order, folder, output, signals.Stop);
         var shared = CampaignIdentity.SharedByShards(order, identity);
         ShardFile.Write(folder, campaign, order.Shard, shared);
         signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
-        var launcher = new RunLauncher(faults);
-        var directed = points is null ? null : new DirectedRuns(order, points, folder);
-        var otherLoad = twins.BeginAsync(folder, signals.Stop);
-        var result = await (directed?.RunAsync(campaign, RunAllAsync) ?? RunAllAsync(campaign, order.Budget));
-        if (campaign.FillsBudget || directed is not null)
-            ShardFile.Write(folder, result.Campaign, order.Shard, shared);
-        await compare(result, folder);
+
+        // Before it was resumed, the campaign may have had another base.
+        File.Delete(Path.Combine(folder.Root, CostReport.FileName));
+        if (order.Against is null)
+            ComparisonFile.WriteAll(folder.Root, []);
+        if (!stages.Exists(stage => stage is AnswersStage))
+            File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
+
+        var context = new StageContext(order, folder, output, signals) { Journal = journal, Runs = new(campaign, []) };
+        await context.RunAsync(stages);
+        ShardFile.Write(folder, context.Runs.Campaign, order.Shard, shared);
         var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
-        if (directed is not null)
-            coverage = coverage.Add(await directed.WriteReportsAsync(result));
-        result = result.WithComparisons(folder) with { CodeCoverage = coverage };
+        var result = context.Runs.WithComparisons(folder) with
+        {
+            CodeCoverage = coverage.AddRange(context.Runs.CodeCoverage),
+            Baseline = order.Baseline,
+        };
 
         // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
-        if (!signals.Stop.IsCancellationRequested && (result.Left.IsEmpty || !campaign.NeedsEveryRun))
+        if (!signals.Stop.IsCancellationRequested && (!result.LacksRuns || (context.HasFailed && order.FailsFast)))
         {
             folder.Close();
             Reduce(result, output, signals.Stop);
         }
 
         await output.WriteLineAsync();
-        return await CampaignReports.WriteAsync(result with { Baseline = order.Baseline }, folder, output);
-
-        Task<CampaignResult> RunAllAsync(Campaign planned, TimeSpan budget)
-        {
-            var estimate = CampaignEstimate.Create(order with { Campaign = planned }, Environment.ProcessorCount);
-            var progress = new CampaignProgress(planned, journal.All, estimate, output);
-
-            // The runs that a diff adds later would fill any budget.
-            var allowed = planned.Runs == campaign.Runs ? twins.Extend(budget) : budget;
-            return new CampaignRunner(CarryOutAsync, journal, progress, TimeProvider.System)
-            {
-                Jobs = order.Jobs,
-                OtherLoad = otherLoad,
-                WriteLatency = order.Subjects.Max(one => one.Support?.Profile.WriteLatency) ?? TimeSpan.Zero,
-            }.RunAsync(planned, allowed, signals.Stop);
-        }
-
-        async Task<JudgedRun> CarryOutAsync(CampaignRun run, CancellationToken end)
-        {
-            var subject = order.Subjects.First(candidate => candidate.DriverName == run.Driver);
-            await using var waiting = Heartbeat.Start($"running {run.Id}", Console.Error, seconds: 45);
-            var request = order.CreateRequest(run) with { Elections = subject.Elections };
-            var judged = await launcher.RunAsync(request, RunPurpose.Campaign, end, made => underWay.Begin(run.Id, made));
-            ShardFile.KeepVerdict(folder, judged.Folder);
-            return judged;
-        }
+        return await CampaignReports.WriteAsync(result, folder, output);
     }
 
     /// <summary>Puts the runs in order, and records what they test.</summary>
@@ -122,24 +104,6 @@ internal static class CampaignSession
             ?? order.Subjects[0].Setup.ApplyTo(RandomPlans.Defaults)).Defect;
         return new Provenance(
             [.. subjects.Select(subject => subject with { Defect = defect })], new RunFolder(folder.Root).TimeInName);
-    }
-
-    private static async Task AnnounceAsync(CampaignOrder order, CampaignFolder folder, Journal<CampaignEntry> journal, TextWriter output)
-    {
-        var runs = order.Campaign.Runs;
-        var minutes = CampaignEstimate.Create(order, Environment.ProcessorCount).MinutesLeft(journal.Entries);
-        var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
-        var budget = order.Budget == Timeout.InfiniteTimeSpan ? "" : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
-        var count = $"{runs.Length} run{(runs.Length == 1 ? "" : "s")}";
-        var size = order.Campaign.FillsBudget
-            ? $"as many runs as fit{jobs}"
-            : order.Points is { IsSweep: true } sweep
-            ? $"a survey, then kills at those of {sweep.DiskCalls.Length} disk calls that it executes{jobs}"
-            : string.Create(CultureInfo.InvariantCulture, $"{count}{jobs}, about {minutes} min");
-        await output.WriteLineAsync($"campaign {order.Campaign.Name}, shard {order.Shard}: {size}{budget}");
-        foreach (var subject in order.Subjects)
-            await output.WriteLineAsync($"{subject.Driver}");
-        await output.WriteLineAsync(folder.IsResumed ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far" : $"folder {folder.Root}");
     }
 
     /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>

@@ -35,15 +35,15 @@ internal sealed record PointTargets(PointTable Table)
     /// <summary>Null for a node without points.</summary>
     /// <exception cref="BadInputException">The campaign needs points, and the node has none, or stale ones.</exception>
     public static async Task<PointTargets?> ChooseAsync(
-        CampaignOrder order, string name, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
+        CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
     {
         if (order.RunShard is not { } shard)
             return null;
-        var isSweep = name == CampaignCatalogue.CrashSweep;
+        var isSweep = order.Kind.SweepsAllPoints;
         if (order.Subjects[0].Support?.Abilities.Points is not { } table)
         {
             return !isSweep && order.Change is null ? null : throw new BadInputException(
-                $"{(isSweep ? name : "--diff")} needs a node with points: {PointProtocol.Remedy}.");
+                $"{(isSweep ? order.Kind.Name : "--diff")} needs a node with points: {PointProtocol.Remedy}.");
         }
 
         var changed = order.Change?.FindPoints(table) ?? [];
@@ -52,7 +52,7 @@ internal sealed record PointTargets(PointTable Table)
             CrashSweep.Hash(call.Site.Name) % (ulong)shard.Count != (ulong)shard.Number - 1);
         if (isSweep)
             return targets with { DiskCalls = calls };
-        if (name != CampaignCatalogue.Nightly && changed.IsEmpty)
+        if (!order.Kind.IsSeeded && changed.IsEmpty)
             return targets;
         if (order.Against is { } against && !await HasPointsAsync(against, order, stop))
         {
@@ -61,7 +61,7 @@ internal sealed record PointTargets(PointTable Table)
             return targets;
         }
 
-        if (name == CampaignCatalogue.Nightly)
+        if (order.Kind.IsSeeded)
             return targets.ForNight(order, calls, faults);
         var functions = changed.Select(point => point.Function).ToHashSet(StringComparer.Ordinal);
         var nearby = calls.RemoveAll(call => !functions.Contains(call.Function));

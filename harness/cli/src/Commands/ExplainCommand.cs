@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Cli.Campaigns;
 using Elastickv.Jepsen.Cli.KnownIssues;
 using Elastickv.Jepsen.Cli.Repro;
 using Elastickv.Jepsen.Cli.Rollouts;
@@ -26,7 +27,7 @@ internal static class ExplainCommand
         command.SetAction(parsed => parsed.InvocationConfiguration.Output.WriteLine(parsed.GetRequiredValue(directory) switch
         {
             var id when !Path.Exists(id) && ExplainIssue(id, known.Read(parsed)) is { } report => report,
-            var path when NewCauses.IsCampaign(path) => ExplainCampaign(path, faults),
+            var path when NewCauses.IsCampaign(path) => ExplainCampaign(path, known.Read(parsed), faults),
             var path => ExplainRun(path, faults),
         }));
         return command;
@@ -51,9 +52,10 @@ internal static class ExplainCommand
     }
 
     /// <summary>Each cause once, from the quickest run that shows it.</summary>
-    private static string ExplainCampaign(string directory, ImmutableArray<Fault> faults)
+    private static string ExplainCampaign(string directory, KnownIssueChoice known, ImmutableArray<Fault> faults)
     {
-        var (seen, reports) = (new HashSet<string>(StringComparer.Ordinal), new List<string>());
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        var reports = StageExplanations.List(directory, known);
         foreach (var (run, verdict) in NewCauses.OfCampaign(directory))
         {
             var causes = verdict.Causes.RemoveAll(cause => !seen.Add(CauseIdentity.Of(cause).Name));

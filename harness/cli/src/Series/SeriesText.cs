@@ -1,8 +1,8 @@
 using System.Globalization;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Series;
 
@@ -10,8 +10,6 @@ namespace Elastickv.Jepsen.Cli.Series;
 internal static class SeriesText
 {
     public const string Stopping = "\nStopping: the running cluster is removed, which takes a few seconds.";
-
-    private const int ResultWidth = 80;
 
     /// <summary>Prints one line for a run, its first half at once.</summary>
     public static async Task<RunSample> ShowAsync(string label, Func<Task<RunSample>> run, TextWriter output)
@@ -30,7 +28,7 @@ internal static class SeriesText
     }
 
     public static string Describe(RunSample? result) =>
-        TextLayout.Clip(result?.ToString() ?? "not finished", ResultWidth);
+        ErrorLine.Of(result?.ToString() ?? "not finished");
 
     /// <summary>The last lines of repeated runs. The very last ends in "N of M invalid".</summary>
     /// <param name="sought">The cause that the plan once showed; null for none.</param>

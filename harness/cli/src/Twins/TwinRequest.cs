@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Twins;
 using Elastickv.Jepsen.Workloads.Reproductions;
 using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Twins;
 
@@ -56,6 +57,9 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     /// <summary>What the report calls the two builds.</summary>
     public (string Base, string Node) Names { get; init; } = ("base", "candidate");
+
+    /// <inheritdoc cref="DifferenceJudge.Proven"/>
+    public Action<TwinDifference>? Proven { get; init; }
 
     public bool AllowsSharedExits { get; init; }
 

@@ -14,16 +14,16 @@ internal sealed class CampaignEstimateTests
         44 * CampaignEstimate.Slowdown(jobs, cores: 2, TimeSpan.FromSeconds(election)) / jobs,
         Is.EqualTo(minutes).Within(25).Percent);
 
-    [TestCase(0, 0, null, ExpectedResult = 22)]
-    [TestCase(20, 60, null, ExpectedResult = 12)]
-    [TestCase(20, 120, null, ExpectedResult = 21)]
-    [TestCase(20, 1, "no node started", ExpectedResult = 22)]
-    [TestCase(40, 60, null, ExpectedResult = 2)]
+    [TestCase(0, 0, null, ExpectedResult = 20)]
+    [TestCase(20, 60, null, ExpectedResult = 10)]
+    [TestCase(20, 120, null, ExpectedResult = 19)]
+    [TestCase(20, 1, "no node started", ExpectedResult = 20)]
+    [TestCase(40, 60, null, ExpectedResult = 0)]
     public int Finished_runs_correct_the_estimate(int finished, double seconds, string? error)
     {
         var runs = Enumerable.Range(0, 40).ToDictionary(number => $"{number}", _ => 60.0, StringComparer.Ordinal);
 
-        return new CampaignEstimate(runs, jobs: 2) { Afterwards = TimeSpan.FromMinutes(2) }
+        return new CampaignEstimate(runs, jobs: 2)
             .MinutesLeft(runs.Keys.Take(finished).Select(id => new CampaignEntry(id, seconds, Folder: null, error)));
     }
 }

@@ -13,5 +13,5 @@ public sealed class DefaultJobsTests
     [TestCase("pull-request", "1/1", 2, ExpectedResult = 2)]
     [TestCase("soak", "1/1", 64, ExpectedResult = 1)]
     public int Long_campaigns_use_the_machine_unless_shards_must_agree(string campaign, string shard, int cores) =>
-        CampaignJobs.ChooseDefault(campaign, Shard.TryParse(shard) ?? throw new FormatException(shard), cores);
+        CampaignKinds.Find(campaign).ChooseJobs(Shard.TryParse(shard) ?? throw new FormatException(shard), cores);
 }

@@ -3,6 +3,7 @@ using Elastickv.Jepsen.Cli.Points;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Tests.Points;
@@ -41,9 +42,9 @@ internal sealed class ChangeReportTests
     public bool A_campaign_is_unknown_if_no_changed_statement_was_executed(string executed, string? waiver)
     {
         var campaign = new Campaign("c", IsComplete: false, []) { Waivers = new Waivers([waiver ?? ""]) };
-        var result = new CampaignResult(campaign, []) { Points = Report(executed) };
+        var result = new CampaignResult(campaign, []) { Stages = [new PointsResult(Report(executed))] };
 
-        return CampaignPolicy.Objections(result).Except(CampaignPolicy.Objections(result with { Points = null }))
+        return CampaignPolicy.Objections(result).Except(CampaignPolicy.Objections(result with { Stages = [] }))
             .Any(objection => objection.Verdict == Verdict.Unknown);
     }
 

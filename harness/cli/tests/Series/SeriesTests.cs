@@ -179,12 +179,12 @@ internal sealed class SeriesTests : IDisposable
         known = known with { Causes = [known.Causes[0] with { Known = "U-1 link" }] };
         var result = RepeatWith(Judged(Verdict.Valid) with { Causes = [] });
 
-        var id = CampaignComparison.SelectAttempts(result).Single().Id;
+        var id = BaseStage.SelectAttempts(result).Single().Id;
         ComparisonFile.WriteAll(_folder.Path, [new(id, new BuildComparison(compared, "why", []))]);
 
         var folder = new CampaignFolder(_folder.Path, IsResumed: false);
         Assert.That(result.WithComparisons(folder).Verdict, Is.EqualTo(compared));
-        Assert.That(CampaignComparison.SelectAttempts(RepeatWith(known)).Single().Id, Is.EqualTo(run.Id));
+        Assert.That(BaseStage.SelectAttempts(RepeatWith(known)).Single().Id, Is.EqualTo(run.Id));
 
         CampaignResult RepeatWith(RunVerdict second) =>
             new(new Campaign("test", IsComplete: false, [run]), [Attempt(known), Attempt(second)]);

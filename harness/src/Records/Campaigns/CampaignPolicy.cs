@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
-using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -15,10 +13,10 @@ internal static class CampaignPolicy
     [
         .. result.Final.Where(outcome => outcome.Verdict == Verdict.Invalid)
             .Select(outcome => new CampaignObjection(Verdict.Invalid, $"{outcome.Run.Id} is invalid")),
-        .. FixedBugs.List(result).Where(bug => bug.Fails)
-            .Select(bug => new CampaignObjection(bug.Verdict!.Value, bug.Title)),
-        .. FindExceeded(result.Cost),
-        .. FindChanged(result.Twins),
+        .. from stage in result.StageReports
+           from check in stage.Checks
+           where check.Verdict > Verdict.Valid
+           select new CampaignObjection(check.Verdict!.Value, check.Message),
         .. PromiseRow.ListUnmet(result).Select(row => new CampaignObjection(
             row.IsBroken ? Verdict.Invalid : Verdict.Unknown, $"the required promise {row.Promise.Id} is {row.Label}")),
         .. FindMissing(result).Select(reason => new CampaignObjection(Verdict.Unknown, reason)),
@@ -56,23 +54,13 @@ internal static class CampaignPolicy
                ?? same.Last(),
     ];
 
-    private static IEnumerable<CampaignObjection> FindExceeded(CostReport? cost) =>
-        cost is { Status: BudgetStatus.Exceeded } ? [new CampaignObjection(Verdict.Invalid, cost.Describe())] : [];
-
-    private static IEnumerable<CampaignObjection> FindChanged(TwinReport? twins) =>
-        twins is { Verdict: not Verdict.Valid } ? [new CampaignObjection(twins.Verdict, twins.Describe())] : [];
-
     private static List<string> FindMissing(CampaignResult result)
     {
         var missing = result.Undecided.Select(outcome => $"{outcome.Run.Id} is unknown").ToList();
         missing.AddRange(result.Incomplete);
-        if (result.PointObjection is { } unreached)
-            missing.Add(unreached);
-        if (result.Cost is { Suspect: true } cost)
-            missing.Add(cost.Describe());
         // The merge has the runs that a shard for answers or cost lacks.
         var onlyCompares = result is { Campaign: { Runs.IsEmpty: true, Shard.Count: > 1 } }
-            and not { Twins: null, Cost: null };
+            && result.StageReports.Exists(stage => !stage.Checks.IsEmpty);
         if (!onlyCompares && result.Final.All(outcome => outcome.Outcome.Reason == OutcomeReason.NotTested))
             missing.Add("no run tested its plan");
         if (result.LacksRuns)

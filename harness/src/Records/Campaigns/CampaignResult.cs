@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
-using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
-using Elastickv.Jepsen.Harness.Records.Points;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns;
 
@@ -19,6 +17,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// stale.
     /// </summary>
     private static readonly ConditionalWeakTable<CampaignResult, List<CampaignGap>> KnownGaps = [];
+    private static readonly ConditionalWeakTable<CampaignResult, List<StageReport>> KnownReports = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
     public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Campaign, Outcomes);
@@ -33,20 +32,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     /// <summary>The folders that were merged; empty if it was not merged.</summary>
     internal ImmutableArray<(Shard Shard, string Folder)> Sources { get; init; } = [];
 
-    /// <summary>The performance cost of encryption or of the code change; null if not measured.</summary>
-    internal CostReport? Cost { get; init; }
+    /// <summary>What its stages have stored. Any run can show that a fixed bug is back.</summary>
+    internal ImmutableArray<IStageResult> Stages { get; init; } = [new FixedBugsResult([])];
 
-    /// <summary>Whether encryption or the code change alters the node's responses; null if not compared.</summary>
-    internal TwinReport? Twins { get; init; }
-
-    /// <summary>The bugs that are marked as fixed, with the results of their request files.</summary>
-    internal ImmutableArray<FixedBug> Fixed { get; init; } = [];
-
-    /// <summary>The changed-code coverage and crash sweep results; null for an uninstrumented build.</summary>
-    internal PointReport? Points { get; init; }
-
-    /// <summary>The reason why the instrumentation results make the verdict unknown; null if they do not.</summary>
-    internal string? PointObjection => Points?.FindObjection(Campaign.Waivers.Names);
+    internal List<StageReport> StageReports =>
+        KnownReports.GetValue(this, result => [.. result.Stages.Select(stage => stage.Describe(result))]);
 
     /// <summary>Summary lines that report the code coverage of a coverage build.</summary>
     public ImmutableArray<string> CodeCoverage { get; init; } = [];
@@ -99,10 +89,7 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
         var comparisons = ComparisonFile.ReadAll(folder.Root);
         return new CampaignResult(Campaign, [.. Outcomes.Select(Compare)])
         {
-            Cost = CostReport.Read(folder.Root),
-            Twins = TwinReport.Read(folder.Root),
-            Fixed = FixedBugs.Read(folder.Root),
-            Points = PointReport.Read(folder.Root),
+            Stages = StageResults.Read(folder.Root),
         };
 
         CampaignOutcome Compare(CampaignOutcome outcome)
@@ -112,6 +99,8 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
             return outcome.HasViolations ? outcome with { Comparison = comparisons.GetValueOrDefault(id) } : outcome;
         }
     }
+
+    internal T? Find<T>() where T : class, IStageResult => Stages.OfType<T>().FirstOrDefault();
 
     private bool MayBeFixed(KnownIssue issue)
     {

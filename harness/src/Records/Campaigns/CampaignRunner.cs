@@ -28,8 +28,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     /// <summary>The maximum number of concurrent runs. An inconclusive run is always retried alone.</summary>
     public int Jobs { get; init; } = 1;
 
-    /// <summary>Work that shares the machine with the first attempts. Repeats wait for its end.</summary>
-    internal Task OtherLoad { get; init; } = Task.CompletedTask;
+    /// <summary>Whether an undecided run gets a second attempt.</summary>
+    internal Func<bool> Retries { get; init; } = () => true;
 
     /// <inheritdoc cref="CampaignTimes.WriteLatency"/>
     internal TimeSpan WriteLatency { get => _times.WriteLatency; init => _times.WriteLatency = value; }
@@ -55,12 +55,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
                 if (hasRoom && Next(campaign, outcomes, [.. running.Values], left, grace) is { } run)
                 {
-                    if (!begun.Add(run.Id) && !OtherLoad.IsCompleted)
-                    {
-                        await OtherLoad.WaitAsync(end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                        continue;
-                    }
-
+                    begun.Add(run.Id);
                     observer.Begins(run, outcomes.Count, _times.Expect(run.Plan));
                     running.Add(Task.Run(() => TryAsync(run, end.Token), CancellationToken.None), run);
                     continue;
@@ -121,8 +116,8 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         var candidates = campaign.Runs
             .Where(run => !running.Exists(other => other.Id == run.Id))
             .Where(run =>
-                attempts[run.Id].Count() < MaxAttempts
-                    && attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
+                attempts[run.Id].Count() < (Retries() ? MaxAttempts : 1))
+            .Where(run => attempts[run.Id].All(attempt => attempt.IsWorthRepeating || Missed(attempt)))
             .Where(run => _times.Expect(run.Plan) <= (NeedsQuiet(run) ? left + grace : left))
             .ToList();
         if (campaign.FillsBudget)

@@ -39,11 +39,11 @@ internal sealed record FixedBug(string Id, string Reason)
     private bool IsPlainFile => Id.EndsWith(".txt", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Formats the result. For a failure, adds source locations and the replay command.</summary>
-    public IEnumerable<string> ListLines(bool isWhole) => !Fails ? [$"{Title}: {Reason}"] :
+    public IEnumerable<string> ListLines() => !Fails ? [$"{Title}: {Reason}"] :
     [
         $"{Title}: {Reason}",
-        .. Details.Where(_ => isWhole).Select(line => $"   {line}"),
-        .. Source.Take(isWhole ? Source.Length : 2).Select(place => $"   look at: {place}"),
+        .. Details.Select(line => $"   {line}"),
+        .. Source.Select(place => $"   look at: {place}"),
         $"   replay: {Replay}",
     ];
 }

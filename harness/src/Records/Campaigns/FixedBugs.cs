@@ -43,7 +43,7 @@ internal static class FixedBugs
     /// Returns one result per fixed bug, failures first. A bug seen in any run counts as a regression, even if the base
     /// build has it.
     /// </summary>
-    public static List<FixedBug> List(CampaignResult result)
+    public static List<FixedBug> List(ImmutableArray<FixedBug> sent, CampaignResult result)
     {
         var shown =
             from outcome in result.Outcomes
@@ -55,7 +55,7 @@ internal static class FixedBugs
                 Source = bug.Source,
                 Replay = outcome.Run.Command,
             };
-        var all = result.Fixed.Select(AddRuns).Concat(shown).OrderByDescending(bug => bug.Verdict);
+        var all = sent.Select(AddRuns).Concat(shown).OrderByDescending(bug => bug.Verdict);
         return [.. all.DistinctBy(bug => bug.Id, StringComparer.Ordinal)];
 
         FixedBug AddRuns(FixedBug bug) => result.Final.Where(run => run.Run.Name == bug.Scenario).ToList() switch

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Replay;
 internal static partial class PortableCommand
 {
     private static readonly string[] TakeAFile =
-        ["scenario", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
+        ["scenario", "repro", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
 
     /// <summary>
     /// Makes a command's file paths relative. Files in the checkout keep their location; others are assumed to be in

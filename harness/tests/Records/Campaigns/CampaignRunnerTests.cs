@@ -218,24 +218,16 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
         Assert.That((resumed.Campaign.Runs.Length, resumed.Verdict), Is.EqualTo((2, Verdict.Valid)));
     }
 
-    [TestCase(false, ExpectedResult = "a b a")]
-    [TestCase(true, ExpectedResult = "a b")]
-    public async Task<string> Only_a_repeat_waits_for_other_load_and_a_stop_ends_the_wait(bool isStopped)
+    [TestCase(true, ExpectedResult = "a b a")]
+    [TestCase(false, ExpectedResult = "a b")]
+    public async Task<string> Retries_can_be_turned_off(bool retries)
     {
         Answer("a", () => CampaignSample.Judgement(Verdict.Unknown));
         var campaign = new Campaign("gate", IsComplete: true, [CampaignSample.Run("a", 30), CampaignSample.Run("b")]);
-        var load = new TaskCompletionSource();
-        using var stop = new CancellationTokenSource();
         using var journal = new Journal<CampaignEntry>(_folder.At("runs.jsonl"));
-        var running = new CampaignRunner(CarryOutAsync, journal, this, _time) { OtherLoad = load.Task }
-            .RunAsync(campaign, Timeout.InfiniteTimeSpan, stop.Token);
 
-        await Eventually.IsTrue(() => journal.All.Count == 2, "both first attempts ended");
-        if (isStopped)
-            await stop.CancelAsync();
-        else
-            load.SetResult();
-        await running;
+        await new CampaignRunner(CarryOutAsync, journal, this, _time) { Retries = () => retries }
+            .RunAsync(campaign, Timeout.InfiniteTimeSpan, CancellationToken.None);
 
         return string.Join(' ', _begun);
     }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Faults;
-using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -44,10 +44,7 @@ public static class CampaignMerge
         return new CampaignResult(campaign, [.. outcomes])
         {
             Incomplete = [.. missing, .. copies.SelectMany(Unfinished)],
-            Cost = shards.Select(shard => shard.Result.Cost).LastOrDefault(cost => cost is not null),
-            Twins = shards.Select(shard => shard.Result.Twins).LastOrDefault(twins => twins is not null),
-            Fixed = shards.Select(shard => shard.Result.Fixed).LastOrDefault(bugs => !bugs.IsEmpty, []),
-            Points = PointReport.Merge(shards.Select(shard => shard.Result.Points)),
+            Stages = StageResults.Merge(shards.SelectMany(shard => shard.Result.Stages)),
             Sources = [.. shards.Select(shard => (shard.Origin.Shard, shard.Folder.Root))],
         };
     }

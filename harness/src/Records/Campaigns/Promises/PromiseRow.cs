@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Plans.Workarounds;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
@@ -63,8 +64,8 @@ internal sealed record PromiseRow(
     private static PromiseRow Create(Promise promise, CampaignResult result)
     {
         var runs = result.Outcomes.Where(run => run.Judgement is not null && promise.AppliesTo(run.Run.Plan)).ToList();
-        var row = promise == CostPromises.Overhead ? CostPromises.CreateOverheadRow(result.Cost)
-            : promise == AnswerPromise.Unchanged ? AnswerPromise.CreateRow(result.Twins)
+        var row = promise == CostPromises.Overhead ? CostPromises.CreateOverheadRow(result.Find<CostResult>()?.Cost)
+            : promise == AnswerPromise.Unchanged ? AnswerPromise.CreateRow(result.Find<AnswersResult>()?.Twins)
             : WeighEvidence(promise, runs, result);
         return row.AddBreaks(runs, result.Campaign.KnownIssues);
     }

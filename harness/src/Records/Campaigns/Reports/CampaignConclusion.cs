@@ -1,8 +1,5 @@
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
-using Elastickv.Jepsen.Harness.Records.Costs;
-using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -18,36 +15,24 @@ public static class CampaignConclusion
     /// <summary>The maximum number of lines in each list after the causes.</summary>
     private const int MaxListLines = 3;
 
+    /// <param name="result">The campaign.</param>
     /// <param name="folder">Where its reports are.</param>
     public static string Of(CampaignResult result, string folder)
     {
-        var causes = CampaignCause.Of(result).ToLookup(cause => cause.IsKnown && result.Campaign.AcceptsKnown);
-        var known = causes[true]
-            .Select(cause => IssueReference.Parse(cause.Cause.Known!, result.Campaign.KnownIssues))
-            .Distinct()
-            .ToList();
+        var document = new CampaignDocument(result);
         List<string> rest =
         [
-            .. DescribeFixed(FixedBugs.List(result)),
-            .. Shorten(
-                [.. OutcomeText.Comparisons(result, Verdict.Invalid).Select(line => $"Regression: {line}")],
-                MaxListLines),
-            .. Changes(result),
-            .. Shorten([.. result.Undecided.Select(outcome => $"Unknown: {OutcomeText.Describe(outcome)}")], MaxListLines),
-            .. result.Undecided.SelectMany(run => UnknownReason.FindAll(run.Outcome)).Take(1)
-                .Select(reason => $"Next: {reason.Next}"),
-            .. result.Cost?.Status == BudgetStatus.Exceeded
-                ? (string[])["To allow this cost, raise its budget with --cost-budget MEASURE=PERCENT."]
-                : [],
-            .. Untested(result),
-            .. KnownIssues(known),
+            .. document.Summaries,
+            .. Shorten([.. BaselineChange.Of(result)?.Absent.Select(line => $"   {line}") ?? []], MaxListLines),
+            .. Untested(result, document.IsAboutRelease),
+            .. document.KnownLine is { } known ? [$"{known}."] : (string[])[],
             .. PromiseReport.FormatLine(result),
             $"Details: {Path.Combine(folder, CampaignPage.Name)} (also summary.txt, junit.xml and verdict.json)",
             $"Tested: {result.Campaign.Tested.Build}. {result.Campaign.Tested.Warning}".TrimEnd(),
-            .. Advise(new CampaignDocument(result)),
-            CampaignHeadline.Of(result),
+            .. Advise(document),
+            document.Headline,
         ];
-        var lines = Causes([.. causes[false]], MaxLines - rest.Count).Concat(rest);
+        var lines = ListProblems(document.Problems, MaxLines - rest.Count).Concat(rest);
         return string.Concat(lines.Select(line => PrintableText.Of(line.ReplaceLineEndings(" ")))
             .SelectMany(line => IsCopied(line) ? [line] : TextLayout.Fit(line))
             .Select(line => $"{line}\n"));
@@ -57,60 +42,39 @@ public static class CampaignConclusion
     private static bool IsCopied(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal);
 
-    private static IEnumerable<string> DescribeFixed(List<FixedBug> bugs)
-    {
-        if (bugs is [{ Fails: true } worst, ..])
-            return worst.ListLines(isWhole: false);
-        var untested = bugs.Where(bug => bug.Verdict is null).Select(bug => bug.Id).ToList();
-        var rest = untested.Count == 0 ? "" : $"; not tested: {string.Join(", ", Shorten(untested, MaxNames))}";
-        return bugs.Count == 0 ? [] : [$"Fixed bugs: {bugs.Count - untested.Count} tested, and none is back{rest}"];
-    }
-
     private static IEnumerable<string> Advise(CampaignDocument document)
     {
-        if (document.Harms is { Items.IsEmpty: false } harms)
+        if (document is { IsAboutRelease: true, Harms: { Items.IsEmpty: false } harms })
             yield return $"{harms.Title} {harms.Lead}";
 
         // The line above has the warning that is the reason for the reference node.
-        var (advice, hasWarned) = (document.Advice, document.Campaign.Tested.Warning is not null);
-        yield return hasWarned ? $"{advice.Title}." : $"{advice.Title}. {advice.Reason}";
+        var reason = document.Campaign.Tested.Warning is null ? document.Answer.Reason : "";
+        yield return $"{document.Question} {document.Answer.Title}. {reason}".TrimEnd();
     }
 
-    /// <summary>
-    /// Formats causes within a line budget. The first ones include their evidence and replay command.
-    /// </summary>
-    private static List<string> Causes(List<CampaignCause> causes, int room)
+    /// <summary>The first problem gets its details, and so do the others while each still has a line.</summary>
+    private static List<string> ListProblems(List<ReportItem> problems, int room)
     {
-        const int AlwaysDetailed = 2;
-        var detailed = Math.Max((room - causes.Count) / 2, AlwaysDetailed);
         var lines = new List<string>();
-        foreach (var (index, cause) in causes.Index())
+        foreach (var (index, item) in problems.Index())
         {
-            string[] details = index < detailed ? [$"   {cause.Evidence}", $"   replay: {cause.Quickest.Run.Command}"] : [];
-            if (lines.Count + 1 + details.Length + (index + 1 < causes.Count ? 1 : 0) > room)
-                return [.. lines, $"... and {CampaignHeadline.Plural(causes.Count - index, "more cause")}"];
-            lines.AddRange([$"{index + 1}. {cause.Title}", .. details]);
+            var (left, details) = (problems.Count - index, item.ListDetails().ToList());
+            if (index > 0 && left > 1 && lines.Count + 1 >= room)
+                return [.. lines, $"... and {left} more in the report"];
+            var isDetailed = index == 0 || lines.Count + details.Count + left <= room;
+            lines.Add(item.Tone == Tone.Bad ? $"{index + 1}. {item.Text}" : $"Unknown: {item.Text}");
+            lines.AddRange(isDetailed ? details : []);
         }
 
         return lines;
     }
 
-    /// <summary>Formats the known issues, with links only if there are few.</summary>
-    private static IEnumerable<string> KnownIssues(List<IssueReference> issues) => issues.Count <= MaxListLines
-        ? issues.Select(issue => $"Known issue: {issue.Id} {issue.Link}".TrimEnd())
-        : TextLayout.Wrap("Known issues: ", string.Join(", ", issues.Select(issue => issue.Id)), 2);
-
-    private static List<string> Changes(CampaignResult result) => BaselineChange.Of(result) is { } change
-        ? [$"Since the baseline: {change.Counts}", .. Shorten([.. change.Absent.Select(line => $"   {line}")], MaxListLines)]
-        : [];
-
-    private static IEnumerable<string> Untested(CampaignResult result)
+    private static IEnumerable<string> Untested(CampaignResult result, bool listsAllowed)
     {
-        var gaps = result.Gaps;
+        var gaps = result.Gaps.RemoveAll(gap => gap.IsWaived && !listsAllowed);
         (string Title, List<string> Names)[] lists =
         [
             ("Known issues that did not reproduce and may be fixed", [.. result.Mended.Select(issue => issue.Id)]),
-            ("Incomplete", [.. result.Incomplete]),
             ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
             ("Not tested", [.. gaps.OrderBy(gap => gap.IsWaived).Select(GapText.Name), .. result.Campaign.Impossible]),
         ];

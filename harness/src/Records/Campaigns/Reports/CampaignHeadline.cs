@@ -1,6 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
-using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -16,30 +15,20 @@ internal static class CampaignHeadline
         var unmet = PromiseRow.ListUnmet(result).ToLookup(row => row.IsBroken, row => row.Promise.Id);
         var ofCauses = result.Final.Any(run => run.Verdict == Verdict.Invalid) ? Verdict.Invalid : Verdict.Valid;
         var ofRuns = result.Undecided.Any() || result.LacksRuns ? Verdict.Unknown : Verdict.Valid;
-        var ofCost = result.Cost switch
-        {
-            { Status: BudgetStatus.Exceeded } => Verdict.Invalid,
-            { Suspect: true } => Verdict.Unknown,
-            _ => Verdict.Valid,
-        };
+        var stages = result.StageReports
+            .ToLookup(one => one.Verdict != Verdict.Valid, one => (one.Verdict, one.Clause));
         (Verdict Weight, string? Text)[] parts =
         [
-            (Verdict.Valid,
-                result.Twins is { Verdict: Verdict.Valid, Differences: [_, ..] } ? result.Twins.Describe() : null),
-            .. FixedBugs.List(result).Where(bug => bug.Fails).GroupBy(bug => bug.Verdict!.Value)
-                .Select(same => (same.Key, DescribeFixed([.. same]))),
+            .. stages[true],
             (ofCauses, Causes(result)),
             (Verdict.Invalid, List("required but broken", [.. unmet[true]])),
             (Verdict.Unknown, result.Incomplete.Length > 1
                 ? $"{result.Incomplete.Length} shards are missing or unfinished"
                 : result.Incomplete.FirstOrDefault()),
-            (Verdict.Unknown, result.PointObjection),
             (Verdict.Unknown, List("not tested", open)),
             (Verdict.Unknown, List("required but not shown to be kept", [.. unmet[false]])),
             (ofRuns, Runs(result) + (result.Campaign.Tested.IsReference ? " on the reference node" : "")),
-            (result.Twins?.Verdict ?? Verdict.Valid,
-                result.Twins is { Verdict: Verdict.Valid } ? null : result.Twins?.Describe()),
-            (ofCost, result.Cost?.FormatBriefly()),
+            .. stages[false],
             (Verdict.Valid, gaps.Length == open.Count
                 ? null
                 : $"{Plural(gaps.Length, "item")} not tested ({gaps.Count(gap => gap.IsWaived)} allowed)"),
@@ -50,18 +39,12 @@ internal static class CampaignHeadline
 
     public static string Plural(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
-    private static string? List(string title, List<string> names)
+    public static string? List(string title, List<string> names)
     {
         const int Named = 3;
         var rest = names.Count > Named ? $" and {names.Count - Named} more" : "";
         return names.Count == 0 ? null : $"{title}: {string.Join(", ", names.Take(Named))}{rest}";
     }
-
-    private static string? DescribeFixed(List<FixedBug> bugs) => bugs is [var only]
-        ? only.Title
-        : List(
-            bugs[0].Verdict == Verdict.Invalid ? "fixed bugs are back" : "tests of fixed bugs have no result",
-            bugs.ConvertAll(bug => bug.Id));
 
     private static string? Causes(CampaignResult result)
     {
@@ -74,7 +57,7 @@ internal static class CampaignHeadline
         if (causes.Count(cause => cause is { IsKnown: false, Cause.Unfixed.IsEmpty: true }) is > 0 and var count)
             return result.Verdict == Verdict.Invalid ? Plural(count, "new cause") : null;
         if (causes.IsEmpty || outcomes.Contains(OutcomeReason.NewCause)
-            || FixedBugs.List(result).Exists(bug => bug.Verdict == Verdict.Invalid))
+            || result.StageReports.Exists(stage => stage.Verdict == Verdict.Invalid))
             return null;
         return outcomes.Contains(OutcomeReason.KnownNotAccepted)
             ? "only known issues, which --accept-known would accept"

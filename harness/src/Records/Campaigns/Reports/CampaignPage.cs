@@ -10,46 +10,71 @@ internal static class CampaignPage
 {
     public const string Name = "report.html";
 
+    /// <summary>More failures than this do not fit on the first screen, which then lists their names.</summary>
+    private const int MaxWithoutIndex = 2;
+
     public static string Format(CampaignResult result)
     {
         var document = new CampaignDocument(result);
-        return Format(document, document.ListDetails());
+        var problems = document.ListProblems().ToList();
+        var index = problems is [{ Items: { Length: > MaxWithoutIndex } items }, ..]
+            ? items.DistinctBy(item => item.Text, StringComparer.Ordinal)
+                .Select(item => $"<li><a href=\"#{item.Id}\">{Escape(item.Text)}</a></li>")
+            : [];
+        List<ReportSection> details = [.. document.ListDetails(), .. document.KnownBugs];
+        return Frame(document, $"""
+            <ul id="index">{string.Concat(index)}</ul>
+            {string.Join('\n', problems.Select(section => Format(section, "")))}
+            <div id="brief">{string.Concat(document.Summaries.Select(line => Element("p", "summary", line)))}
+            {(document.KnownLine is { } known ? $"<p><a href=\"#known-list\">{Escape(known)}</a></p>" : "")}</div>
+            {(document.IsAboutRelease ? FormatOverview(document, details, "") : "")}
+            {string.Join('\n', details.Select(section => Format(section, "")))}
+            """);
     }
 
-    /// <summary>Renders a page with the campaign overview followed by the given sections.</summary>
-    public static string Format(CampaignDocument document, List<ReportSection> sections)
+    /// <summary>Another page beside the report: the state of the build, followed by some sections.</summary>
+    public static string Format(CampaignDocument document, List<ReportSection> sections) => Frame(
+        document,
+        FormatOverview(document, sections, Name) + string.Join('\n', sections.Select(one => Format(one, Name))));
+
+    private static string Frame(CampaignDocument document, string content)
     {
         using var style = new StreamReader(typeof(CampaignPage).Assembly.GetManifestResourceStream("campaign.css")!);
-        var (campaign, advice) = (document.Campaign, document.Advice);
-        var marks = document.Promises.Select(row => $"<i class=\"{PromiseSections.ChooseTone(row)}\"></i>");
-        var counts = document.Promises.GroupBy(row => row.Label, StringComparer.Ordinal).Select(same =>
-            $"<span class=\"{PromiseSections.ChooseTone(same.First())}\"><b>{same.Count()}</b> {same.Key}</span>");
-        var links = sections.Where(section => !section.IsFolded)
-            .Select(section => $"<a href=\"#{section.Id}\">{Escape(section.Title)}</a>");
-        var page = sections.Exists(section => section.Id == "bugs") ? "" : Name;
+        var (campaign, answer) = (document.Campaign, document.Answer);
         return $"""
             <!doctype html>
             <html lang="en"><head><meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-            <title>{Escape($"{advice.Title}: {campaign.Name} of {campaign.Tested.Build}")}</title>
+            <title>{Escape($"{answer.Title}: {campaign.Name} of {campaign.Tested.Build}")}</title>
             <style>{style.ReadToEnd()}</style></head><body>
-            <header class="{advice.Tone}">
-            <p class="soft">Encryption at rest · {Escape(campaign.Name)}</p>
-            <h1>{Escape(advice.Title)}</h1>
+            <header class="{answer.Tone}">
+            <p>{Escape(document.Question)}</p>
+            <h1>{Escape(answer.Title)}</h1>
             <p class="build">{Escape(campaign.Tested.Build)}</p>
-            <p>{Escape(advice.Reason)}</p>
-            <p class="soft">{Escape(document.Headline)}</p>
+            <p>{Escape(answer.Reason)}</p>
+            <p class="soft">{Escape($"{campaign.Name}: {document.Headline}")}</p>
             </header><main>
+            {content}
+            </main></body></html>
+
+            """;
+    }
+
+    private static string FormatOverview(CampaignDocument document, List<ReportSection> sections, string page)
+    {
+        var marks = document.Promises.Select(row => $"<i class=\"{PromiseSections.ChooseTone(row)}\"></i>");
+        var counts = document.Promises.GroupBy(row => row.Label, StringComparer.Ordinal).Select(same =>
+            $"<span class=\"{PromiseSections.ChooseTone(same.First())}\"><b>{same.Count()}</b> {same.Key}</span>");
+        var links = sections.Where(section => !section.IsFolded)
+            .Select(section => $"<a href=\"#{section.Id}\">{Escape(section.Title)}</a>");
+        return $"""
             {Format(document.Harms, page)}
             <div class="overview">{Format(document.Tested, page)}{Format(document.Disk, page)}</div>
             <section id="tally"><h2>The design's {document.Promises.Length} promises</h2>
             <div aria-hidden="true">{string.Concat(marks)}</div><p>{string.Join(' ', counts)}</p></section>
             <nav aria-label="Sections">{string.Join(' ', links)}</nav>
             <p class="signature"><span>Decision</span><span>Name and signature</span><span>Date</span></p>
-            {string.Join('\n', sections.Select(section => Format(section, page)))}
-            </main></body></html>
-
             """;
     }
 
@@ -59,7 +84,7 @@ internal static class CampaignPage
     private static string Format(ReportSection section, string page)
     {
         var items = section.Items.Select(item => Format(item, page));
-        var body = $"{Element("p", "lead", section.Lead)}<ul>{string.Join('\n', items)}</ul>";
+        var body = Element("p", "lead", section.Lead) + $"<ul id=\"{section.Id}-list\">{string.Join('\n', items)}</ul>";
         return section.IsFolded
             ? $"<details id=\"{section.Id}\"><summary>{Escape(section.Title)}</summary>{body}</details>"
             : $"<section id=\"{section.Id}\"><h2>{Escape(section.Title)}</h2>{body}</section>";

@@ -11,27 +11,37 @@ public static class CampaignSummary
     {
         var document = new CampaignDocument(result);
         var lines = new List<string> { document.Headline };
-        if (!result.Campaign.Tested.Subjects.IsEmpty)
+        var hasBuild = !result.Campaign.Tested.Subjects.IsEmpty;
+        if (hasBuild)
+            lines.Add($"{document.Question} {document.Answer.Title}. {document.Answer.Reason}".TrimEnd());
+        foreach (var item in result.StageReports.SelectMany(stage => stage.Problems))
+            lines.AddRange(["", $"{item.Label}: {item.Text}", .. item.ListDetails()]);
+        var causes = CampaignCause.Of(result).Index()
+            .ToLookup(one => CampaignProblems.Counts(one.Item, result.Campaign));
+        lines.AddRange(causes[true].SelectMany(Format));
+        if (hasBuild)
+            lines.AddRange(Format(document.Tested));
+        if (hasBuild && document is { IsAboutRelease: true, Harms: var harms })
         {
-            lines.Add($"{document.Advice.Title}. {document.Advice.Reason}");
-            var harms = document.Harms;
-            lines.AddRange(Format(harms with { Title = $"{harms.Title} {harms.Lead}" }));
-            lines.AddRange([.. Format(document.Tested), .. Format(document.Disk)]);
-            lines.AddRange(PromiseReport.FormatLine(result).SelectMany(line => new[] { "", line }));
+            lines.AddRange([.. Format(harms with { Title = $"{harms.Title} {harms.Lead}" }), .. Format(document.Disk)]);
+            lines.AddRange(["", .. PromiseReport.FormatLine(result)]);
         }
 
-        foreach (var (index, cause) in CampaignCause.Of(result).Index())
-        {
-            lines.AddRange(["", $"{index + 1}. {cause.Title}", $"   {cause.Evidence}"]);
-            lines.AddRange([$"   replay: {cause.Quickest.Run.Command}", $"   run:    {cause.Quickest.Entry.Folder}"]);
-        }
-
+        lines.AddRange(causes[false].SelectMany(Format));
         foreach (var (title, items) in SummarySections.Of(result))
             lines.AddRange(["", title, .. items.Select(item => $"  {item}")]);
         if (new SituationMatrix(result.Situations) is { Count: > 0 } matrix)
             lines.AddRange(["", $"Coverage: {matrix.Headline}", .. Align([.. matrix.Rows]), $"  {SituationMatrix.Legend}"]);
         return string.Concat(lines.Select(line => $"{PrintableText.Of(line)}\n"));
     }
+
+    private static IEnumerable<string> Format((int Index, CampaignCause Cause) found) =>
+    [
+        "",
+        $"{found.Index + 1}. {found.Cause.Title}",
+        .. CampaignProblems.Describe(found.Cause).ListDetails(),
+        $"   run:    {found.Cause.Quickest.Entry.Folder}",
+    ];
 
     private static IEnumerable<string> Format(ReportSection section) =>
         ["", section.Title, .. section.Items.Select(item => $"  {item.Label}: {item.Text}")];

@@ -29,6 +29,8 @@ public static class CampaignVerdictFile
             Verdict = VerdictName.Of(result.Verdict),
             document.Headline,
             Advice = document.Advice.Title,
+            document.Question,
+            Answer = document.Answer.Title,
             result.Campaign.Tested.Subjects,
             result.Campaign.Tested.Started,
             Reasons = CampaignPolicy.Objections(result).Select(objection => objection.Reason),
@@ -68,16 +70,14 @@ public static class CampaignVerdictFile
                 outcome.Entry.Folder,
                 outcome.Comparison,
             }),
-            FixedBugs = FixedBugs.List(result) is [_, ..] fixedBugs ? fixedBugs : null,
-            result.Cost,
-            result.Twins,
-            result.Points?.Change,
-            CrashSweep = result.Points is { Crashes.IsEmpty: false } points ? points.Crashes.AsEnumerable() : null,
             result.Situations,
             Promises = PromiseReport.ToJson(result),
             UncheckedPromises = PromiseCatalogue.Unchecked,
             NotRun = result.Left.Concat(result.Campaign.Skipped.Select(skipped => skipped.Run)).Select(run => run.Id),
         };
-        JsonSerializer.Serialize(stream, content, Options);
+        var json = JsonSerializer.SerializeToNode(content, Options)!;
+        foreach (var one in result.StageReports.SelectMany(stage => stage.Fields).Where(one => one.Value is not null))
+            json[one.Name] = JsonSerializer.SerializeToNode(one.Value, Options);
+        JsonSerializer.Serialize(stream, json, Options);
     }
 }

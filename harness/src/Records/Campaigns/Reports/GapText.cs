@@ -25,9 +25,10 @@ public static class GapText
     }
 
     /// <summary>Returns advice on completing required runs, or null if none applies.</summary>
-    internal static string? MissingRuns(CampaignResult result) => result.LacksRuns && !result.IsFailure
-        ? "This campaign cannot be valid without all its runs. Run it again to resume, or give a larger --budget."
-        : null;
+    internal static string? MissingRuns(CampaignResult result) =>
+        result is { LacksRuns: true, IsFailure: false, Verdict: not Verdict.Invalid }
+            ? "This campaign cannot be valid without all its runs. Run it again to resume, or give a larger --budget."
+            : null;
 
     internal static string Name(CampaignGap gap) =>
         $"{gap.Item.Name} ({Explain(gap)})";

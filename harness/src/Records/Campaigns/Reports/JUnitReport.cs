@@ -4,10 +4,9 @@ using System.Xml;
 using System.Xml.Linq;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
-using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Outcomes;
 using Elastickv.Jepsen.Harness.Records.Reports;
-using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
 
@@ -43,10 +42,7 @@ public static class JUnitReport
             left,
             skipped,
             gaps.Count > 0 ? Suite("not tested", gaps, 0) : null,
-            Fixed(FixedBugs.List(result)),
-            Cost(result.Cost),
-            Twins(result.Twins),
-            Points(result.PointObjection),
+            result.StageReports.Where(stage => !stage.Checks.IsEmpty).Select(Stage),
             RequiredPromises(result),
             Completeness(result),
             Changes(result));
@@ -86,48 +82,19 @@ public static class JUnitReport
             : null;
     }
 
-    private static XElement? Fixed(List<FixedBug> bugs)
+    private static XElement Stage(StageReport stage)
     {
-        const string Subject = "fixed bugs";
-        return bugs.Count == 0 ? null : Suite(Subject, bugs.ConvertAll(bug => Named(Subject, bug.Id, Report(bug))), 0);
+        return Suite(stage.Name, [.. stage.Checks.Select(check => Named(stage.Name, check.Name, Report(check)))], 0);
 
-        static XElement? Report(FixedBug bug) => bug.Verdict switch
+        static XElement? Report(StageCheck check) => check.Verdict switch
         {
-            null => Skip(bug.Reason),
+            null => Skip(check.Message),
             Verdict.Valid => null,
             _ => new XElement(
-                bug.Verdict == Verdict.Invalid ? "failure" : "error",
-                new XAttribute("message", Legal(bug.Title)),
-                Legal(string.Join('\n', bug.ListLines(isWhole: true)))),
+                check.Verdict == Verdict.Invalid ? "failure" : "error",
+                new XAttribute("message", Legal(check.Message)),
+                Legal(string.Join('\n', check.Details))),
         };
-    }
-
-    private static XElement? Points(string? objection) => objection is null
-        ? null
-        : Suite("points", [Named("points", "reached", new XElement("error", new XAttribute("message", objection)))], 0);
-
-    private static XElement? Twins(TwinReport? twins)
-    {
-        if (twins is null)
-            return null;
-        var problem = twins.Verdict == Verdict.Valid ? null : new XElement(
-            twins.Verdict == Verdict.Invalid ? "failure" : "error",
-            new XAttribute("message", Legal(twins.Describe())),
-            Legal(string.Join('\n', twins.ListDetails())));
-        return Suite("twins", [Named("twins", "same-answers", problem)], 0);
-    }
-
-    private static XElement? Cost(CostReport? cost)
-    {
-        if (cost is null)
-            return null;
-        var problem = cost.Status switch
-        {
-            BudgetStatus.Exceeded => new XElement("failure", new XAttribute("message", Legal(cost.Describe()))),
-            BudgetStatus.Unresolved => Skip(cost.Describe()),
-            _ => null,
-        };
-        return Suite("cost", [Named("cost", "within-budget", problem)], 0);
     }
 
     /// <summary>Creates a skipped, informational case for each cause's status relative to the baseline.</summary>

@@ -13,15 +13,22 @@ public static class MarkdownSummary
     public static string Of(CampaignResult result)
     {
         var document = new CampaignDocument(result);
-        string[] paragraphs =
+        string[] release = !document.IsAboutRelease ? [] :
         [
-            $"## {Escape(result.Campaign.Name)}: {Escape(document.Headline)}",
-            $"**{document.Advice.Title}.** {Escape(document.Advice.Reason)}",
-            $"**Tested: {Escape(result.Campaign.Tested.Build)}.** "
-                + Escape(string.Join(" · ", document.Tested.Items.Select(item => $"{item.Label}: {item.Text}"))),
             Format(document.Harms),
+            Format(document.Tested),
             Format(document.Disk),
             $"**Promises:** {PromiseSections.Count(document.Promises)}.",
+        ];
+        string[] paragraphs =
+        [
+            $"## {document.Question} {document.Answer.Title}",
+            Escape($"{result.Campaign.Name}: {document.Headline} {document.Answer.Reason}".TrimEnd()),
+            .. document.ListProblems().Select(Format),
+            .. document.Summaries.Select(Escape),
+            $"Tested: {Escape(result.Campaign.Tested.Build)}."
+                + (document.KnownLine is { } known ? $" {Escape(known)}; see `{CampaignPage.Name}`." : ""),
+            .. release,
             .. document.ListDetails().Select(Format),
         ];
         var text = new StringBuilder().AppendJoin("\n\n", paragraphs).AppendLine();

@@ -61,11 +61,10 @@ public static class OutcomeText
     internal static string PortableReplay(CampaignOutcome outcome) =>
         PortableCommand.Format(outcome.Run.Command, Environment.CurrentDirectory);
 
-    /// <summary>One line for each cause that was compared with a base build and has at least this verdict.</summary>
-    internal static IEnumerable<string> Comparisons(CampaignResult result, Verdict least) =>
+    /// <summary>One line for each cause that was compared with a base build.</summary>
+    internal static IEnumerable<string> Comparisons(CampaignResult result) =>
         from outcome in result.Final
         from cause in outcome.Comparison?.Causes ?? []
-        where cause.Verdict >= least
         orderby cause.Status
         select $"{outcome.Run.Id}: {cause}";
 

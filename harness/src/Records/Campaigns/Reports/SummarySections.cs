@@ -1,5 +1,3 @@
-using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Harness.Records.Points;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
@@ -12,12 +10,11 @@ internal static class SummarySections
     {
         (string Title, List<string> Lines)[] sections =
         [
-            ("Fixed bugs", [.. FixedBugs.List(result).SelectMany(bug => bug.ListLines(isWhole: true))]),
-            ("Answers", result.Twins is { } twins ? [twins.Describe(), .. twins.ListDetails()] : []),
-            ("Cost", result.Cost?.ListLines() ?? []),
+            .. result.StageReports.SelectMany(stage => stage.Lists),
             .. ListChanges(result, isBrief: false),
             ("Not tested", [.. GapText.Lines(result)]),
-            .. ListMissing(result, isPortable: false),
+            .. ListUndecided(result),
+            .. ListUnattempted(result),
             .. ListNotes(result),
             ("Merged from", [.. result.Sources.Select(source => $"shard {source.Shard}: {source.Folder}")]),
         ];
@@ -36,27 +33,25 @@ internal static class SummarySections
             .. PromiseChange.ListAll(result).Select(promise => $"{promise}"),
             .. (isBrief ? change with { StillThere = [] } : change).Lines,
         ]),
-        ("Against the base", [.. OutcomeText.Comparisons(result, Verdict.Valid)]),
-        .. ListPoints(result.Points),
+        ("Against the base", [.. OutcomeText.Comparisons(result)]),
     ];
-
-    public static IEnumerable<(string Title, List<string> Lines)> ListPoints(PointReport? points) =>
-        [("The change", [.. points?.Change?.ListLines() ?? []]), ("Crash sweep", [.. points?.ListSweep() ?? []])];
 
     public static IEnumerable<(string Title, List<string> Lines)> ListNotes(CampaignResult result) =>
     [
         ("Code coverage", [.. result.CodeCoverage]),
-        ("Disk calls", [.. result.Points?.ListDiskCalls() ?? []]),
         ("Waivers", [.. result.Campaign.Waivers.Names]),
         ("Repeated", [.. OutcomeText.Repeats(result)]),
         ("Known issues that did not reproduce and may be fixed",
             [.. result.Mended.Select(issue => issue.Summary is null ? $"{issue}" : $"{issue.Id}: {issue.Summary}")]),
     ];
 
-    /// <summary>
-    /// Returns the sections on missing and inconclusive runs. The portable form omits machine-specific paths.
-    /// </summary>
-    public static IEnumerable<(string Title, List<string> Lines)> ListMissing(CampaignResult result, bool isPortable)
+    public static IEnumerable<(string Title, List<string> Lines)> ListUnattempted(CampaignResult result) =>
+    [
+        ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
+        ("Not possible on this machine", [.. result.Campaign.Impossible]),
+    ];
+
+    private static IEnumerable<(string Title, List<string> Lines)> ListUndecided(CampaignResult result)
     {
         var nextSteps =
             from run in result.Undecided
@@ -66,14 +61,8 @@ internal static class SummarySections
         return
         [
             ("Incomplete", [.. result.Incomplete]),
-            ("Unknown", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; {Replay(run)}")]),
+            ("Unknown", [.. result.Undecided.Select(run => $"{OutcomeText.Describe(run)}; replay: {run.Run.Command}")]),
             ("Next steps", [.. nextSteps]),
-            ("Not tested, because the campaign ended first", [.. result.Left.Select(run => run.Id)]),
-            ("Not possible on this machine", [.. result.Campaign.Impossible]),
         ];
-
-        string Replay(CampaignOutcome outcome) => isPortable
-            ? $"run {OutcomeText.Place(outcome)}; replay: {OutcomeText.PortableReplay(outcome)}"
-            : $"replay: {outcome.Run.Command}";
     }
 }

@@ -57,7 +57,8 @@ internal sealed class CampaignReportTests
 
         Assert.That(lines, Has.Length.AtMost(25).And.Contain("   replay: elastickv-jepsen scenario s0 --seed 1"));
         Assert.That(lines[^1], Does.StartWith($"INVALID: {causes} new cause").And.Contain($"60 runs ({causes} invalid"));
-        Assert.That(lines.Any(line => line.EndsWith("more causes", StringComparison.Ordinal)), Is.EqualTo(causes == 40));
+        Assert.That(
+            lines.Any(line => line.StartsWith($"{causes}. ", StringComparison.Ordinal)), Is.EqualTo(causes < 40));
     }
 
     [Test]
@@ -108,17 +109,18 @@ internal sealed class CampaignReportTests
     }
 
     [Test]
-    public void Accepted_known_issues_are_folded_below_a_new_cause()
+    public void Accepted_known_issues_get_one_line_below_a_new_cause()
     {
         var (known, mixed) = (Accept(OutcomeSample.OnlyKnown), Accept(OutcomeSample.WithNewCause));
 
-        Assert.That(MarkdownSummary.Of(known), Does.StartWith("## nightly: VALID: only known issues"));
+        Assert.That(
+            MarkdownSummary.Of(known), Does.StartWith("## What is new? No new bug\n\nnightly: VALID: only known issues"));
         Assert.That(
             MarkdownSummary.Of(mixed),
-            Does.Match("(?s)INVALID: 1 new cause.*n2 returned A.*<summary>1 known issue.*A forwarded write"));
+            Does.Match("(?s)INVALID: 1 new cause.*n2 returned A.*Known bugs seen: U-03"));
         Assert.That(
             CampaignConclusion.Of(mixed, "store"),
-            Does.Match("(?s)^1. a stale read.*Known issue: U-03 docs/findings.md#u-03\n"));
+            Does.Match("(?s)^1. a stale read.*Known bugs seen: U-03.\n"));
 
         static CampaignResult Accept(RunVerdict verdict) => new(
             new Campaign("nightly", IsComplete: false, [Bad]) { AcceptsKnown = true },
@@ -131,7 +133,7 @@ internal sealed class CampaignReportTests
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));
 
-        Assert.That(markdown, Does.StartWith("## nightly: INVALID: 1 new cause; 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
+        Assert.That(markdown, Does.Contain("nightly: INVALID: 1 new cause; 1 run").And.Contains("slow \\| &lt;b>proof&lt;/b>").And.Contains("\n    elastickv-jepsen scenario reset --seed 7\n"));
     }
 
     private static XElement ReadJUnit()

@@ -54,7 +54,7 @@ public sealed class CampaignPageTests
         Assert.That(
             new[] { CampaignPage.Format(gate), MarkdownSummary.Of(gate) },
             Has.All.Match("(?s)UNKNOWN: not tested: key-service;.*/builds/elastickv.*stolen disk.*several Raft groups"
-                + ".*Promised: .*No new bug.*Not measured.*baseline: earlier.*key-service: absent"));
+                + ".*Promised: .*baseline: earlier.*key-service: absent"));
     }
 
     [Test]
@@ -69,13 +69,13 @@ public sealed class CampaignPageTests
         Assert.That(await page.InnerTextAsync("#harm"), Does.Contain("is lost").And.Contain("cleartext"));
         Assert.That(await page.Locator("#writes-resume a").AllInnerTextsAsync(), Is.EqualTo(["U-09"]));
         Assert.That(await page.Locator("#harm a[href='#issue-U-08'], #issue-U-08").CountAsync(), Is.EqualTo(2));
-        Assert.That(await page.InnerTextAsync("#bugs"), Does.Contain(Markup));
+        Assert.That(await page.InnerTextAsync("#failed"), Does.Contain(Markup));
         Assert.That(await page.Locator("script, [src], [href]:not([href^='#'])").CountAsync(), Is.Zero);
         foreach (var (width, height) in new[] { (1280, 640), (375, 740) })
         {
             await page.SetViewportSizeAsync(width, height);
-            var harm = (await page.Locator("#harm").BoundingBoxAsync())!;
-            Assert.That(harm.Y + harm.Height, Is.LessThan(height));
+            var failed = (await page.Locator("#failed").BoundingBoxAsync())!;
+            Assert.That(failed.Y + failed.Height, Is.LessThan(height));
             Assert.That(await page.EvaluateAsync<int>("document.documentElement.scrollWidth"), Is.AtMost(width));
         }
 

@@ -1,8 +1,9 @@
+using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>The new and known bugs in a campaign's report.</summary>
+/// <summary>The bugs in a campaign's report that are known, or shared with the base.</summary>
 internal static class BugSections
 {
     public static IEnumerable<ReportSection> List(CampaignResult result)
@@ -17,10 +18,6 @@ internal static class BugSections
             .ToList();
         return
         [
-            new("bugs", "New and known bugs", [.. causes[false].Select(Describe)])
-            {
-                Lead = causes.Contains(false) ? null : "No new bug was found.",
-            },
             Fold("known", "seen in this campaign", shown),
             Fold("listed", "listed, but not seen", others),
         ];
@@ -42,6 +39,21 @@ internal static class BugSections
     /// <summary>The anchor of a known issue's row.</summary>
     public static string Anchor(string id) => $"issue-{Uri.EscapeDataString(id)}";
 
+    public static ReportSection DescribeShared(CampaignResult result)
+    {
+        var shared = CampaignCause.Of(result).Where(one => one is { IsKnown: false, Compared.Verdict: Verdict.Valid });
+        return new("bugs", "Unlisted bugs that the base has too", [.. shared.Select(Describe)]);
+    }
+
+    /// <summary>Counts the known bugs in one line; null if none was seen.</summary>
+    public static string? Count(CampaignResult result)
+    {
+        var listed = result.Campaign.KnownIssues;
+        var seen = CampaignCause.Of(result).Where(cause => cause.IsKnown)
+            .Select(cause => IssueReference.Parse(cause.Cause.Known!, listed).Id).Distinct(StringComparer.Ordinal);
+        return CampaignHeadline.List("Known bugs seen", [.. seen]);
+    }
+
     private static string DescribeHarm(KnownIssue issue) => $"Harm: {HarmOrder.DescribeHarms(issue)}."
         + (issue.Needs is null ? "" : $" It takes {HarmOrder.Describe(issue.Needs)}.")
         + (issue.Root is null ? "" : $" Root: {issue.Root}.");
@@ -50,10 +62,12 @@ internal static class BugSections
         new(id, $"{CampaignHeadline.Plural(items.Count, "known issue")} {what}", [.. items]) { IsFolded = true };
 
     private static ReportItem Describe(CampaignCause cause) =>
-        new(cause.Status ?? (cause.Compared is null ? "new" : "bug"), (cause with { Status = null }).Title, Tone.Bad)
+        CampaignProblems.Describe(cause) with
         {
-            Meaning = $"Harm: {HarmOrder.Describe(HarmOrder.HarmOf(cause.Cause, []))}.",
+            Label = "in the base",
+            Tone = Tone.Warning,
             Notes = [cause.Evidence, $"Run {OutcomeText.Place(cause.Quickest)}"],
+            Meaning = null,
             Command = OutcomeText.PortableReplay(cause.Quickest),
         };
 }

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
-using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
@@ -17,7 +17,26 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public string Headline { get; } = CampaignHeadline.Of(result);
 
-    public ReleaseAdvice Advice => field ??= ReleaseAdvice.Create(result, Promises);
+    public string Question => CampaignQuestion.Of(Campaign).Text;
+
+    public CampaignAnswer Answer => field ??= CampaignQuestion.Of(Campaign).Answer(result, Promises, Problems);
+
+    /// <summary>What the verdict means for a release, whatever the question was.</summary>
+    public CampaignAnswer Advice => field ??= CampaignQuestion.Release.Answer(result, Promises, Problems);
+
+    /// <summary>Whether the reader needs the whole state of the build, and not only what is new.</summary>
+    public bool IsAboutRelease => CampaignQuestion.Of(Campaign) == CampaignQuestion.Release;
+
+    public List<ReportItem> Problems { get; } = CampaignProblems.List(result);
+
+    /// <summary>A line for each stage that has something to say.</summary>
+    public IEnumerable<string> Summaries => result.StageReports.Select(stage => stage.Summary)
+        .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
+        .OfType<string>();
+
+    public string? KnownLine => BugSections.Count(result);
+
+    public IEnumerable<ReportSection> KnownBugs => BugSections.List(result).Where(section => !section.IsEmpty);
 
     public ReportSection Tested =>
         new("tested", "What was tested", [.. ListFacts().Select(fact => new ReportItem(fact.Label, fact.Value))]);
@@ -26,34 +45,40 @@ internal sealed class CampaignDocument(CampaignResult result)
 
     public ReportSection Disk => StolenDisk.Describe(result, Promises);
 
-    /// <summary>Returns the non-empty sections that follow the overview.</summary>
+    /// <summary>What failed and what has no result, with commands that work on another machine.</summary>
+    public IEnumerable<ReportSection> ListProblems() =>
+        from problem in Problems.Index()
+        let item = problem.Item
+        let command = item.Command is null ? null : PortableCommand.Format(item.Command, Environment.CurrentDirectory)
+        group item with { Id = $"problem-{problem.Index + 1}", Command = command } by item.Tone into same
+        select same.Key == Tone.Bad
+            ? new ReportSection("failed", "What failed", [.. same])
+            : new ReportSection("undecided", "What has no result", [.. same]);
+
+    /// <summary>Everything below the problems but the known bugs. Only a release needs it unfolded.</summary>
     public List<ReportSection> ListDetails()
     {
         var gaps = result.Gaps;
         var waived = gaps.Where(gap => gap.IsWaived).Select(Describe).ToImmutableArray();
         List<ReportSection> sections =
         [
-            .. PromiseSections.List(Campaign, Promises),
-            .. BugSections.List(result),
-            FixedBugSection.Describe(result),
-            .. TwinSections.List(result.Twins),
-            DescribeCost(result.Cost),
-            .. SummarySections.ListChanges(result, isBrief: true).Select(Describe),
+            .. IsAboutRelease ? PromiseSections.List(Campaign, Promises) : [Tested],
+            BugSections.DescribeShared(result),
+            .. result.StageReports.SelectMany(stage => stage.Sections),
+            .. SummarySections.ListChanges(result, isBrief: true).Select(ReportSection.Of),
             new("untested", "Not tested", [.. gaps.Where(gap => !gap.IsWaived).Select(Describe)])
             {
-                Lead = GapText.Remedy(Campaign, gaps) ?? "The verdict says nothing about the following.",
+                Lead = GapText.Remedy(Campaign, gaps),
             },
-            new("waived", $"Not tested, as a waiver or a known issue allows ({waived.Length})", waived)
-            {
-                IsFolded = true,
-            },
+            new("waived", $"Not tested, as allowed ({waived.Length})", waived) { IsFolded = true },
             LoadSection.Describe(result),
             LoadSection.DescribeShares(result),
             PromiseSections.Unchecked with { IsFolded = true },
-            .. SummarySections.ListMissing(result, isPortable: true).Select(Describe),
-            .. SummarySections.ListNotes(result).Select(list => Describe(list) with { IsFolded = true }),
+            .. SummarySections.ListUnattempted(result).Select(ReportSection.Of),
+            .. SummarySections.ListNotes(result).Select(list => ReportSection.Of(list) with { IsFolded = true }),
         ];
-        return sections.FindAll(section => !section.IsEmpty);
+        return sections.FindAll(section => !section.IsEmpty)
+            .ConvertAll(section => IsAboutRelease ? section : section with { IsFolded = true });
     }
 
     private IEnumerable<(string Label, string Value)> ListFacts()
@@ -74,34 +99,8 @@ internal sealed class CampaignDocument(CampaignResult result)
             yield return ("Required", string.Join(' ', required.Select(row => row.Promise.Text)));
     }
 
-    private static ReportSection Describe((string Title, List<string> Lines) list) => new(
-        list.Title.ToLowerInvariant().Replace(' ', '-'),
-        list.Title,
-        [.. list.Lines.Select(line => new ReportItem("", line))]);
-
     private static ReportItem Describe(CampaignGap gap) => new(
         UntestedSection.Word(gap.Item.Reason),
         $"{gap.Item.Name}: {ShortText.Of(gap.Item.Why)}",
         gap.IsWaived ? Tone.Plain : Tone.Warning);
-
-    private static ReportSection DescribeCost(CostReport? cost)
-    {
-        var items =
-            from ratio in cost?.Ratios ?? []
-            orderby ratio.Status descending
-            select ratio.Status switch
-            {
-                BudgetStatus.Exceeded => new ReportItem("over budget", $"{ratio}", Tone.Bad),
-                BudgetStatus.Unresolved => new ReportItem("unknown", $"{ratio}", Tone.Warning),
-                BudgetStatus.Kept => new ReportItem("within budget", $"{ratio}", Tone.Good),
-                _ => new ReportItem("no budget", $"{ratio}"),
-            };
-        var compared = cost?.Baseline == CostReport.Clear ? "encrypted to cleartext" : "this build to its base";
-        return new ReportSection("cost", "Cost", [.. items])
-        {
-            Lead = cost is { Failure: null }
-                ? $"Ratios of {compared}, with 95% confidence intervals. One that includes its budget is unknown."
-                : $"Not measured: {cost?.Failure ?? "this campaign has no measurement"}.",
-        };
-    }
 }

@@ -16,11 +16,8 @@ internal static class PromiseSections
 
     public static IEnumerable<ReportSection> List(Campaign campaign, ImmutableArray<PromiseRow> rows)
     {
-        // A pull request's reader wants what is new, and only a complete campaign tries to test every promise.
-        var open = rows.Where(row => !row.IsKept).ToLookup(row => row.Status == PromiseStatus.Broken
-            || campaign.RequiredPromises.Contains(row.Promise.Id)
-            || (campaign.IsComplete && row.Status != PromiseStatus.Unsupported));
-        var rest = campaign.IsComplete ? "about features that this build lacks" : "untested or known to be broken";
+        var open = rows.Where(row => !row.IsKept).ToLookup(
+            row => row.Status != PromiseStatus.Unsupported || campaign.RequiredPromises.Contains(row.Promise.Id));
         var limited = rows.Where(row => row.Status == PromiseStatus.Limited);
         return
         [
@@ -32,8 +29,8 @@ internal static class PromiseSections
                         + "known issue breaks it. A cutover turns encryption on. A sidecar is a node's file of data "
                         + "keys, which the key encryption key (KEK) protects.",
             },
-            Fold("other-promises", rest, [.. open[false]]),
-            Create("limits", "Promises kept with a limit", limited) with { IsFolded = !campaign.IsComplete },
+            Fold("other-promises", "about features that this build lacks", [.. open[false]]),
+            Create("limits", "Promises kept with a limit", limited),
             Fold("kept", "kept in full", [.. rows.Where(row => row.Status == PromiseStatus.Kept)]),
         ];
 
@@ -59,6 +56,7 @@ internal static class PromiseSections
         var promise = row.Promise;
         var context = row switch
         {
+            { Status: PromiseStatus.Broken } => $"Promised: {promise.Text} At worst: {promise.Risk}",
             { IsBroken: true } => $"Promised: {promise.Text}",
             { IsKept: false } => $"If it does not hold: {promise.Risk}",
             _ => null,
@@ -67,7 +65,9 @@ internal static class PromiseSections
         var label = row.Label + (campaign.RequiredPromises.Contains(promise.Id) ? ", required" : "");
 
         // A reader who skims must not take a broken promise for a fact.
-        return new ReportItem(label, row.IsBroken ? promise.Risk : promise.Text, ChooseTone(row))
+        var text = row is { Status: PromiseStatus.Broken, Why: { } found } ? ShortText.Of(found)
+            : row.IsBroken ? promise.Risk : promise.Text;
+        return new ReportItem(label, text, ChooseTone(row))
         {
             Id = promise.Id,
             Issues = row.Issues,
@@ -78,7 +78,7 @@ internal static class PromiseSections
 
     private static IEnumerable<string> ListReasons(PromiseRow row, Campaign campaign)
     {
-        if (row is { Status: not PromiseStatus.Known, Why: { } why })
+        if (row is { IsBroken: false, Why: { } why })
             yield return ShortText.Of(why);
         foreach (var id in row.Issues.Length <= MaxDescribed ? row.Issues : [])
             yield return $"{id}: {campaign.KnownIssues.FirstOrDefault(one => one.Id == id)?.Summary ?? "known issue"}";

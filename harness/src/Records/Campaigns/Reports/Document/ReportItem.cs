@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
@@ -21,4 +22,11 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
 
     /// <summary>An escaped relative path, or an HTTP address.</summary>
     public string? Link { get; init; }
+
+    public static ReportItem Problem(Verdict verdict, string text) =>
+        verdict == Verdict.Invalid ? new("failed", text, Tone.Bad) : new("unknown", text, Tone.Warning);
+
+    /// <summary>The lines below its text on a screen.</summary>
+    public IEnumerable<string> ListDetails() =>
+        Notes.Concat(Command is null ? [] : [$"replay: {Command}"]).Select(line => $"   {line}");
 }

@@ -12,4 +12,9 @@ internal sealed record ReportSection(string Id, string Title, ImmutableArray<Rep
     public bool IsFolded { get; init; }
 
     public bool IsEmpty => Lead is null && Items.IsEmpty;
+
+    public static ReportSection Of((string Title, List<string> Lines) list) => new(
+        list.Title.ToLowerInvariant().Replace(' ', '-'),
+        list.Title,
+        [.. list.Lines.Select(line => new ReportItem("", line))]);
 }

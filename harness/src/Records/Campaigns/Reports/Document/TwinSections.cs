@@ -5,10 +5,8 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 /// <summary>Builds the report sections on the differential test of two clusters' responses.</summary>
 internal static class TwinSections
 {
-    public static IEnumerable<ReportSection> List(TwinReport? twins)
+    public static IEnumerable<ReportSection> List(TwinReport twins)
     {
-        if (twins is null)
-            yield break;
         yield return new("answers", "Answers", [.. twins.Differences.SelectMany(one => Describe(twins, one))])
         {
             Lead = $"Two clusters got the same requests, of seed {twins.Seed}: {twins.Describe()}.",

@@ -16,20 +16,23 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Series;
 
 /// <summary>
-/// Compares every run of a campaign that has violations with the base, accepted ones too: the base may have fixed a
-/// listed bug.
+/// Repeats the runs that have violations on both builds. Outside a pull request that includes accepted ones, because
+/// the base may have fixed a listed bug.
 /// </summary>
-internal sealed class CampaignComparison(
-    CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+internal sealed class BaseStage(CampaignOrder order, BaseBuild against, ImmutableArray<Fault> faults) : ICampaignStage
 {
-    /// <summary>
-    /// Records the comparisons in the campaign's folder. A resumed campaign keeps those that were decided.
-    /// </summary>
-    /// <param name="against">Null if nothing is compared, which removes the comparisons of an earlier attempt.</param>
-    public async Task RunAsync(BaseBuild? against, CampaignResult result, CampaignFolder folder)
+    public string Name => "repeats on the base";
+
+    public bool IsSkippedAfterFailure => true;
+
+    /// <summary>A resumed campaign keeps the comparisons that were decided.</summary>
+    public async Task RunAsync(StageContext context)
     {
-        var shown = SelectAttempts(result);
-        var done = against is null ? [] : await ReadDecidedAsync(against, folder);
+        var (result, folder, output, signals) = (context.Runs, context.Folder, context.Output, context.Signals);
+        var shown = SelectAttempts(result)
+            .RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
+        var done = await ReadDecidedAsync(folder, signals.Abandon);
+        context.HasFailed |= done.Values.Any(comparison => comparison.Verdict == Verdict.Invalid);
 
         // A repeat since then needs a comparison of its own.
         done = done.RemoveRange(
@@ -37,11 +40,11 @@ internal sealed class CampaignComparison(
                 .Select(one => one.Id));
         var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
         ComparisonFile.WriteAll(folder.Root, done);
-        if (against is not null && against.Node.Node == order.Subjects[0].Node.Node)
+        if (against.Node.Node == order.Subjects[0].Node.Node)
         {
             try
             {
-                await KeepAsBaseAsync(against, result);
+                await KeepAsBaseAsync(result, signals.Abandon);
             }
             catch (Exception e) when (e is EngineException or ClusterException or IOException)
             {
@@ -49,7 +52,7 @@ internal sealed class CampaignComparison(
             }
         }
 
-        if (against is null || open.IsEmpty)
+        if (open.IsEmpty)
             return;
 
         var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
@@ -59,8 +62,11 @@ internal sealed class CampaignComparison(
         await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
         {
             done = done.Add(id, comparison);
+            context.HasFailed |= comparison.Verdict == Verdict.Invalid;
             ComparisonFile.WriteAll(folder.Root, done);
-            foreach (var line in SeriesText.List(comparison).Prepend(PrintableText.Of($"{id}: {comparison.Reason}")))
+            await output.WriteLineAsync(PrintableText.Of($"{id}: {comparison.Reason}"));
+            var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
+            foreach (var line in SeriesText.List(comparison with { Causes = news }))
                 await output.WriteLineAsync(line);
         }
     }
@@ -79,6 +85,10 @@ internal sealed class CampaignComparison(
            select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
     ];
 
+    /// <summary>Whether the campaign cannot pass unless the base shows the same as this attempt.</summary>
+    public static bool NeedsBase(CampaignOutcome attempt, CampaignResult result) => attempt.Verdict == Verdict.Invalid
+        || (attempt.Outcome.LastingDoubt is null && result.Undecided.Any(run => run.Entry == attempt.Entry));
+
     private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
         (attempt.Judgement?.Causes ?? []).Select(cause => cause.Known ?? CauseIdentity.Of(cause).Name);
 
@@ -91,10 +101,10 @@ internal sealed class CampaignComparison(
     }
 
     /// <summary>A build that is named as its own base is the base of the next pull requests.</summary>
-    private async Task KeepAsBaseAsync(BaseBuild against, CampaignResult result)
+    private async Task KeepAsBaseAsync(CampaignResult result, CancellationToken end)
     {
-        var digest = await Subjects.DigestAsync(against.Node, engine: null, signals.Abandon);
-        var stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, signals.Abandon));
+        var digest = await Subjects.DigestAsync(against.Node, engine: null, end);
+        var stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, end));
         foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
         {
             var request = order.CreateRequest(outcome.Run);
@@ -106,11 +116,11 @@ internal sealed class CampaignComparison(
     }
 
     private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(
-        BaseBuild against, CampaignFolder folder)
+        CampaignFolder folder, CancellationToken end)
     {
         var decided = ComparisonFile.ReadAll(folder.Root).Where(run => run.Value.Verdict != Verdict.Unknown).ToList();
         var digest =
-            decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, signals.Abandon);
+            decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, end);
         return decided.Where(run => run.Value.BaseDigest == digest).ToImmutableDictionary(StringComparer.Ordinal);
     }
 }

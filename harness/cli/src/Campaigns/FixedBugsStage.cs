@@ -13,63 +13,66 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Campaigns;
 
-/// <summary>Sends the request files of fixed bugs, after the runs of a campaign's last shard.</summary>
-internal sealed class CampaignFixes
+/// <summary>Sends the request files of fixed bugs, in a campaign's last shard.</summary>
+internal sealed class FixedBugsStage : ICampaignStage
 {
     /// <summary>How many run at once. Each has one or two clients, and much of its time is an election.</summary>
     private const int Clusters = 4;
 
-    /// <summary>Leaves room within a minute for the first round of each file, which is always sent.</summary>
-    private static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(45);
-
     private readonly Lock _reporting = new();
-    private readonly TimeSpan? _budget;
     private readonly CampaignSubject _subject;
     private readonly ReproFiles _files;
-    private readonly List<KnownIssue> _bugs = [];
+    private readonly List<KnownIssue> _bugs;
 
-    /// <param name="name">The campaign as the command line has it.</param>
-    /// <exception cref="BadInputException">A file is missing.</exception>
-    public CampaignFixes(string name, CampaignOrder order)
+    private FixedBugsStage(CampaignOrder order, List<KnownIssue> bugs)
     {
-        (_subject, _files) = (order.Subjects[0], new ReproFiles(order.KnownIssues));
-        _budget = name == CampaignCatalogue.PullRequest ? PullRequestBudget : null;
-        if (name is not (CampaignCatalogue.Soak or CampaignCatalogue.CrashSweep)
-            && order.Shard.Number == order.Shard.Count)
-            _bugs = HarmOrder.Sort(order.KnownIssues.Fixed);
-        _files.Check(_bugs);
+        (_subject, _files, _bugs) = (order.Subjects[0], new ReproFiles(order.KnownIssues), bugs);
+        _files.Check(bugs);
     }
 
-    public async Task RunAsync(CampaignFolder folder, TextWriter output, CancellationToken stop)
+    public string Name => "fixed bugs";
+
+    /// <summary>Null if this shard has none to test.</summary>
+    /// <exception cref="BadInputException">A file is missing.</exception>
+    public static FixedBugsStage? Plan(CampaignOrder order) =>
+        order.Kind.TestsFixedBugs && order.Shard.Number == order.Shard.Count
+        && HarmOrder.Sort(order.KnownIssues.Fixed) is [_, ..] bugs
+            ? new(order, bugs)
+            : null;
+
+    public async Task RunAsync(StageContext context)
     {
-        if (_bugs.Count == 0)
-            return;
+        // A bug that came back before the campaign was interrupted gets no second chance.
+        var results = FixedBugs.Read(context.Folder.Root)
+            .Where(bug => bug.Verdict == Verdict.Invalid && _bugs.Exists(issue => issue.Id == bug.Id))
+            .ToDictionary(bug => bug.Id, StringComparer.Ordinal);
+        context.HasFailed |= results.Count > 0;
         var sent = (
             from issue in _bugs
             let file = _files.FindRequests(issue)
-            where file is not null
+            where file is not null && !results.ContainsKey(issue.Id)
             orderby file.Rounds
             select (Issue: issue, File: file)).ToList();
-        if (sent.Count > 0 && !stop.IsCancellationRequested)
-            await output.WriteLineAsync($"\nsending the request files of fixed bugs ({sent.Count})");
-        await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error);
-        var (results, clock) = (new Dictionary<string, FixedBug>(StringComparer.Ordinal), Stopwatch.StartNew());
-        var options = new ParallelOptions { MaxDegreeOfParallelism = Clusters };
-        await Parallel.ForAsync(0, sent.Count, options, async (at, _) =>
+        await context.Output.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
+        await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error, seconds: 30);
+        var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
+        await Parallel.ForAsync(0, sent.Count, new ParallelOptions { MaxDegreeOfParallelism = Clusters }, TestAsync);
+        FixedBugs.Write(
+            context.Folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
+
+        async ValueTask TestAsync(int at, CancellationToken _)
         {
             var (issue, file) = sent[at];
-            var share = (_budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
-            Report(Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, stop)));
-        });
-        FixedBugs.Write(folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
-
-        void Report(FixedBug bug)
-        {
+            var share = (budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
+            var bug = context is { HasFailed: true, Order.FailsFast: true }
+                ? new FixedBug(issue.Id, "the campaign had already failed")
+                : Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context.Stop));
             lock (_reporting)
             {
                 results[bug.Id] = bug;
-                foreach (var line in stop.IsCancellationRequested ? [] : bug.ListLines(isWhole: true))
-                    output.WriteLine($"  {PrintableText.Of(line)}");
+                context.HasFailed |= bug.Verdict == Verdict.Invalid;
+                foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines())
+                    (bug.Fails ? context.Output : context.Details).WriteLine($"  {PrintableText.Of(line)}");
             }
         }
     }

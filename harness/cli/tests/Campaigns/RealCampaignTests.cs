@@ -1,0 +1,52 @@
+using System.Text.RegularExpressions;
+using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Tests;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Tests.Campaigns;
+
+/// <summary>Merges two pull requests of the real elastickv. The second has past bugs put back.</summary>
+[Category("Recorded")]
+internal sealed class RealCampaignTests
+{
+    [Test]
+    public async Task An_innocent_change_passes_without_repeats_and_gets_a_short_summary()
+    {
+        using var folder = new TestFolder();
+        var campaign = await UnpackAsync("pull-request-19a4c090", folder);
+        File.Delete(Path.Combine(campaign, "comparisons.json"));
+
+        var result = CampaignMerge.Read([campaign], FaultCatalogue.All);
+        var visible = Regex.Replace(
+            MarkdownSummary.Of(result), "</summary>.*?</details>", "", RegexOptions.Singleline,
+            TimeSpan.FromMinutes(1));
+
+        Assert.That(result.Outcomes.Where(run => BaseStage.NeedsBase(run, result)), Is.Empty);
+        Assert.That(visible, Does.StartWith("## Did this change break anything? No regression"));
+        Assert.That(visible.Split().Count(word => word.Length > 0), Is.AtMost(150));
+    }
+
+    [Test]
+    public async Task A_bad_change_lists_each_failure_once_and_keeps_the_format_that_its_retries_missed()
+    {
+        using var folder = new TestFolder();
+        var campaign = await UnpackAsync("red-pull-request-19a4c090", folder);
+
+        var problems = CampaignProblems.List(CampaignMerge.Read([campaign], FaultCatalogue.All));
+        var texts = problems.ToLookup(item => item.Tone, item => item.Text);
+
+        Assert.That(texts[Tone.Bad], Has.One.Contains("through a follower").And.One.Contains("ZINCRBY is accepted"));
+        Assert.That(texts[Tone.Warning], Has.Exactly(2).Contains("snapshot token version 72"));
+        Assert.That(problems.Select(item => item.Command), Has.None.Null);
+    }
+
+    private static async Task<string> UnpackAsync(string name, TestFolder folder)
+    {
+        await Checkout.RunAsync("tar", "-xf", "harness/cli/tests/Campaigns/pull-requests.tar.xz", "-C", folder.Path);
+        return folder.At(name);
+    }
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+
+/// <summary><c>skipped.txt</c>: the stages that were left out because the campaign had already failed.</summary>
+internal sealed record SkippedStages(ImmutableArray<string> Names) : IStageResult
+{
+    private const string FileName = "skipped.txt";
+
+    public static SkippedStages? Read(string folder) =>
+        Path.Combine(folder, FileName) is var path && File.Exists(path) ? new([.. File.ReadLines(path)]) : null;
+
+    public void Write(string folder)
+    {
+        if (Names.IsEmpty)
+            File.Delete(Path.Combine(folder, FileName));
+        else
+            File.WriteAllLines(Path.Combine(folder, FileName), Names);
+    }
+
+    public StageReport Describe(CampaignResult result) =>
+        new("skipped stages", [.. Names.Select(name => new StageCheck(name, null, "the campaign had already failed"))])
+        {
+            Summary = $"Skipped after the first failure: {string.Join(", ", Names)}.",
+            Lists = [("Skipped after the first failure", [.. Names])],
+            Fields = [("skipped-stages", Names)],
+        };
+
+    public IStageResult Merge(IStageResult later) =>
+        new SkippedStages([.. Names.Union(((SkippedStages)later).Names, StringComparer.Ordinal)]);
+}
