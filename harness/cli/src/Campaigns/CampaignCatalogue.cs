@@ -61,7 +61,6 @@ internal static class CampaignCatalogue
         "duplicate-forward",
         "redis-structures",
         "lists-scripts-expiry",
-        "leaks",
         "rollout-guards",
         "edited-files",
         "dense-redis",

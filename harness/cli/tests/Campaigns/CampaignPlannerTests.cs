@@ -119,7 +119,7 @@ internal sealed class CampaignPlannerTests
 
         var (runs, skipped) = CampaignSchedule.Plan([(planner, CampaignCatalogue.PullRequestOf(planner))], budget, 1);
 
-        Assert.That(runs, Has.Length.EqualTo(14));
+        Assert.That(runs, Has.Length.EqualTo(15));
         Assert.That(
             runs.SelectMany(run => run.Plan.Settings.Workload.Split(',')),
             Is.SupersetOf((string[])["registers", "dynamodb", "s3", "sqs"]));
