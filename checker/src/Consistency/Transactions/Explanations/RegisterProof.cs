@@ -153,7 +153,7 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
 
     private string Name(in Interaction interaction) => TransactionText.Name(_table, interaction.Transaction);
 
-    private string Value(int version) =>
+    public string Value(int version) =>
         version == RegisterSources.Initial
             ? CallText.OfValue(_table.Initial)
             : TransactionText.ValueAt(_table, version);

@@ -88,5 +88,5 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
         };
     }
 
-    private string Value(int version) => version == RegisterSources.Initial ? "nil" : TransactionText.ValueAt(index.Table, version);
+    private string Value(int version) => proof.Value(version);
 }

@@ -1,4 +1,6 @@
+using Elastickv.Jepsen.Checker.Consistency.Transactions;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
+using Elastickv.Jepsen.Checker.Consistency.Transactions.Operations;
 
 namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Reads;
 
@@ -13,6 +15,20 @@ public sealed class VersionCyclesTests
 
         Assert.That(part.Heading, Is.Empty);
         Assert.That(part.Transactions.Zip(part.Reasons, (version, reason) => $"{version}: {reason}"), Is.EquivalentTo(new[] { one, other }));
+    }
+
+    [Test]
+    public void The_initial_version_is_shown_with_the_configured_initial_value()
+    {
+        var table = new TransactionTable(TransactionModel.RwRegister) { Initial = 0 };
+        foreach (var operation in new TransactionScript().Ok(0, 1, "w x 1").Ok(2, 3, "r x 0").ToEvents())
+            table.Add(operation);
+        var analysis = InTurn.AnalysisOf(table, InTurn.ForbiddenBy("strict-serializable"), InTurn.Budget());
+
+        analysis.Run();
+
+        var cycle = analysis.Log.Kept.Single(anomaly => anomaly.Name is "cyclic-versions-realtime");
+        Assert.That(cycle.Parts.Single().Transactions, Is.EquivalentTo(["x = 1", "x = 0"]));
     }
 
     [Test]
