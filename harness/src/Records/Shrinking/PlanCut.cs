@@ -54,6 +54,7 @@ internal static class PlanCut
             Leader = moment.When.Leader || when.Leader,
             NoLeader = moment.When.NoLeader || when.NoLeader,
             Snapshot = moment.When.Snapshot || when.Snapshot,
+            Log = when.Log ?? moment.When.Log,
             On = when.On ?? moment.When.On,
             Delay = moment.When.Delay + when.Delay,
         };

@@ -11,6 +11,21 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Shrinking;
 [TestFixture]
 internal sealed class PlanCutTests
 {
+    [TestCase(null, "snapshot sent")]
+    [TestCase("elected", "elected")]
+    public void A_step_during_a_removed_fault_inherits_its_log_line_unless_it_has_one(string? own, string expected)
+    {
+        var plan = PlanSample.Of(
+            PlanSample.Kill("f1", "n1", new Trigger { Log = "snapshot sent" }),
+            PlanSample.Kill("f2", "n2", new Trigger { During = "f1", Log = own }),
+            PlanSample.End("f1"),
+            PlanSample.End("f2"));
+
+        var cut = PlanCut.WithoutFaults(plan, new HashSet<string>(StringComparer.Ordinal) { "f1" });
+
+        Assert.That(cut.Steps[0].When.Log, Is.EqualTo(expected));
+    }
+
     [Test]
     public void What_waited_for_a_fault_waits_for_what_came_before_it()
     {
