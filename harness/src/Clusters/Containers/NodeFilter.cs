@@ -10,6 +10,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     private readonly Dictionary<string, LinkFaults> _arriving = peers.ToDictionary(peer => peer.Node, _ => LinkFaults.None, StringComparer.Ordinal);
     private readonly Dictionary<string, LinkFaults> _leaving = peers.ToDictionary(peer => peer.Node, _ => LinkFaults.None, StringComparer.Ordinal);
     private readonly Dictionary<string, LinkCounts> _counts = peers.ToDictionary(peer => peer.Node, _ => new LinkCounts(), StringComparer.Ordinal);
+    private IReadOnlyList<FilterPeer> _isolatedFrom = [];
 
     public string Node => toolbox.Node;
 
@@ -77,7 +78,8 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     public async Task SetIsolatedAsync(bool isIsolated, CancellationToken cancellationToken)
     {
         using var turn = await _turn.TakeAsync(cancellationToken);
-        await RestoreAsync(FilterRules.Isolation(isIsolated ? peers : []), cancellationToken);
+        _isolatedFrom = isIsolated ? peers : [];
+        await RestoreAsync(FilterRules.Isolation(_isolatedFrom), cancellationToken);
     }
 
     /// <summary>Removes all faults and updates the counters.</summary>
@@ -97,7 +99,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     }
 
     /// <summary>
-    /// Returns a script that recreates the fault rules in a restarted toolbox container, and carries the counters over.
+    /// Returns a script that recreates the rules in a restarted toolbox container, and carries the counters over.
     /// </summary>
     private string Again()
     {
@@ -108,7 +110,8 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
         }
 
         var rules = peers.Select(peer => FilterRules.Arriving(peer, _arriving[peer.Node]) + FilterRules.Leaving(peer, _leaving[peer.Node]));
-        return Restore(FilterRules.Setup(peers) + string.Concat(rules)) + QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))]);
+        return Restore(FilterRules.Setup(peers) + FilterRules.Isolation(_isolatedFrom) + string.Concat(rules))
+            + QueueRules.Script([.. peers.Select(peer => (peer, _leaving[peer.Node]))]);
     }
 
     /// <summary>Replaces inbound chains, first reading the counters that the replacement resets.</summary>
