@@ -8,9 +8,9 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// </summary>
 internal sealed class NodeFolder
 {
-    public NodeFolder(string root)
+    public NodeFolder(string root, string runDirectory)
     {
-        Root = root;
+        (Root, RunDirectory) = (root, Path.GetFullPath(runDirectory));
         Directory.CreateDirectory(Data);
         Directory.CreateDirectory(Path.GetDirectoryName(Sidecar)!);
         Directory.CreateDirectory(Temporary);
@@ -18,6 +18,9 @@ internal sealed class NodeFolder
     }
 
     public string Root { get; }
+
+    /// <summary>The run's folder. <see cref="Root"/> is outside it when the node's files are on tmpfs.</summary>
+    public string RunDirectory { get; }
 
     public string Data => Path.Combine(Root, "data");
 

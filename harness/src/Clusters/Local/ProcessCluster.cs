@@ -179,7 +179,7 @@ public sealed class ProcessCluster : ICluster
         _memory = _options is { InMemory: true, HasVolumes: false } ? MemoryFolder.TryCreate(nodes) : null;
         foreach (var (id, ports) in Ids(_options).Zip(_ports))
         {
-            var folder = new NodeFolder(Path.Combine(_memory?.Path ?? nodes, id));
+            var folder = new NodeFolder(Path.Combine(_memory?.Path ?? nodes, id), _options.RunDirectory);
             var volume = _options.HasVolumes ? await MakeVolumeAsync(id, folder) : null;
             var (build, gates) = await AddPointsAsync(current, id);
             _nodes.Add(new ProcessNode(

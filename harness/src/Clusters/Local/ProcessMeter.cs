@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 /// <summary>Measures the resource usage of a node that is a local process.</summary>
 /// <param name="changes">Held while the disk is read, so that no fault unmounts it meanwhile.</param>
 internal sealed class ProcessMeter(ProcessNode node, NodeSettings settings, NodeFolder folder, Turn changes)
-    : NodeMeter(settings.Id, Path.GetFullPath("../..", folder.Root))
+    : NodeMeter(settings.Id, folder.RunDirectory)
 {
     private protected override Task<ResourceUse?> QueryProcessAsync(CancellationToken cancellationToken) =>
         Task.FromResult(node.Pid is { } pid ? ProcessUse.Read(pid) : null);
