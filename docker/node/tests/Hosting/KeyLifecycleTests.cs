@@ -30,6 +30,26 @@ public sealed class KeyLifecycleTests
     }
 
     [Test]
+    public async Task A_failed_rewrite_reports_its_error_and_is_retried()
+    {
+        await _rollout.BootstrapAsync(1, 2);
+        await _rollout.EnableStorageAsync();
+        await WriteAsync("old", 1);
+        await _rollout.RotateAsync(Purpose.Storage, 3);
+        await _cluster.AppliedEverywhereAsync(await WriteAsync("new", 1));
+        var keys = _cluster[0].Cipher!.Keys;
+        keys.Delete(1);
+
+        await TestCluster.UntilAsync(
+            () => _rollout.RewriteAsync(0, rate: 0).Result.Error.Contains("unknown key_id", StringComparison.Ordinal),
+            "the rewrite's error");
+
+        keys.Set(1, KekFile.Load(_cluster.KekFile()).Unwrap(_rollout.Sidecar(0).Keys[1].Wrapped.AsSpan()));
+        await _rollout.RewriteEverywhereAsync();
+        Assert.That((await _rollout.RewriteAsync(0, rate: 0)).Error, Is.Empty);
+    }
+
+    [Test]
     public async Task Rewrite_seals_what_was_written_in_the_clear_and_changes_no_value()
     {
         await WriteAsync("old", 30);
