@@ -34,7 +34,7 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
 
     /// <summary>
     /// Runs one command of a request. Returns false if its reply overflowed, without throwing, since writes must not
-    /// depend on the reply limit.
+    /// depend on the reply limit. For the same reason, a command must finish its writes before it replies.
     /// </summary>
     private bool TryRun(WriteView view, Arguments arguments)
     {

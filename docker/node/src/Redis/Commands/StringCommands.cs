@@ -40,25 +40,27 @@ internal static class StringCommands
         SetOptions options = SetOptions.Parse(arguments, view.NowMs);
         ReadOnlySpan<byte> key = arguments[1];
         RedisType type = Keyspace.Open(view, key, out bool hadTtl);
-        if (options.ReturnOld)
-            ReplyOld(view, key, type.OrWrongType(RedisType.String), reply);
+        byte[]? old = options.ReturnOld ? ReadOld(view, key, type.OrWrongType(RedisType.String)) : null;
 
         bool exists = type != RedisType.None;
         bool isHeld = exists ? options.OnlyIfAbsent : options.OnlyIfPresent;
         if (!isHeld)
             Overwrite(view, key, type, arguments[2], options.ExpiresAt, hadTtl);
         if (options.ReturnOld)
-            return;
-        if (isHeld)
+            ReplyOld(old, reply);
+        else if (isHeld)
             reply.NullBulk();
         else
             reply.SimpleString("OK"u8);
     }
 
-    private static void ReplyOld(WriteView view, ReadOnlySpan<byte> key, RedisType type, RespWriter reply)
+    private static byte[]? ReadOld(WriteView view, ReadOnlySpan<byte> key, RedisType type) =>
+        type == RedisType.String && Strings.TryRead(view.Read, key, out StringBody old) ? old.Value.ToArray() : null;
+
+    private static void ReplyOld(byte[]? old, RespWriter reply)
     {
-        if (type == RedisType.String && Strings.TryRead(view.Read, key, out StringBody old))
-            reply.Bulk(old.Value);
+        if (old is not null)
+            reply.Bulk(old);
         else
             reply.NullBulk();
     }
@@ -83,8 +85,9 @@ internal static class StringCommands
     {
         ReadOnlySpan<byte> key = arguments[1];
         RedisType type = Keyspace.Open(view, key).OrWrongType(RedisType.String);
-        ReplyOld(view, key, type, reply);
+        byte[]? old = ReadOld(view, key, type);
         Keyspace.Remove(view, key);
+        ReplyOld(old, reply);
     }
 
     private static void Incr(WriteView view, Arguments arguments, RespWriter reply)

@@ -66,6 +66,24 @@ public sealed class CommandExecutorTests
         Assert.That(redis.Line("GET after"), Is.EqualTo("$1 v"));
     }
 
+    [TestCase("LPOP list 3", "LRANGE list 0 -1", "*1 $1 z")]
+    [TestCase("RPOP list 3", "LRANGE list 0 -1", "*1 $1 a")]
+    [TestCase("BLPOP single 0", "LLEN single", ":0")]
+    [TestCase("GETDEL text", "GET text", "$-1")]
+    [TestCase("SET text v GET", "GET text", "$1 v")]
+    public void A_write_whose_reply_is_too_large_takes_full_effect(string write, string read, string expected)
+    {
+        using var executor = new CommandExecutor(new RespLimits { MaxReplyBytes = 2_000 });
+        using var redis = new CommandHarness();
+        string big = new('x', 3_000);
+        redis.Transaction($"RPUSH list a {big} {big} z", $"RPUSH single {big}", $"SET text {big}");
+
+        string reply = Encoding.ASCII.GetString(executor.Execute(redis.Request([write.Split(' ')]), redis.Store).Span);
+
+        Assert.That(reply, Is.EqualTo("-ERR reply too large\r\n"));
+        Assert.That(redis.Line(read), Is.EqualTo(expected));
+    }
+
     [Test]
     public void A_row_that_cannot_be_read_is_no_reply_but_an_exception()
     {
