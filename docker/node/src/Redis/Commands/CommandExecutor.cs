@@ -38,6 +38,20 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
     /// </summary>
     private bool TryRun(WriteView view, Arguments arguments)
     {
+        try
+        {
+            RunOrReplyError(view, arguments);
+            return true;
+        }
+        catch (ReplyTooLargeException)
+        {
+            _reply.Clear();
+            return false;
+        }
+    }
+
+    private void RunOrReplyError(WriteView view, Arguments arguments)
+    {
         int start = _reply.Length;
         try
         {
@@ -45,18 +59,11 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
                 Run(command, view, arguments, _reply);
             else
                 Run(view, arguments, _reply);
-            return true;
         }
         catch (CommandException e)
         {
             _reply.Truncate(start);
             _reply.Error(e.Message);
-            return true;
-        }
-        catch (ReplyTooLargeException)
-        {
-            _reply.Clear();
-            return false;
         }
     }
 

@@ -85,6 +85,20 @@ public sealed class CommandExecutorTests
     }
 
     [Test]
+    public void An_error_that_overflows_the_reply_does_not_fail_the_entry()
+    {
+        using var executor = new CommandExecutor(new RespLimits { MaxReplyBytes = 2_000 });
+        using var redis = new CommandHarness();
+        redis.Run("SET", "big", new string('x', 1_980));
+        Request request = redis.Request([["GET", "big"], ["LPOP", "big"]]);
+        request.Multi = true;
+
+        string reply = Encoding.ASCII.GetString(executor.Execute(request, redis.Store).Span);
+
+        Assert.That(reply, Is.EqualTo("-ERR reply too large\r\n"));
+    }
+
+    [Test]
     public void A_row_that_cannot_be_read_is_no_reply_but_an_exception()
     {
         using var redis = new CommandHarness();
