@@ -25,8 +25,14 @@ internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, Cam
     /// <summary>The smallest plan so far.</summary>
     public string Smallest => Path.Combine(Folder.Root, "plan.min.json");
 
-    /// <summary>What runs showed: on another node they may show something else.</summary>
-    public string Journal => Path.Combine(Folder.Root, $"shrink-{CauseName}-{Subject.DriverName}{NodeName}.jsonl");
+    /// <summary>Returns the journal's path. A build other than the recorded one has a journal of its own.</summary>
+    /// <param name="digest">The digest of the binary or image that is tested now.</param>
+    public string FindJournal(string? digest)
+    {
+        var isOtherBuild = Folder.ReadSubject()?.Digest is { } recorded && recorded != digest;
+        var build = isOtherBuild ? $"-{digest?.Split(':')[^1][..12]}" : "";
+        return Path.Combine(Folder.Root, $"shrink-{CauseName}-{Subject.DriverName}{NodeName}{build}.jsonl");
+    }
 
     private string CauseName => SharesMechanism ? $"{Cause.Mechanism}-{CauseDigest[..8]}" : Cause.Mechanism;
 

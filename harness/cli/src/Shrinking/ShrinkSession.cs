@@ -30,11 +30,12 @@ internal static class ShrinkSession
         var began = TimeProvider.System.GetTimestamp();
         var hasRequests = await RequestSearch.RunAsync(order, order.Budget / 4, output, signals.Stop);
         var left = order.Budget - TimeProvider.System.GetElapsedTime(began);
-        using var journal = new Journal<Showing>(order.Journal);
+        var journalPath = order.FindJournal(node.Digest);
+        using var journal = new Journal<Showing>(journalPath);
         if (journal.Entries.Count > 0)
-            await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {order.Journal}");
+            await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {journalPath}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
-        Tries.RemoveOf(order.Journal, store);
+        Tries.RemoveOf(journalPath, store);
         var sought = Identify(order);
         var launcher = new RunLauncher(faults);
         var progress =
@@ -68,7 +69,7 @@ internal static class ShrinkSession
         async Task<Showing> TryAsync(Plan plan, CancellationToken end)
         {
             var request = order.Subject.CreateRequest(plan, Tries.Name, store);
-            var judged = await launcher.RunAsync(request, RunPurpose.Trial, end, run => Tries.Mark(run, order.Journal));
+            var judged = await launcher.RunAsync(request, RunPurpose.Trial, end, run => Tries.Mark(run, journalPath));
             var cause = judged.Verdict.Verdict == Verdict.Invalid
                 ? judged.Verdict.Causes.FirstOrDefault(found => sought.IsReproducedBy(CauseIdentity.Of(found)))
                 : null;

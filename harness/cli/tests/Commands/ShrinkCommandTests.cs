@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
 using Elastickv.Jepsen.Cli.Scenarios;
 using Elastickv.Jepsen.Cli.Shrinking;
@@ -56,14 +58,26 @@ public sealed class ShrinkCommandTests : IDisposable
         Assert.That(await FindJournalAsync("write-lost"), Is.EqualTo("shrink-write-lost-process.jsonl"));
     }
 
-    private async Task<string> FindJournalAsync(string cause)
+    [TestCase("sha256:1111111111111111", "shrink-write-lost-process.jsonl")]
+    [TestCase("sha256:2222222222222222", "shrink-write-lost-process-222222222222.jsonl")]
+    public async Task Another_build_of_the_same_name_has_its_own_journal(string digest, string expected)
+    {
+        Store(Verdict.Invalid);
+        var recorded = new RunSubject("process", "elastickv") { Digest = "sha256:1111111111111111" };
+        using (var timeline = TimelineWriter.Create(_run.Timeline))
+            timeline.Append(RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], recorded));
+
+        Assert.That(await FindJournalAsync("write-lost", digest), Is.EqualTo(expected));
+    }
+
+    private async Task<string> FindJournalAsync(string cause, string? digest = null)
     {
         var options = new ShrinkOptions(FaultCatalogue.All);
         var command = new Command("shrink") { options.Argument };
         foreach (var option in options.All)
             command.Add(option);
         var parsed = command.Parse([_run.Root, "--cause", cause, "--driver", "process"]);
-        return Path.GetFileName((await options.ReadAsync(parsed, CancellationToken.None)).Journal);
+        return Path.GetFileName((await options.ReadAsync(parsed, CancellationToken.None)).FindJournal(digest));
     }
 
     private void Store(Verdict verdict, params Cause[] others)
