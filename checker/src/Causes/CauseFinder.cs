@@ -12,23 +12,31 @@ namespace Elastickv.Jepsen.Checker.Causes;
 /// </summary>
 public static class CauseFinder
 {
-    /// <summary>A log tells its time to the second, and from a start whose moment is known only roughly.</summary>
+    /// <summary>
+    /// The uncertainty of a log line's time, in nanoseconds. Timestamps have whole seconds, and their offset from the
+    /// run's clock is approximate.
+    /// </summary>
     internal const long LogPrecision = 3_000_000_000;
 
-    /// <summary>The name of every mechanism that the cause of a violation can have.</summary>
+    /// <summary>The names of all failure modes that the cause of a violation can have.</summary>
     public static ImmutableSortedSet<string> Mechanisms => MechanismCatalogue.Names;
 
-    /// <summary>The causes, those of violations in the order of their first evidence. Of a run without violations: the reasons why it was not decided.</summary>
+    /// <summary>
+    /// Returns the causes of a run's violations, ordered by their first evidence. Without violations, returns the
+    /// reasons why the run was inconclusive.
+    /// </summary>
     public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results) => Find(run, results, RequestKind.Of);
 
     /// <inheritdoc cref="Find(RunRecord, ImmutableArray{CheckResult})"/>
     /// <param name="run">The run.</param>
-    /// <param name="results">What its checkers found.</param>
+    /// <param name="results">The results of the run's checkers.</param>
     /// <param name="nameOf">Names the request that an invocation sends, such as <c>SCAN</c>.</param>
     public static ImmutableArray<Cause> Find(RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf) =>
         Find(run, results, nameOf, _ => true);
 
-    /// <summary>The same for a part of a run's findings, with the halts in the nodes' logs that belong to that part.</summary>
+    /// <summary>
+    /// Returns the causes of a subset of a run's findings, including the logged halts that <c>includesHalt</c> selects.
+    /// </summary>
     internal static ImmutableArray<Cause> Find(
         RunRecord run, ImmutableArray<CheckResult> results, Func<Operation, string> nameOf, Predicate<Finding> includesHalt)
     {
@@ -86,7 +94,7 @@ public static class CauseFinder
            },
     ];
 
-    /// <summary>Some findings only sum up others of their checker, or count those that it left out.</summary>
+    /// <summary>Attaches each summary or omitted-count finding to a detailed finding of the same checker.</summary>
     private static void FollowDetails(List<Clue> clues)
     {
         foreach (var summary in clues.Where(clue =>
@@ -101,7 +109,7 @@ public static class CauseFinder
         }
     }
 
-    /// <summary>The halts that only the logs of nodes that do not serve tell of, unless a fault allowed them.</summary>
+    /// <summary>Returns the halts in the logs of unavailable nodes, except those that a fault allowed.</summary>
     internal static IEnumerable<Finding> FindHalts(RunRecord run, NodeLogs logs, ImmutableArray<CheckResult> results)
     {
         if (run.Timeline.Any(happened => happened.Data is StoreFull))

@@ -9,7 +9,7 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
 
     public string Command => Request.Commands[0];
 
-    /// <summary>In nanoseconds.</summary>
+    /// <summary>The time from invocation to completion, in nanoseconds.</summary>
     public long Latency => Completion.Time - Invocation.Time;
 
     /// <summary>How many requests of a failed sequence were answered. Its completion ends at the next one.</summary>
@@ -23,11 +23,14 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
 
     public bool IsOk => Completion.Type == OperationType.Ok;
 
-    /// <summary>Whether the node gave no answer to the request. A comparison that does not hold is an answer.</summary>
+    /// <summary>
+    /// Whether the request ended in an error other than a false condition, such as a compare-and-set mismatch.
+    /// </summary>
     public bool HasFailed => !IsOk && Completion.Failure is not (null or Failure.Declined);
 
     /// <summary>
-    /// Whether it proves that the cluster commits writes. Removing what is not there succeeds without one.
+    /// Whether this operation proves that the cluster committed a write. Deletions do not count, since deleting a
+    /// missing key needs no commit.
     /// </summary>
     public bool HasCommitted => IsOk && Request.Writes && Invocation.Function switch
     {
@@ -37,7 +40,10 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
         _ => false,
     };
 
-    /// <summary>The same, including the generated requests whose reply shows that they stored something.</summary>
+    /// <summary>
+    /// Whether this operation committed a write, also counting generated API requests whose reply shows that they
+    /// stored data.
+    /// </summary>
     public bool HasStored => HasCommitted
         || (IsOk && Completion.Value is { Count: 1 } steps && steps[0] is { Count: > 1 } step
             && ShowsWrite(step[0].Text, step[step.Count - 1]));
@@ -62,10 +68,10 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
         return attempts;
     }
 
-    /// <summary>Whether it sent one of these commands. An empty list stands for all.</summary>
+    /// <summary>Checks whether the request used one of the commands. An empty list matches every request.</summary>
     public bool Sends(ImmutableArray<string> commands) => commands.IsEmpty || Request.Commands.Any(commands.Contains);
 
-    /// <summary>Whether it reads or writes a key.</summary>
+    /// <summary>Checks whether the operation accesses or mentions the key.</summary>
     public bool Names(string key) => Key == key || Request.ImpliedKeys.Contains(key) || Holds(Invocation.Value, key);
 
     private static bool Holds(OperationValue value, string key) =>

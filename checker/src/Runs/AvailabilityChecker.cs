@@ -8,15 +8,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether requests go on failing without a reason, whatever their errors say. It is inconclusive if more than a
-/// few lack one, or if a starved machine made many fail.
+/// Checks whether requests keep failing without a known cause, whatever their errors. It is inconclusive if more than a
+/// few failures are unexplained, or if machine overload caused many.
 /// </summary>
-/// <param name="requestOf">Tells what an invocation sends.</param>
 public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf) : IChecker
 {
     private const int MinQuietSeconds = 5;
 
-    /// <summary>Lawful refusals leave too little to check if there are so many, and so many for each answer.</summary>
+    /// <summary>
+    /// The number of legitimate refusals, in total and per answered request, at which a workload has too little to
+    /// check.
+    /// </summary>
     private const int ManyRefusals = 20, RefusalsPerAnswer = 4;
 
     public string Name => "availability";

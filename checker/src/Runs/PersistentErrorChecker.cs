@@ -10,13 +10,13 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Runs;
 
 /// <summary>
-/// Asks whether a request got an error that a correct node never gives on a healthy cluster, or whether a node goes on
-/// reporting that it is not ready.
+/// Checks for errors that a correct node never returns on a healthy cluster, and for nodes that keep reporting that
+/// they are not ready.
 /// </summary>
 /// <param name="nameOf">Names the request that an invocation sends; null for its function and key.</param>
 public sealed class PersistentErrorChecker(Func<Operation, string>? nameOf = null) : IChecker
 {
-    /// <summary>An error that so many writes get can begin an outage.</summary>
+    /// <summary>The minimum number of writes that must fail with one error to count as an outage.</summary>
     private const int OutageFailures = 10;
 
     public string Name => "persistent-errors";

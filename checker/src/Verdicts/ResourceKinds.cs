@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Findings about what a node consumes.</summary>
+/// <summary>The finding kinds for resource leaks, unbounded growth and stalls.</summary>
 internal static class ResourceKinds
 {
     private const string Released = "an idle node holds no more after a cycle of work than after the one before";

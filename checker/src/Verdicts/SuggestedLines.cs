@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Verdicts;
 
-/// <summary>Combines what the checkers suggest into the fewest lines for a project's file of formats.</summary>
+/// <summary>Merges the checkers' suggested format inventory entries into as few as possible.</summary>
 internal static class SuggestedLines
 {
     public static List<InventoryLine> Of(IEnumerable<CheckResult> results) =>
@@ -22,7 +22,10 @@ internal static class SuggestedLines
            },
     ];
 
-    /// <summary>A row is taken for replicated only if no checker knows more about it.</summary>
+    /// <summary>
+    /// Ranks competing suggestions for one name, lowest first. <c>replicated</c> is the fallback when no checker has a
+    /// more specific one.
+    /// </summary>
     private static int Rank(InventoryLine line) => line.Is switch
     {
         null => 0,

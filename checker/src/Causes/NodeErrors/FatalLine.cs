@@ -16,7 +16,9 @@ internal static partial class FatalLine
     private const RegexOptions Options = RegexOptions.ExplicitCapture;
     private const int Timeout = 60_000;
 
-    /// <summary>Returns null if no line says more than the last one.</summary>
+    /// <summary>
+    /// Returns the output line that explains an exit, or null if there is no better candidate than the last line.
+    /// </summary>
     public static string? Find(ImmutableArray<string> output, int? exitCode)
     {
         if (output.IsDefaultOrEmpty)

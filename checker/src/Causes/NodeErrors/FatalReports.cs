@@ -9,7 +9,10 @@ internal static partial class FatalReports
     private const int Timeout = 60_000;
     private const int MaxFrames = 3;
 
-    /// <summary>A panic with fewer words, like every runtime error, could come from anywhere.</summary>
+    /// <summary>
+    /// The minimum number of words for a panic message to identify a bug. Shorter messages and runtime errors get the
+    /// function name in their signature.
+    /// </summary>
     private const int TellingWords = 4;
 
     public static IEnumerable<NodeError> Parse(IEnumerable<string> lines)
@@ -50,7 +53,10 @@ internal static partial class FatalReports
     public static List<(string Function, string? Source)> ReadFrames(List<string> lines) =>
         [.. OwnFrames(lines).Take(MaxFrames)];
 
-    /// <summary>Until its stack begins, a crash may have several heads, as when a deferred function panics.</summary>
+    /// <summary>
+    /// Checks whether a crash report has reached its stack. Until then it may have several header lines, as when a
+    /// deferred function panics.
+    /// </summary>
     private static bool IsComplete(List<string> report) => report.Exists(IsStackLine);
 
     private static NodeError ParseCrash(List<string> lines)
@@ -83,7 +89,10 @@ internal static partial class FatalReports
     public static string FormatFrame((string Function, string? Source) frame) =>
         frame.Source is null ? frame.Function : $"{frame.Function} ({frame.Source})";
 
-    /// <summary>Only the first goroutine crashed. After a fatal error, Go prints all the others too.</summary>
+    /// <summary>
+    /// Returns the frames in the node's own code from the first goroutine, which is the one that crashed. After a fatal
+    /// error, Go prints the others too.
+    /// </summary>
     private static IEnumerable<(string Function, string? Source)> OwnFrames(List<string> lines)
     {
         var second = lines.FindIndex(lines.FindIndex(Goroutine().IsMatch) + 1, Goroutine().IsMatch);
@@ -99,7 +108,9 @@ internal static partial class FatalReports
     [GeneratedRegex(@"^([a-z]*[\d/]{10} [\d:.]+ )?((?<kind>panic|fatal error|SIG(SEGV|BUS|ABRT|ILL|FPE)): |WARNING: (?<kind>DATA RACE)|(?<kind>Unhandled exception)\.? ?)", Options, Timeout)]
     private static partial Regex CrashHead();
 
-    /// <summary>Goroutine 0 is the scheduler's stack, on which a signal may arrive.</summary>
+    /// <summary>
+    /// Matches a goroutine header, except that of goroutine 0, the scheduler's stack, on which a signal may arrive.
+    /// </summary>
     [GeneratedRegex(@"^goroutine [1-9]\d* .*:$", Options, Timeout)]
     private static partial Regex Goroutine();
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Checker.Causes.NodeErrors;
 
-/// <summary>Why a node stopped, in its own words.</summary>
+/// <summary>A fatal error or panic parsed from a node's output.</summary>
 /// <param name="Text">The line with the reason: the message of a panic, or the whole error.</param>
 /// <param name="Signature">The words that identify the bug.</param>
 internal sealed record NodeError(string Text, string Signature)

@@ -5,7 +5,10 @@ using Elastickv.Jepsen.Checker.Formats.Pebble;
 
 namespace Elastickv.Jepsen.Checker.Formats.DataFolders;
 
-/// <summary>The files that a Pebble store cannot do without: it opens by its manifest, which an empty file named <c>marker.manifest.NUMBER.MANIFEST-NUMBER</c> names, and keeps its settings.</summary>
+/// <summary>
+/// Checks a Pebble store's files against its manifest, which is named by an empty file
+/// <c>marker.manifest.NUMBER.MANIFEST-NUMBER</c>.
+/// </summary>
 internal static class PebbleFolder
 {
     private const string Marker = "marker.manifest.";
@@ -15,7 +18,9 @@ internal static class PebbleFolder
 
     private static readonly string[] Markers = [Marker, FormatMarker];
 
-    /// <summary>Those that an image of a whole data folder lacks; none if its store is not of Pebble.</summary>
+    /// <summary>
+    /// Describes the manifest, options and marker files missing from a Pebble store. Returns nothing for other stores.
+    /// </summary>
     public static IEnumerable<string> Missing(DiskImage image)
     {
         var files = FilesOf(image);
@@ -30,7 +35,10 @@ internal static class PebbleFolder
             yield return $"a marker file of its store (fsm.db/{marker}…)";
     }
 
-    /// <summary>The tables and the log that the store consists of by its manifest and an image lacks; of a manifest that is damaged or of a later form, none.</summary>
+    /// <summary>
+    /// Describes the tables and WAL that the manifest requires but the image lacks. Returns nothing if the manifest is
+    /// damaged or unsupported.
+    /// </summary>
     /// <exception cref="IOException">The manifest cannot be read.</exception>
     public static IEnumerable<string> MissingContent(DiskImage image)
     {
@@ -53,7 +61,9 @@ internal static class PebbleFolder
             .Select(name => $"the table {name}, which the manifest of its store lists");
     }
 
-    /// <summary>The marker of a format major version that is not known here, with that version.</summary>
+    /// <summary>
+    /// Returns the marker file and version if the store has an unsupported format major version; otherwise null.
+    /// </summary>
     public static (DiskFile Marker, int Version)? UnknownFormat(DiskImage image)
     {
         foreach (var file in FilesOf(image).Where(file => file.Name.StartsWith(FormatMarker, StringComparison.Ordinal)))
@@ -67,8 +77,8 @@ internal static class PebbleFolder
     }
 
     /// <summary>
-    /// The logs whose operations are all in tables by now. Pebble deletes some of them and keeps others for reuse, under
-    /// their old name or already under a new one.
+    /// Returns the WALs that are fully flushed to tables. Pebble keeps some for recycling, under their old or a new
+    /// name.
     /// </summary>
     /// <exception cref="IOException">The manifest or a log cannot be read.</exception>
     public static HashSet<DiskFile> FlushedLogs(DiskImage image)
@@ -98,20 +108,23 @@ internal static class PebbleFolder
         return listed.Item1?.Tables.Contains(number) == false;
     }
 
-    /// <summary>Whether a table has no footer yet, and may lawfully have none.</summary>
+    /// <summary>
+    /// Checks whether a table legitimately lacks a footer, because it is in a temporary store or not yet in the
+    /// manifest.
+    /// </summary>
     /// <exception cref="IOException">A file cannot be read.</exception>
     public static bool IsUnfinished(DiskImage image, DiskFile file) =>
         (Places.IsInScratchStore(file.Path) || IsOutside(image, file))
         && TableFile.IsTable(file) && UnfinishedTable.Is(file);
 
-    /// <summary>Whether a file is a manifest that does not read as one.</summary>
+    /// <summary>Checks whether a file is a store manifest that fails to parse.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static bool IsDamaged(DiskFile file) =>
         file.Name.StartsWith(Manifest, StringComparison.Ordinal) && Places.Of(file.Path) == Place.Store && ManifestFile.IsDamaged(file);
 
     private static List<DiskFile> FilesOf(DiskImage image) => [.. image.Files.Where(file => Places.Of(file.Path) == Place.Store)];
 
-    /// <summary>The name of the manifest that counts; null if none is marked.</summary>
+    /// <summary>Returns the name of the current manifest according to the marker files, or null.</summary>
     private static string? ManifestOf(List<DiskFile> files) =>
         files.Where(file => file.Name.StartsWith(Marker, StringComparison.Ordinal)).Select(file => file.Name[(file.Name.LastIndexOf('.') + 1)..]).Order(StringComparer.Ordinal).LastOrDefault();
 

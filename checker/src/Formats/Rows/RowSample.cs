@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Checker.Formats.Inventories;
 
 namespace Elastickv.Jepsen.Checker.Formats.Rows;
 
-/// <summary>What the rows under one unlisted prefix look like, and so which line may describe them.</summary>
+/// <summary>Samples the rows under an unknown key prefix, to suggest an inventory entry for them.</summary>
 internal sealed partial class RowSample(string prefix, bool hasVersions)
 {
     private const int MostNames = 200_000;
@@ -16,10 +16,13 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
     /// <summary>The size of the rows, if they have no versions.</summary>
     public MetadataSize Size { get; } = new();
 
-    /// <summary>Whatever in their keys could be the key of a history.</summary>
+    /// <summary>The fragments of the sampled row keys that could be client keys in a history.</summary>
     public HashSet<string> Names { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The words up to the second bar, and more while listed prefixes begin with the same.</summary>
+    /// <summary>
+    /// Returns a key's known prefix, or guesses one: up to the second <c>|</c>, or further while it matches the start
+    /// of a known prefix.
+    /// </summary>
     public static string FindPrefix(string key)
     {
         if (RowKey.Parse(key).Layout is { } layout)
@@ -75,7 +78,10 @@ internal sealed partial class RowSample(string prefix, bool hasVersions)
         }
     }
 
-    /// <summary>A prefix counts as renamed if its rows fit a layout of a similar name that no live row has.</summary>
+    /// <summary>
+    /// Suggests an inventory entry for the prefix. It counts as a rename if its rows fit an unused layout with a
+    /// similar name.
+    /// </summary>
     /// <param name="used">The listed prefixes that have live rows.</param>
     public Unlisted Describe(HashSet<string> used)
     {

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Checker.Formats.Wal;
 
-/// <summary>The Raft log of one image: its segments in order.</summary>
+/// <summary>Replays the etcd WAL segments of one disk image in order.</summary>
 public sealed class WalLog
 {
     private readonly List<WalSegment> _segments;
@@ -20,42 +20,45 @@ public sealed class WalLog
         _segments = [.. Files.Select(file => new WalSegment(file))];
     }
 
-    /// <summary>The segments' files.</summary>
     public IReadOnlyList<DiskFile> Files { get; }
 
-    /// <summary>Records whose checksum is wrong, records that hold no entry though they should, and places where a segment could not be read on.</summary>
+    /// <summary>The corrupt or unparsable records, and the places where a segment became unreadable.</summary>
     public List<(DiskFile File, long Offset, string Reason)> Damage { get; } = [];
 
     /// <summary>How each segment that was read ended.</summary>
     public List<(DiskFile File, WalStop Stop)> Stops { get; } = [];
 
-    /// <summary>Whether the node was ever brought forward by another's snapshot instead of by entries, as far as <see cref="Entries"/> was read.</summary>
+    /// <summary>
+    /// Whether the node installed a snapshot from another node, in the part that <see cref="Entries"/> has read.
+    /// </summary>
     public bool InstalledSnapshot => InstalledIndex > 0;
 
-    /// <summary>The index of the last snapshot that took the place of the log, 0 if none did; as far as <see cref="Entries"/> was read.</summary>
+    /// <summary>
+    /// The index of the last snapshot that replaced the log, or 0, in the part that <see cref="Entries"/> has read.
+    /// </summary>
     internal ulong InstalledIndex { get; private set; }
 
-    /// <summary>The index of the newest snapshot that the log tells of, as far as <see cref="Entries"/> was read.</summary>
+    /// <summary>The highest snapshot index in the part that <see cref="Entries"/> has read.</summary>
     internal ulong NewestSnapshot => _newestSnapshot;
 
     /// <summary>The index of the snapshot that precedes all entries, or 0.</summary>
     internal ulong FirstSnapshot => _firstSnapshot;
 
-    /// <summary>Up to where the log is known to be committed, as far as <see cref="Entries"/> was read.</summary>
+    /// <summary>The highest commit index in the part that <see cref="Entries"/> has read.</summary>
     internal ulong Committed { get; private set; }
 
     /// <summary>Whether the node ever took a snapshot above the commit index that it had recorded by then.</summary>
     internal bool HasSnapshotAboveCommit { get; private set; }
 
-    /// <summary>Told of every hard state as <see cref="Entries"/> comes by it.</summary>
+    /// <summary>A callback for each hard state that <see cref="Entries"/> encounters.</summary>
     internal Action<WalState>? OnState { get; init; }
 
-    /// <summary>What stands in the log, as far as <see cref="Entries"/> was read.</summary>
+    /// <summary>The term at each log index, in the part that <see cref="Entries"/> has read.</summary>
     internal LogTerms Terms { get; } = new();
 
     /// <summary>
-    /// Indexes that should stand in the log and do not, as far as <see cref="Entries"/> was read. A log whose first segments were released begins with the snapshot that was the newest
-    /// when its first segment was made; what came between the two went with them, once a later snapshot covered it.
+    /// Returns the index ranges missing from the part that <see cref="Entries"/> has read. A gap right after the first
+    /// snapshot is ignored if a later snapshot covers it, since its segments were released.
     /// </summary>
     internal IEnumerable<(ulong First, ulong Last)> Holes()
     {
@@ -69,7 +72,8 @@ public sealed class WalLog
     }
 
     /// <summary>
-    /// Every entry that was ever written, also such as a later one with the same index has replaced. What stands in a record whose checksum is wrong is damage and no entry.
+    /// Enumerates all entries in the WAL, including overwritten ones. Records with bad checksums are reported as damage
+    /// instead.
     /// </summary>
     /// <exception cref="IOException">A segment cannot be read.</exception>
     public IEnumerable<WalEntry> Entries()
@@ -106,7 +110,7 @@ public sealed class WalLog
         }
     }
 
-    /// <summary>The checksum of a record covers its content, but not its type: whether they belong together must be seen from the content.</summary>
+    /// <summary>Checks that a record's content matches its type, which the checksum does not cover.</summary>
     private static bool FitsItsType(WalRecord record)
     {
         const int LastField = 3;
@@ -124,7 +128,7 @@ public sealed class WalLog
         return cursor.IsEmpty;
     }
 
-    /// <summary>What a record that is no entry says about the log.</summary>
+    /// <summary>Applies a snapshot or hard state record to the replay state.</summary>
     private void Take(WalRecord record, string file)
     {
         const int Index = 1;
@@ -143,8 +147,8 @@ public sealed class WalLog
     }
 
     /// <summary>
-    /// A node's own snapshot ends at an entry of its log. Another's goes beyond the log, or ends where the log holds an entry of another term: one that a
-    /// leader left there which was cut off. A group may be founded with a snapshot of index 1.
+    /// Applies a snapshot record. One that matches the log is the node's own; one beyond the log or with a conflicting
+    /// term was installed and replaces it. A bootstrap snapshot at index 1 does not count as installed.
     /// </summary>
     private void TakeSnapshot(ulong index, ulong term)
     {
@@ -177,7 +181,9 @@ public sealed class WalLog
         return 0;
     }
 
-    /// <summary>A torn tail is what a crash leaves, but only at the end of the log: in an earlier segment it hides entries.</summary>
+    /// <summary>
+    /// Records how a segment ended. A torn tail is normal in the last segment, but damage in any other.
+    /// </summary>
     private void NoteStop(int segment)
     {
         var stop = _segments[segment].Stop;
