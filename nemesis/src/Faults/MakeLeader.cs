@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Nemesis.Witnesses;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>A chosen node gets the leadership, and with it has to answer from its own state.</summary>
+/// <summary>Transfers leadership to a chosen node, so that it must serve from its own state.</summary>
 internal sealed record MakeLeader : NodeFault
 {
     public override string Name => "make-leader";

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Nodes;
 
-/// <summary>Makes one node lead, or another one than that.</summary>
+/// <summary>Transfers Raft leadership to or away from a given node.</summary>
 internal static class Leadership
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
@@ -32,7 +32,7 @@ internal static class Leadership
         }
     }
 
-    /// <summary>Asks the leader to hand over to a node, again and again for a while. Whether that leads in the end.</summary>
+    /// <summary>Requests leadership transfers until the node is leader. Returns false on timeout.</summary>
     public static async Task<bool> LeadAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
         await Repeat.UntilAsync(
             stop => LeadsAsync(scene, node, stop),
@@ -41,7 +41,7 @@ internal static class Leadership
             scene.Time,
             cancellationToken);
 
-    /// <summary>Asks a node to hand over, as long as it leads. Whether another leads in the end.</summary>
+    /// <summary>Requests leadership transfers until another node is leader. Returns false on timeout.</summary>
     public static async Task<bool> FollowAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
         await Repeat.UntilAsync(
             stop => FollowsAsync(scene, node, stop),
@@ -62,13 +62,13 @@ internal static class Leadership
         }
         catch (GrpcException)
         {
-            // It is asked again.
+            // The caller retries.
         }
 
         return false;
     }
 
-    /// <summary>Whether the node leads, or asks for it: who leads answers from its own store, and everybody else asks the leader.</summary>
+    /// <summary>Returns true if the node is leader. Otherwise requests a transfer to it and returns false.</summary>
     private static async Task<bool> LeadsAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
         if (node.State != NodeState.Running || await scene.Control.FindLeaderAsync(Limit, cancellationToken) is not { } leader)
@@ -83,7 +83,7 @@ internal static class Leadership
         }
         catch (GrpcException)
         {
-            // It is asked again.
+            // The caller retries.
         }
 
         return false;

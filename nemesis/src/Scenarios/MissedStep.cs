@@ -5,18 +5,20 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>A step of the rollout that one follower learns of from a snapshot only.</summary>
+/// <summary>Script helpers that make a follower skip a rollout step's entry by installing a snapshot.</summary>
 internal static class MissedStep
 {
-    /// <summary>Long enough for the cut to overtake the step's entry, and shorter than an election timeout, which a follower that hears late must not run into.</summary>
+    /// <summary>
+    /// The follower's link delay: long enough to partition it before the entry arrives, but below the election timeout.
+    /// </summary>
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.2);
 
-    /// <summary>More than a node with the settings of <see cref="WithSnapshots"/> keeps in its log.</summary>
+    /// <summary>The number of entries to wait for, more than a log retains under <see cref="WithSnapshots"/>.</summary>
     private const int Compacted = 250;
 
     /// <summary>
-    /// Takes the step while a follower hears everything late, and cuts it off before it hears of the step. Cut off beforehand, it could not answer that it is capable, and there would be
-    /// no step. What waits on its connections is lost before they are whole again: it would hold the step.
+    /// Performs a step while a follower's link is delayed, and partitions it before the entry arrives. An earlier
+    /// partition would fail the step's capability check.
     /// </summary>
     public static Script Miss(this Script script, string action)
     {
@@ -34,6 +36,6 @@ internal static class MissedStep
         return script.End(kill);
     }
 
-    /// <summary>Nodes that compact their logs soon.</summary>
+    /// <summary>Configures frequent snapshots and a short retained log.</summary>
     public static Harness.Plans.PlanSettings WithSnapshots(this Harness.Plans.PlanSettings usual) => usual with { SnapshotCount = 64, CatchUpEntries = 16 };
 }

@@ -12,8 +12,8 @@ namespace Elastickv.Jepsen.Workloads.RedisModel;
 internal sealed class RedisProgramSender(RedisSession session, Invocation invocation)
 {
     /// <summary>
-    /// Calls the commands in ARGV, each preceded by its number of words. An error is returned in the form that it has
-    /// in a history, because client libraries throw on an error inside an array.
+    /// A Lua script that runs the length-prefixed commands in ARGV. It returns errors as data, because client libraries
+    /// throw on an error inside an array.
     /// </summary>
     public const string Script = """
         local replies, at = {}, 1
@@ -27,7 +27,9 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
         return replies
         """;
 
-    /// <summary>The errors that answer the command itself. All others are about the cluster.</summary>
+    /// <summary>
+    /// Prefixes of errors that are a command's regular result, rather than a sign of cluster trouble.
+    /// </summary>
     private static readonly ImmutableArray<string> CommandErrors =
     [
         "WRONGTYPE", "ERR syntax error", "ERR wrong number of arguments", "ERR value is not", "ERR hash value is not",
@@ -39,7 +41,7 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
 
     private RedisAccess Access => invocation.Function == FunctionName.Read ? RedisAccess.Read : RedisAccess.Write;
 
-    /// <summary>The words of each step.</summary>
+    /// <summary>Extracts each command's name and arguments from an operation's value.</summary>
     public static string[][] CommandsIn(OperationValue steps) =>
         [.. steps.Items!.Value.Select(step => step.Items!.Value[..^1].Select(word => word.Text!).ToArray())];
 
@@ -92,7 +94,10 @@ internal sealed class RedisProgramSender(RedisSession session, Invocation invoca
         return Succeed(replies);
     }
 
-    /// <summary>A follower reports a failed EXEC as an error for each command, although some may have run.</summary>
+    /// <summary>
+    /// Converts a transaction's or script's array reply. A cluster error in it makes the outcome indeterminate, since
+    /// some commands may have run.
+    /// </summary>
     private Completion CompleteAll(RespExchange exchange, RespCommand command)
     {
         var whole = RedisSession.Complete(

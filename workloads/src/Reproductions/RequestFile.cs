@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Reproductions;
 
-/// <summary>Requests with their right replies. The format is in docs/requests.md.</summary>
+/// <summary>A parsed <c>repro</c> file: requests with their expected replies. See docs/requests.md.</summary>
 internal sealed class RequestFile
 {
     private const int MaxRounds = 10_000, MaxSnapshotCount = 200_000;
@@ -19,7 +19,7 @@ internal sealed class RequestFile
 
     public string Source { get; }
 
-    /// <summary>How often all replies must be right, each time on new names.</summary>
+    /// <summary>The number of times the requests are run, each time in a fresh namespace.</summary>
     public int Rounds => _rounds ?? (IsAdmin ? 1 : 50);
 
     public int? Groups { get; private set; }
@@ -33,10 +33,10 @@ internal sealed class RequestFile
 
     public bool IsEncrypted { get; private set; }
 
-    /// <summary>Whether it has admin rows. Its first row then starts a cluster, in each round.</summary>
+    /// <summary>Whether the file has admin requests, in which case each round starts its own cluster.</summary>
     public bool IsAdmin { get; private set; }
 
-    /// <summary>Whether a round meets the data of the one before.</summary>
+    /// <summary>Whether rounds reuse the same keys, because no request contains <c>${ns}</c>.</summary>
     public bool SharesNames { get; private set; }
 
     public List<string> NodeArguments { get; } = [];
@@ -46,7 +46,7 @@ internal sealed class RequestFile
 
     public List<RequestRow> Rows { get; } = [];
 
-    /// <summary>The signs that mean nothing where they stand, each with its file and line.</summary>
+    /// <summary>Parser warnings about modifiers that have no effect, each with its file and line.</summary>
     public List<string> Warnings { get; } = [];
 
     public static bool IsPath(string name) => name.EndsWith(".txt", StringComparison.OrdinalIgnoreCase);

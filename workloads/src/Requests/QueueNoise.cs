@@ -2,12 +2,15 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The SQS replies that vary on one build of elastickv, and that no rule about a field covers.</summary>
+/// <summary>Handles elastickv's nondeterministic SQS replies that field masks cannot normalize.</summary>
 internal static class QueueNoise
 {
     private const string Messages = "Messages", Limit = "MaxNumberOfMessages";
 
-    /// <summary>Attributes are checked in the order of a Go map, so any of several invalid ones is reported.</summary>
+    /// <summary>
+    /// Checks whether an error may name any of several invalid attributes, since elastickv validates them in Go map
+    /// order.
+    /// </summary>
     public static bool NamesAnyAttribute(Reply reply) =>
         reply.IsError
         && reply.Raw![ReplyJson.Error] is JsonObject error
@@ -31,8 +34,8 @@ internal static class QueueNoise
         && reply.Sent.Arguments.Contains("\"PartitionCount\"", StringComparison.Ordinal);
 
     /// <summary>
-    /// A receive gives up on further partitions after 100 ms. This repeats it until it has all the messages that it
-    /// asked for, or a repeat finds none, and returns them as one reply.
+    /// Repeats a receive until it has the requested number of messages or finds none, and merges the replies. A single
+    /// receive skips further partitions after 100 ms.
     /// </summary>
     public static async Task<JsonObject> DrainAsync(Request receive, Func<Request, Task<JsonObject>> send)
     {

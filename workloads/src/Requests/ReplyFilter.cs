@@ -20,7 +20,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     /// <summary>The stream of the current request. Two streams may get the same id by chance.</summary>
     private string? _stream;
 
-    /// <summary>Whether replies are only being sorted, which must not give out numbers.</summary>
+    /// <summary>Whether normalization is running only to compute sort keys, and so must not number new ids.</summary>
     private bool _isSorting;
 
     /// <summary>Whether a score has become NaN. Then elastickv's sorted set is in an arbitrary order.</summary>
@@ -30,7 +30,9 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
     [GeneratedRegex("0x[0-9a-f]{6,}|[0-9]{13,}", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Incidental { get; }
 
-    /// <summary>Log positions in an admin error, and the key that a search of a Go map met first.</summary>
+    /// <summary>
+    /// Matches the nondeterministic numbers in admin errors: log positions, and key ids that depend on Go map order.
+    /// </summary>
     [GeneratedRegex(
         "(?<=(got|want|index|applied|match|commit|lag|term|collision (at|for) dek_id)( is)?[ =])[0-9]+",
         RegexOptions.ExplicitCapture,
@@ -68,7 +70,9 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         return reply with { Value = value };
     }
 
-    /// <summary>A field of an earlier reply, as it is written in JSON but without quotes.</summary>
+    /// <summary>
+    /// Returns a field of an earlier reply as JSON without surrounding quotes. An <c>age</c> of 1 is the latest.
+    /// </summary>
     public string FindField(string name, int age)
     {
         var found = _fields.FindAll(one => one.Name == name).ElementAtOrDefault(^age).Value;
@@ -90,7 +94,10 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         }
     }
 
-    /// <summary>Items that differ only in their ids are in the order of the numbers that those already have.</summary>
+    /// <summary>
+    /// Sorts an array that the table marks as unordered. Items that differ only in ids are ordered by when those first
+    /// appeared.
+    /// </summary>
     private List<JsonNode?> Sort(string name, JsonArray items, bool isError = false)
     {
         if (items.Count < 2 || !table.Has("sort", name))
@@ -159,7 +166,7 @@ internal sealed partial class ReplyFilter(RequestTable table, string space, stri
         }
     }
 
-    /// <summary>An error may quote an id that the node gave out earlier.</summary>
+    /// <summary>Masks ids from earlier replies that an error message quotes.</summary>
     private string HideIds(string text) => _fields
         .Where(one => table.Has("ignore", one.Name) || table.Has("number", one.Name))
         .Select(one => $"{one.Value}")

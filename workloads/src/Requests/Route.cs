@@ -3,9 +3,9 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The cluster that a sequence goes to. Its last node gets the requests.</summary>
-/// <param name="Name">What a <c>route</c> line calls it.</param>
-/// <param name="Description">What a cause says about it.</param>
+/// <summary>The cluster topology that a request sequence runs on. The last node receives the requests.</summary>
+/// <param name="Name">The name used in <c>route</c> lines.</param>
+/// <param name="Description">The phrase appended to reported differences.</param>
 internal sealed record Route(string Name, int Nodes, int Groups, string Description)
 {
     private const string RedisRows = "!hs:!ht=2,!ht:!lst=1,!lst:!lsu=2,!lsu:!redis=1,!redis:!redit=2,!redit:!st=1,"
@@ -20,7 +20,7 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
 
     public static readonly IReadOnlyList<Route> All = [Direct, Follower, SplitLeaders, TwoGroups];
 
-    /// <summary>The second leader, with the namespaces in its own group.</summary>
+    /// <summary>Like <c>SplitLeaders</c>, but with the test keys in the group that the receiving node leads.</summary>
     public static readonly Route OwnKeys = SplitLeaders with
     {
         // elastickv places the rows of most collections by their prefix, and not by their key.
@@ -32,7 +32,7 @@ internal sealed record Route(string Name, int Nodes, int Groups, string Descript
     /// <summary>The value of <c>--shardRanges</c>; null for the usual one.</summary>
     public string? Ranges { get; init; }
 
-    /// <summary>An optional setting that its nodes get.</summary>
+    /// <summary>An optional configuration setting for the cluster's nodes.</summary>
     public SettingRow? Setting { get; init; }
 
     /// <exception cref="FormatException">There is none of that name.</exception>

@@ -5,15 +5,15 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Reads the rows that one file has for one protocol. See docs/requests.md.</summary>
-/// <param name="warn">Is told of a sign that means nothing in its place.</param>
+/// <summary>Parses one protocol's request lines in a table or <c>repro</c> file. See docs/requests.md.</summary>
+/// <param name="warn">Receives warnings about syntax that has no effect.</param>
 internal sealed class RowReader(RequestTable table, Action<string> warn)
 {
     public const string InMulti = "in-multi", InScript = "in-script", HalfClose = "half-close", Exactly = "exactly";
 
     private const int MaxSleep = 10_000, MaxRepeats = 10_000, MaxConnections = 9, MaxQuoted = 60;
 
-    /// <summary>Counts down, so that it meets no number of a drawn batch.</summary>
+    /// <summary>The last transaction id assigned. Negative, to avoid the ids of randomly generated batches.</summary>
     private int _batch;
 
     public RequestTable Table => table;
@@ -26,7 +26,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
             ? number
             : throw new FormatException($"{keyword} takes a number: give 1 to {max}");
 
-    /// <summary>The values of variables are escaped for double quotes, so Redis words get those.</summary>
+    /// <summary>
+    /// Validates a Redis line and converts its single quotes to double quotes, for which variable values are escaped.
+    /// </summary>
     public string Requote(string text)
     {
         if (table.Protocol != RequestTable.Redis)
@@ -35,9 +37,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         return RedisWords.UseDoubleQuotes(text);
     }
 
-    /// <summary>One row for each alternative and repetition of a line.</summary>
-    /// <param name="isReproduction">Whether rows can race and have replies. In a table, those signs are words.</param>
-    /// <exception cref="FormatException">It is wrong.</exception>
+    /// <summary>Parses a line, expanding its alternatives and repetitions.</summary>
+    /// <param name="isReproduction">Whether <c>||</c> and <c>=></c> are operators. In a table they are data.</param>
+    /// <exception cref="FormatException">The line is malformed.</exception>
     public IEnumerable<RequestRow> Read(string line, bool isReproduction) =>
         TableReader.Expand(line).SelectMany(Repeat).Select(row => ParseRow(row, isReproduction));
 
@@ -60,7 +62,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         return ParseNumber(word, number, max);
     }
 
-    /// <summary>Splits at a sign that is a word of its own. A semicolon may also end any word but the last.</summary>
+    /// <summary>
+    /// Splits text at an unquoted separator surrounded by spaces. A semicolon needs only the following space.
+    /// </summary>
     private static List<string> Split(string text, string sign)
     {
         var (parts, start) = (new List<string>(), 0);
@@ -160,7 +164,9 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         return request;
     }
 
-    /// <summary>In a Redis row, a sign that is left over is data. In JSON, it is a mistake.</summary>
+    /// <summary>
+    /// Reports stray separators in arguments: as a warning for Redis, where they are data, and otherwise as an error.
+    /// </summary>
     private void CheckSigns(string arguments, bool isReproduction)
     {
         if (arguments.Contains("${", StringComparison.Ordinal))

@@ -13,7 +13,7 @@ internal sealed partial class TableLines
     [GeneratedRegex(@"\G'(?>(\\'|[^'])*)'(?=[\s|};]|$)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex SingleQuoted { get; }
 
-    /// <summary>Each statement with the number of its first line.</summary>
+    /// <summary>Splits text into statements, each with its starting line number.</summary>
     /// <param name="isKeyword">Null for a reproduction, whose rows begin with no keyword.</param>
     /// <param name="addsArguments">Gets the number and first word of each line that continues a Redis command.</param>
     public static IEnumerable<(int Number, string Text)> Read(
@@ -57,7 +57,7 @@ internal sealed partial class TableLines
             yield return (open._number, open._text.ToString().Trim());
     }
 
-    /// <summary>The places at which a sign stands outside quotes.</summary>
+    /// <summary>Returns the positions at which a token occurs outside quotes.</summary>
     public static IEnumerable<int> Find(string text, string sign) => text.Contains(sign, StringComparison.Ordinal)
         ? new TableLines().ListUnquoted(text).Where(at => text.AsSpan(at).StartsWith(sign, StringComparison.Ordinal))
         : [];

@@ -3,12 +3,14 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>Reads the statements of tables and reproductions. It skips the sections of races.</summary>
+/// <summary>Parses request tables and <c>repro</c> files, skipping race sections.</summary>
 internal sealed partial class TableReader
 {
     private const int MaxRowsPerLine = 1000, MaxRows = 100_000, MaxWarnings = 20;
 
-    /// <summary>Each set of alternatives at least doubles the rows of its line.</summary>
+    /// <summary>
+    /// The maximum number of <c>${a|b}</c> groups per line. Each at least doubles the resulting requests.
+    /// </summary>
     private const int MaxAlternations = 9;
 
     private const string NoSection = "the row has no section: write section NAME above";
@@ -27,10 +29,10 @@ internal sealed partial class TableReader
 
     public List<RequestTable> Tables { get; } = [];
 
-    /// <summary>The rows that are not shipped.</summary>
+    /// <summary>The source locations of all user-supplied requests.</summary>
     public List<RowOrigin> Added { get; } = [];
 
-    /// <summary>The signs that mean nothing where they stand, each with its file and line.</summary>
+    /// <summary>Warnings about syntax that has no effect, each with its file and line.</summary>
     public IEnumerable<string> Warnings => _warnings.Count <= MaxWarnings
         ? _warnings
         : _warnings.Take(MaxWarnings).Append($"there are {_warnings.Count - MaxWarnings} more such warnings");
@@ -48,8 +50,8 @@ internal sealed partial class TableReader
     }
 
     /// <summary>
-    /// Adds the shipped <c>more/</c> and <c>nightly/</c> sections, once. They take a second to read, so that waits
-    /// until they are sent.
+    /// Loads the built-in <c>more/</c> and <c>nightly/</c> sections once. This is deferred because parsing them takes a
+    /// second.
     /// </summary>
     public static TableReader AddFurther(IEnumerable<RequestTable> tables)
     {
@@ -65,7 +67,9 @@ internal sealed partial class TableReader
         return reader;
     }
 
-    /// <summary>Returns how many rows, variables and rules the text has.</summary>
+    /// <summary>
+    /// Parses a table file into <c>Tables</c>, and returns its number of requests, variables and rules.
+    /// </summary>
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
     public int Add(string source, string text, bool isShipped = false)
     {
@@ -85,7 +89,7 @@ internal sealed partial class TableReader
         return _entries;
     }
 
-    /// <summary>Returns the rows of a reproduction, which has no sections.</summary>
+    /// <summary>Parses the request lines of a <c>repro</c> file.</summary>
     /// <param name="takeSetting">Gets each line's first word and the rest, and says whether that was a setting.</param>
     /// <exception cref="MalformedInputException">A line is wrong.</exception>
     public List<RequestRow> ReadReproduction(string source, string text, Func<string, string, bool> takeSetting)
@@ -130,7 +134,7 @@ internal sealed partial class TableReader
             ? (name, TableLines.Split(choices, "|"))
             : throw new FormatException($"the choices are missing: write {keyword} NAME = ONE | ANOTHER");
 
-    /// <summary>One row for each alternative.</summary>
+    /// <summary>Expands the <c>${a|b}</c> alternatives in a line into every combination.</summary>
     public static IEnumerable<string> Expand(string row, int depth = 0)
     {
         var match = Alternatives.Match(row);

@@ -1,13 +1,11 @@
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>A statement of a table.</summary>
+/// <summary>One logical line of a request table, split into its keyword and the remaining text.</summary>
 /// <param name="Line">The number of its first line.</param>
 /// <param name="Protocol">The protocol named last; empty before the first.</param>
-/// <param name="Keyword">Its first word.</param>
-/// <param name="Text">The other words.</param>
 internal sealed record TableStatement(int Line, string Protocol, string Keyword, string Text)
 {
-    /// <summary>The rules that say which parts of a reply count.</summary>
+    /// <summary>The keywords of the rules that normalize replies before comparison.</summary>
     public static readonly string[] Masks =
         ["ignore", "number", "omit", "keys", "shared", "sort", "sort-pairs", "round"];
 
@@ -20,7 +18,9 @@ internal sealed record TableStatement(int Line, string Protocol, string Keyword,
         "case", "then", .. Rules,
     ];
 
-    /// <summary>Whether its section has a <c>race</c> or <c>watch</c> row, and so is for dense runs.</summary>
+    /// <summary>
+    /// Whether the statement's section contains <c>race</c> or <c>watch</c> lines, and so defines racing pairs.
+    /// </summary>
     public bool IsAmongRaces { get; private init; }
 
     public bool HasKeyword => Keywords.Contains(Keyword);

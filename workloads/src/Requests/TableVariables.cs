@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Workloads.Requests;
 
-/// <summary>The variables as one file sees them: its own hide those of earlier files.</summary>
+/// <summary>The variable scope of one request file, whose definitions shadow those of earlier files.</summary>
 internal sealed class TableVariables(RequestTable table)
 {
     private const int MaxDepth = 32, MaxText = 16 << 20, MaxFilled = 64 << 20;
@@ -14,7 +14,7 @@ internal sealed class TableVariables(RequestTable table)
     private readonly Dictionary<string, string> _refused = new(StringComparer.Ordinal);
     private long _text;
 
-    /// <summary>Returns its name in the table.</summary>
+    /// <summary>Defines a variable and returns the unique name under which the table stores it.</summary>
     /// <exception cref="FormatException">The name is taken, or a choice is wrong.</exception>
     public string Define(string name, IEnumerable<string> choices)
     {
@@ -26,10 +26,10 @@ internal sealed class TableVariables(RequestTable table)
         return unique;
     }
 
-    /// <summary>Makes each use of a variable fail for this reason.</summary>
+    /// <summary>Marks a variable as invalid, so that using it throws with this reason.</summary>
     public void Refuse(string name, string reason) => _refused[name] = reason;
 
-    /// <summary>Gives the variables in a text the names that they have in the table.</summary>
+    /// <summary>Rewrites variable references to their unique table names, and checks the expansion limits.</summary>
     /// <exception cref="FormatException">One is not defined, or they expand to too much.</exception>
     public string Resolve(string text)
     {
@@ -65,6 +65,8 @@ internal sealed class TableVariables(RequestTable table)
         return _extents[name] = new(all.Max(one => one.Text), all.Max(one => one.Filled), all.Max(one => one.Depth));
     }
 
-    /// <summary>Upper bounds of a text's length when it is drawn, of what sending adds, and of its nesting.</summary>
+    /// <summary>
+    /// Upper bounds on a text's length after variable expansion, the bytes added at send time, and its nesting depth.
+    /// </summary>
     private sealed record Extent(long Text, long Filled, int Depth);
 }

@@ -4,7 +4,9 @@ using Elastickv.Jepsen.Harness.Plans.Workloads;
 
 namespace Elastickv.Jepsen.Workloads.Services;
 
-/// <summary>Sends the requests of an operation one by one, until one is not answered.</summary>
+/// <summary>
+/// Sends an operation's requests in order, and stops at the first that fails or has an unknown outcome.
+/// </summary>
 internal sealed class ServiceClient(IServiceApi api) : IClient
 {
     public bool IsUsable => api.IsUsable;

@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Workloads.Requests;
 namespace Elastickv.Jepsen.Workloads.Twins;
 
 /// <summary>
-/// What one build of the base has answered: pairs of digests, of a sequence and of its masked replies. A digest can
-/// only spare the base a sequence. It is never the proof of a difference, so a damaged file only costs time.
+/// A cache of one baseline build's replies, which maps a sequence's digest to the digest of its masked replies. It only
+/// avoids resending and never proves a difference, so a damaged file only costs time.
 /// </summary>
 internal sealed class StoredAnswers : IStoredOutcomes
 {
@@ -30,13 +30,13 @@ internal sealed class StoredAnswers : IStoredOutcomes
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The base is asked again.
+            // Without the cache, the sequences are sent to the baseline again.
         }
 
         return stored;
     }
 
-    /// <summary>A number that stands for the sequence in the other calls.</summary>
+    /// <summary>Computes a sequence's cache key.</summary>
     public static long Identify(RequestSequence sequence) => Hash(sequence.Requests
         .Select(row => $"{row.Name} {row.Batch} {row.Connection} {row.Port} {row.Varies} {row.MayFail} {row.Arguments}")
         .Prepend($"{sequence.Table.Protocol}{sequence.Route.Description} {sequence.Route.Ranges}"));
@@ -49,7 +49,7 @@ internal sealed class StoredAnswers : IStoredOutcomes
 
     public void Add(long sequence, List<Reply> replies, string log = "") => _added[sequence] = Hash(replies, log);
 
-    /// <summary>Returns whether the answers are in the file.</summary>
+    /// <summary>Saves the cache atomically. Returns false on an I/O or access error.</summary>
     public bool TryWrite(string path)
     {
         try

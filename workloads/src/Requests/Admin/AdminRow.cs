@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Workloads.Lives;
 
 namespace Elastickv.Jepsen.Workloads.Requests.Admin;
 
-/// <summary>The rows of the admin table: gRPC calls, and the steps that take a cluster from state to state.</summary>
+/// <summary>
+/// Parses and formats the lines of the admin request table: gRPC calls and cluster steps such as <c>START</c> and
+/// <c>KILL</c>.
+/// </summary>
 internal static partial class AdminRow
 {
     public const string Start = "START", Rollout = "ROLLOUT", Lead = "LEAD", Kill = "KILL", Restart = "RESTART";
@@ -41,9 +44,9 @@ internal static partial class AdminRow
         return (call.Operation[..dot], call.Operation[(dot + 1)..]);
     }
 
-    /// <summary>Checks a row, and takes the node and the group off its operation.</summary>
+    /// <summary>Validates an admin request and moves its <c>:node:group</c> suffix into <c>Request.Port</c>.</summary>
     /// <param name="sample">Its arguments without placeholders.</param>
-    /// <exception cref="FormatException">It is wrong.</exception>
+    /// <exception cref="FormatException">The request is malformed.</exception>
     public static Request Parse(RequestTable table, Request row, string sample)
     {
         row = row.Operation.Split(':') switch
@@ -74,7 +77,7 @@ internal static partial class AdminRow
         return problem is null ? row : throw new FormatException($"{row.Operation} cannot be sent: give it {problem}");
     }
 
-    /// <summary>A call as a shell command, and a step as a comment that says what to do.</summary>
+    /// <summary>Formats a gRPC call as a <c>grpcurl</c> command, or a cluster step as a shell comment.</summary>
     public static string Format(Request row)
     {
         var (node, group) = row.Port;

@@ -73,7 +73,7 @@ internal sealed class ProtoJson
         }
     });
 
-    /// <summary>A field that the descriptor lacks is named by its number.</summary>
+    /// <summary>Decodes a protobuf message to JSON. Unknown fields are named by their number.</summary>
     public JsonObject Decode(string type, ByteString message)
     {
         var json = new JsonObject();

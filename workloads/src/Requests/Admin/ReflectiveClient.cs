@@ -22,7 +22,9 @@ internal sealed class ReflectiveClient
     private readonly ProtoJson _schema = new();
     private readonly HashSet<string> _described = new(StringComparer.Ordinal);
 
-    /// <summary>The suite's contract serves for a build without reflection.</summary>
+    /// <summary>
+    /// Creates a client with the suite's own descriptors, as a fallback for builds without server reflection.
+    /// </summary>
     public ReflectiveClient()
     {
         _schema.Add(EncryptionAdminReflection.Descriptor.ToProto());
@@ -57,7 +59,7 @@ internal sealed class ReflectiveClient
         }
     }
 
-    /// <summary>The methods of the suite's contract and of the build, as far as its reflection answers.</summary>
+    /// <summary>Lists the gRPC methods known from the suite's descriptors and the server's reflection.</summary>
     public async Task<IEnumerable<string>> ListMethodsAsync(GrpcClient port, CancellationToken stop)
     {
         var question = ProtoJson.Write(output =>

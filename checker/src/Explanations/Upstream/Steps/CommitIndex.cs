@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Checker.Runs.Requests;
 
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
-/// <summary>The commits of a run, by the key that the history has for their rows.</summary>
+/// <summary>The commits in a run's Raft logs, indexed by the key under which the history records them.</summary>
 internal sealed class CommitIndex
 {
     private readonly RunEvidence _evidence;
@@ -54,7 +54,9 @@ internal sealed class CommitIndex
 
     public static CommitIndex Of(RunEvidence evidence) => evidence.Share(() => new CommitIndex(evidence));
 
-    /// <summary>Null unless the logs hold every write of the key, and a store confirms them.</summary>
+    /// <summary>
+    /// Returns a key's commits, or null unless the logs contain all of them and a store confirms them.
+    /// </summary>
     public List<LoggedCommit>? CommitsOf(string key)
     {
         var end = Replay.Gaps.Count == 0 ? long.MaxValue
@@ -69,11 +71,13 @@ internal sealed class CommitIndex
             : null;
     }
 
-    /// <summary>When a commit took its last lock or was applied. From then on, no read can pass it by.</summary>
+    /// <summary>
+    /// Returns the history interval in which a commit took its locks or was applied. No later read can miss it.
+    /// </summary>
     public HistorySpan SpanOf(LoggedCommit commit) => new(
         commit.Checks.Min(entry => _log.SpanOf(entry).After), commit.Checks.Max(entry => _log.SpanOf(entry).Before));
 
-    /// <summary>Null unless it stored a new canary.</summary>
+    /// <summary>Returns the client operation that made a commit, or null if no new canary identifies it.</summary>
     public Attempt? SenderOf(LoggedCommit commit) =>
         commit.Entries.Select(_log.OperationOf).OfType<Attempt>().FirstOrDefault();
 
@@ -91,8 +95,8 @@ internal sealed class CommitIndex
                 && isOwner(RowName.OwnerOf(row.Key)))));
 
     /// <summary>
-    /// Whether the log refused a write of its key while a call ran, or writes may not have reached the log: near a
-    /// fault, in a rollout step, or while another write failed without a conflict.
+    /// Checks whether a call's write may have failed internally: it overlaps a rejected write of its key, a fault, a
+    /// rollout step, or another write's non-conflict failure.
     /// </summary>
     public bool MayHaveFailed(string? key, HistorySpan call)
     {
@@ -120,8 +124,8 @@ internal sealed class CommitIndex
     }
 
     /// <summary>
-    /// A snapshot is the highest timestamp that any group has applied. This is the lowest one that includes a commit,
-    /// and can have been applied before the commit had all its locks.
+    /// Finds the lowest snapshot timestamp that includes a commit and could be taken before the commit held all its
+    /// locks. A snapshot is the highest timestamp applied by any group.
     /// </summary>
     private ulong? FindOvertaker(LoggedCommit commit) => (
         from check in commit.Checks
@@ -132,7 +136,7 @@ internal sealed class CommitIndex
         where third.Phase != RequestPhase.Prepare && !commit.Entries.Contains(third)
         select (ulong?)third.Commit).Min();
 
-    /// <summary>A history may have a table, a field of a hash, or all accounts together as one key.</summary>
+    /// <summary>Maps a row to its key in the history, which may be a table, a hash field or the whole bank.</summary>
     private string KeyOf(Mutation row)
     {
         if (RowName.Of(row) is { Family: RowFamily.HashField } name

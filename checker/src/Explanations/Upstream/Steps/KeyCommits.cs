@@ -6,11 +6,13 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// The commits of one group of keys in the order of their timestamps, and how a step fits among them.
+/// Scores the possible positions of a client request among the timestamp-ordered commits of a group of keys.
 /// </summary>
 internal sealed class KeyCommits
 {
-    /// <summary>A step is tried without each subset of so many concurrent commits.</summary>
+    /// <summary>
+    /// The number of most recent concurrent commits of which every subset is tried as missed by a request.
+    /// </summary>
     private const int MaxMissed = 4;
 
     private readonly CommitIndex _log;
@@ -40,19 +42,21 @@ internal sealed class KeyCommits
 
     public int Count => _commits.Count;
 
-    /// <summary>How many commits can have got their timestamps before an event.</summary>
+    /// <summary>Counts the commits that may have taken effect before a history index.</summary>
     public int CountBefore(long index) => _spans.FindLastIndex(span => span.After < index) + 1;
 
-    /// <summary>Supposes that a step saw the commits before a position, and stored nothing.</summary>
+    /// <summary>Scores the hypothesis that a step saw the commits before a position and wrote nothing.</summary>
     public StepPlacement PlaceBefore(ClientStep step, int position) =>
         Remember((step, position, false), () => Place(step, position, commit: null));
 
-    /// <summary>Supposes that a step made a commit; null if it cannot have.</summary>
+    /// <summary>
+    /// Scores the hypothesis that a step made the commit at a position. Returns null if that is impossible.
+    /// </summary>
     public StepPlacement? PlaceAt(ClientStep step, int position) => _senders[position].Contains(step)
         ? Remember((step, position, true), () => Place(step, position, _commits[position]))
         : null;
 
-    /// <summary>Supposes that no step made a commit.</summary>
+    /// <summary>Scores the hypothesis that no client request made the commit at a position.</summary>
     public StepPlacement PlaceUnrequested(int position) => Remember((null, position, true), () =>
     {
         var commit = _commits[position];
@@ -146,7 +150,10 @@ internal sealed class KeyCommits
             : _states[position];
     }
 
-    /// <summary>To miss a write that was acknowledged before the step began is a stale read, and no race.</summary>
+    /// <summary>
+    /// Checks whether a step may have missed a commit through a race. Missing a write acknowledged before the step
+    /// began is a stale read instead.
+    /// </summary>
     private bool MayMiss(ClientStep? step, LoggedCommit? commit, int position)
     {
         var other = _commits[position];
@@ -157,14 +164,14 @@ internal sealed class KeyCommits
         return isRival && (other.Timestamp > commit?.Snapshot || Overtakes(commit, other)
             || _log.MayLandBelow(other, commit));
 
-        // Beside an acknowledged sender, one that has ended without an answer must not keep the write open for ever.
+        // If an acknowledged sender exists, ignore indeterminate ones that ended earlier.
         bool IsConcurrent(ClientStep sender) => sender.Call.Index != step!.Call.Index
             && (sender.Call.CompleteIndex > step.Call.InvokeIndex || !_senders[position].Exists(one => one.Call.IsOk));
     }
 
     /// <summary>
-    /// Names why a write was missed. The check for conflicts that failed is that of the write which was applied second.
-    /// A transaction that has lost its locks is no longer kept apart from any other.
+    /// Names the known race by which a commit missed another, or returns null. It examines the conflict check of the
+    /// write applied second, and whether either lost its locks.
     /// </summary>
     private string? FindReason(ClientStep? step, LoggedCommit? commit, int position)
     {
@@ -197,7 +204,8 @@ internal sealed class KeyCommits
             + (_senders[missed].FindAll(one => one != step) is [var rival] ? $", sent as {rival}." : "."));
 
     /// <summary>
-    /// A write that left no trace may count as just before those that it missed, whatever the reason.
+    /// Adds the cost of missed commits to a placement. A write with no visible effect needs no reason, since it can be
+    /// ordered before them.
     /// </summary>
     private StepPlacement AddMisses(StepPlacement placement, List<int> missed, int position)
     {
@@ -211,7 +219,7 @@ internal sealed class KeyCommits
     }
 
     /// <summary>
-    /// The triggers that known issues list for what a step sends, and the state in which it found a key.
+    /// Lists the keys to check loosely because a known issue names the step's command and the key's state as a trigger.
     /// </summary>
     private IEnumerable<LooseKeys> FindListed(ClientStep step, View view) =>
         from trigger in view.Result.Fault is null ? [] : step.ListTriggers(view.Rows)
@@ -220,8 +228,8 @@ internal sealed class KeyCommits
         select new LooseKeys([names.Key], [], Cost: 1, view.Result.Fault! with { ListedAs = names.First() });
 
     /// <summary>
-    /// The triggers that the log proves. Transactions with one identity mix their rows. A late commit can land between
-    /// two reads of one request, which then sees the rows from both sides of it.
+    /// Lists the keys to check loosely because the log proves a race: transactions that share an identity, or a late
+    /// commit between two reads of one request.
     /// </summary>
     private IEnumerable<LooseKeys> FindRaces(ClientStep step, LoggedCommit? commit, List<View> views)
     {
@@ -246,7 +254,9 @@ internal sealed class KeyCommits
             late.ConvertAll(one => one.Owner), [.. seen, both], StepPlacement.Torn, Miss(step, commit, late[0].At));
     }
 
-    /// <summary>Adds what only the log shows to the name of a wrong reply.</summary>
+    /// <summary>
+    /// Refines a wrong reply's label with evidence from the log: a failed write, a locked key or a stale value.
+    /// </summary>
     private StepPlacement NameCircumstances(StepPlacement placement, int position)
     {
         var (step, fault) = (placement.Step!, placement.Faults[0]);
@@ -264,6 +274,8 @@ internal sealed class KeyCommits
         return placement with { Faults = placement.Faults.SetItem(0, fault) };
     }
 
-    /// <summary>The rows without some concurrent commits, and how a step fits them.</summary>
+    /// <summary>
+    /// A candidate read snapshot that omits some concurrent commits, with the result of checking a step against it.
+    /// </summary>
     private sealed record View(List<int> Missed, RowSet Rows, StepResult Result);
 }

@@ -14,13 +14,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 
 /// <summary>
-/// Checks the keys that a model rejects step by step against their stored rows, and reports each wrong step in place
-/// of the key. It removes no request. A key in which it finds no wrong step keeps its finding.
+/// Pinpoints the faulty requests on keys that a model rejected, by checking each against the rows stored before and
+/// after it. A key with no faulty request keeps its original finding.
 /// </summary>
+/// <remarks>
+/// <see cref="CommitIndex"/> supplies a key's commits, <see cref="KeyCommits"/> scores each pairing of request and
+/// commit, and <see cref="StepSearch"/> finds the cheapest order.
+/// </remarks>
 internal sealed class StepAnalysis(RunEvidence evidence)
 {
     /// <summary>
-    /// More kinds of request than this with one effect are one bug that does not depend on the request.
+    /// The number of request kinds with the same faulty effect above which they are reported as one bug.
     /// </summary>
     private const int MaxKinds = 3;
 
@@ -47,11 +51,12 @@ internal sealed class StepAnalysis(RunEvidence evidence)
 
     public static StepAnalysis Of(RunEvidence evidence) => evidence.Share(() => new StepAnalysis(evidence));
 
-    /// <summary>Whether the rows behind a checker's keys can be read.</summary>
+    /// <summary>
+    /// Checks whether a result comes from the Redis or DynamoDB model, whose stored rows can be decoded.
+    /// </summary>
     public static bool Covers(CheckResult result) =>
         result.Model is RedisHistory.ModelName or ServiceHistory.DynamoModel;
 
-    /// <param name="result">The result of a checker.</param>
     /// <param name="isExcused">Whether a known issue accepts a finding.</param>
     public CheckResult Apply(CheckResult result, Predicate<Finding> isExcused)
     {
@@ -72,7 +77,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
         return result with { Findings = findings, Verdict = verdict };
     }
 
-    /// <summary>Whether a Redis request used a key whose rows formed no legal value since one of these steps.</summary>
+    /// <summary>Checks whether a Redis request used a key whose rows a known bug had left inconsistent.</summary>
     public bool MetDamage(Attempt attempt, Predicate<string> accepts)
     {
         if (!RedisKeys.AreNamedBy(attempt) || attempt.Invocation.Key is not { } key)
@@ -148,7 +153,10 @@ internal sealed class StepAnalysis(RunEvidence evidence)
         return [steps[0] with { Message = $"{steps[0].Message} {first.Message}" }, .. steps.Skip(1), .. deviations];
     }
 
-    /// <summary>Null if the log and the stores do not show all that happened to the key.</summary>
+    /// <summary>
+    /// Matches a key's requests with its commits and returns the imperfect matches. Returns null if the log is
+    /// incomplete or the rows cannot be decoded.
+    /// </summary>
     private List<StepPlacement>? FindWrongSteps(string model, string key, Predicate<string> isListed)
     {
         try
