@@ -3,7 +3,10 @@ using System.IO.Compression;
 
 namespace Testcontainers.Elastickv;
 
-/// <summary>A tar archive with owners and modes, as the Engine unpacks it: compressed, for log segments of 64 MB are mostly zeros.</summary>
+/// <summary>
+/// Builds a gzipped tar archive with owners and modes for upload to Docker. Compression matters because 64 MB log
+/// segments are mostly zeros.
+/// </summary>
 internal sealed class VolumeArchive(ImageUser owner) : IDisposable
 {
     private const UnixFileMode FolderMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -13,14 +16,14 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
 
     private TarWriter Writer => _writer ??= new TarWriter(new GZipStream(_stream, CompressionLevel.Fastest, leaveOpen: true), TarEntryFormat.Gnu);
 
-    /// <summary>A folder of mode 0700.</summary>
+    /// <summary>Adds a folder with mode 0700.</summary>
     public VolumeArchive Folder(string path)
     {
         Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.Directory, path) { Mode = FolderMode }));
         return this;
     }
 
-    /// <summary>A named pipe of mode 0600.</summary>
+    /// <summary>Adds a named pipe with mode 0600.</summary>
     public VolumeArchive Pipe(string path)
     {
         Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.Fifo, path) { Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite }));
@@ -33,14 +36,14 @@ internal sealed class VolumeArchive(ImageUser owner) : IDisposable
         return File(path, data, mode);
     }
 
-    /// <param name="content">Can be seeked in.</param>
+    /// <param name="content">A seekable stream.</param>
     public VolumeArchive File(string path, Stream content, UnixFileMode mode)
     {
         Writer.WriteEntry(Owned(new GnuTarEntry(TarEntryType.RegularFile, path) { Mode = mode, DataStream = content }));
         return this;
     }
 
-    /// <summary>The finished archive, from its begin.</summary>
+    /// <summary>Completes the archive and returns it, positioned at the start.</summary>
     public Stream Finish()
     {
         _writer?.Dispose();

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>The checkers of stalls, leaks and collected versions that apply to a run.</summary>
+/// <summary>Selects the stall, leak and version garbage collection checkers that apply to a run.</summary>
 internal static class CostCheckers
 {
     public static IEnumerable<IChecker> Find(StoredRun run, Func<Operation, ClientRequest> requestOf)

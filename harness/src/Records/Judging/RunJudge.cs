@@ -25,7 +25,10 @@ using Elastickv.Jepsen.Harness.Runs.Workers;
 
 namespace Elastickv.Jepsen.Harness.Records.Judging;
 
-/// <summary>Judges a stored run and writes down the judgement: <c>canaries.jsonl</c>, <c>histories/</c>, <c>verdict.json</c>, <c>summary.txt</c>, <c>report.html</c> and pictures. A run can be judged any number of times.</summary>
+/// <summary>
+/// Runs the checkers on a stored run and writes <c>verdict.json</c>, <c>summary.txt</c>, <c>report.html</c>,
+/// <c>canaries.jsonl</c>, <c>histories/</c> and diagrams. May be repeated on the same run.
+/// </summary>
 public static class RunJudge
 {
     /// <exception cref="OperationCanceledException">Cancelled; what was written before stays.</exception>
@@ -55,7 +58,7 @@ public static class RunJudge
         return verdict;
     }
 
-    /// <summary>Writes <c>summary.txt</c> and <c>report.html</c>, which a comparison changes.</summary>
+    /// <summary>Writes <c>summary.txt</c> and <c>report.html</c>. Call it again after a build comparison.</summary>
     public static void WriteReports(StoredRun run, RunVerdict verdict)
     {
         Write(run.Folder.Summary, Summary.Of(run, verdict));

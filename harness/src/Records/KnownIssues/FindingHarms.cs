@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>The harm of each kind of finding, by its mechanism.</summary>
+/// <summary>Maps failure modes to severity categories.</summary>
 internal static class FindingHarms
 {
     private static readonly Dictionary<Harm, string[]> Mechanisms = new()
@@ -46,7 +46,9 @@ internal static class FindingHarms
         .SelectMany(row => row.Value, (row, name) => (name, row.Key))
         .ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>Any other violation, such as one of a user's checker, is a wrong answer.</summary>
+    /// <summary>
+    /// Returns a failure mode's severity. Unlisted ones, such as those of user checkers, count as wrong answers.
+    /// </summary>
     /// <param name="signature">A signature or a mechanism.</param>
     public static Harm Of(string signature) =>
         ByMechanism.GetValueOrDefault(MechanismCatalogue.NameIn(signature), Harm.WrongAnswer);

@@ -23,15 +23,16 @@ public static class KnownIssueDraft
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping
     };
 
-    /// <summary>Returns a file that is valid as it is. Its author should still give each entry its id and link.</summary>
+    /// <summary>
+    /// Returns the text of a valid known-issues file for the causes. The ids and links are placeholders.
+    /// </summary>
     /// <param name="causes">The causes, each with a signature.</param>
     /// <param name="scenario">The scenario of their run, if it had one.</param>
-    /// <param name="timeline">The timeline of their run.</param>
     public static string Format(IEnumerable<Cause> causes, string? scenario, ImmutableArray<RunEvent> timeline) =>
         new JsonArray([.. causes.Select(cause => Create([new(cause, timeline)], scenario, _ => DraftBounds.Narrow))])
             .ToJsonString(Options);
 
-    /// <summary>Drafts one entry for all occurrences of a bug. The first gives it its name.</summary>
+    /// <summary>Drafts one entry that covers all occurrences of a bug, named after the first.</summary>
     /// <param name="occurrences">The occurrences, each with a signature.</param>
     /// <param name="scenario">The scenario that shows it, if there is one.</param>
     /// <param name="boundsOf">How the findings with a signature are limited.</param>
@@ -61,7 +62,10 @@ public static class KnownIssueDraft
         return entry;
     }
 
-    /// <summary>What keeps bugs apart. Different wrong steps can have one signature.</summary>
+    /// <summary>
+    /// Returns a key that distinguishes bugs: the signature, plus the diagnosis where different incorrect steps share a
+    /// signature.
+    /// </summary>
     internal static string Identify(Cause cause) =>
         cause.Parts.Any(part => part.Steps is not null)
             ? $"{cause.Signature}: {cause.First.Diagnosis}" : cause.Signature!;

@@ -18,7 +18,10 @@ public static class ReplayCommand
     public static string Judge(string folder, RunSubject? subject) =>
         ShellWords.Join([OwnCommand.Name, "judge", folder, .. subject is null ? [] : KnownIssueOptions(Trim(subject))]);
 
-    /// <summary>The options that select the subject. What a plan stores, such as node arguments, is not among them.</summary>
+    /// <summary>
+    /// Returns the CLI options that select the tested build, client and known issues. Omits settings stored in the
+    /// plan.
+    /// </summary>
     public static IEnumerable<string> Options(RunSubject subject) =>
     [
         .. NodeOptions(subject),
@@ -27,7 +30,10 @@ public static class ReplayCommand
         .. KnownIssueOptions(subject),
     ];
 
-    /// <summary>Leaves out the lists that the run carries, and the folders of binaries on another machine.</summary>
+    /// <summary>
+    /// Drops known-issue lists that are stored with the run, and reduces binary paths that do not exist locally to file
+    /// names.
+    /// </summary>
     private static RunSubject Trim(RunSubject subject)
     {
         return subject.CarriesLists

@@ -11,10 +11,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>One cause in the last lines of a run, at three levels of detail.</summary>
-/// <param name="run">The run.</param>
-/// <param name="cause">The cause.</param>
-/// <param name="label">What its first line begins with.</param>
+/// <summary>Formats one failure cause for a run's console summary, at three levels of detail.</summary>
+/// <param name="label">The prefix of the first line.</param>
 internal sealed partial class CauseDigest(StoredRun run, Cause cause, string label)
 {
     private const int MaxNames = 4;
@@ -24,7 +22,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
 
     public List<string> Headline() => Wrap(label, Title, 1);
 
-    /// <summary>What happened, where, after what, and the proof.</summary>
+    /// <summary>Formats the cause's title, location, preceding event and evidence.</summary>
     public List<string> Brief() => [.. Wrap(label, Title, 2), .. Circumstances(1), .. Proof(3), .. Advice];
 
     public List<string> Full() =>
@@ -88,7 +86,10 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         ];
     }
 
-    /// <summary>A place on a disk does not tell when it was written, so everything before its capture is a candidate.</summary>
+    /// <summary>
+    /// Describes the faults and steps that may have preceded the cause. Disk findings have no time, so all events
+    /// before the capture count.
+    /// </summary>
     private string DescribeEarlierEvents()
     {
         if (cause.Time is not null)
@@ -113,7 +114,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
         return [.. Field(finding.IsDoubt ? "detail" : "proof", proof, maxLines), .. Field("file", place, 1)];
     }
 
-    /// <summary>Where a finding's disk is in the run's folder.</summary>
+    /// <summary>Returns the run-relative folder of a finding's disk image.</summary>
     private static string Folder(Finding finding) => finding.Capture switch
     {
         null or CaptureLabel.LeftBehind => $"nodes/{finding.Node}/",
@@ -127,7 +128,7 @@ internal sealed partial class CauseDigest(StoredRun run, Cause cause, string lab
     private List<string> Wrap(string prefix, string text, int maxLines) =>
         TextLayout.Wrap(prefix, Canary().Replace(RunPaths.Strip(text, run.Folder), "${start}…"), maxLines);
 
-    /// <summary>The beginning of a value is enough to tell it from the others.</summary>
+    /// <summary>Matches canary values, to abbreviate them to a distinguishing prefix.</summary>
     [GeneratedRegex("(?<start>CNRY[A-Za-z0-9_-]{6})[A-Za-z0-9_-]{20,}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Canary();
 }

@@ -6,14 +6,15 @@ using Elastickv.Jepsen.Harness.Plans.Expectations;
 
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
-/// <summary>Whether the nodes did what a scenario expects of them.</summary>
-/// <param name="Expectation">What a correct node does.</param>
-/// <param name="Verdict">The worst answer of its checkers. <see cref="Status"/> also says whether it was tested.</param>
-/// <param name="Refuters">The checkers that did not answer valid.</param>
+/// <summary>The result of checking one of a scenario's expectations.</summary>
+/// <param name="Verdict">
+/// The worst verdict of its checkers. <see cref="Status"/> also reflects whether it was tested.
+/// </param>
+/// <param name="Refuters">The checkers whose verdict was not valid.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict, ImmutableArray<string> Refuters)
 {
-    /// <summary>For checkers that also count other things: the counter of what could have refuted them.</summary>
+    /// <summary>Maps a checker to the counter that shows whether it had anything relevant to check.</summary>
     private static readonly Dictionary<string, string> Evidence = new(StringComparer.Ordinal)
     {
         [CoverageChecker.Title] = "faults",
@@ -25,10 +26,10 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         ["writer-registry"] = "registry-rows",
     };
 
-    /// <summary>The checkers that had nothing to check, if that leaves a part of it unproven.</summary>
+    /// <summary>The checkers that had nothing to check, leaving part of the expectation unverified.</summary>
     internal ImmutableArray<string> Idle { get; init; } = [];
 
-    /// <summary>What it depends on and the run did not test.</summary>
+    /// <summary>The expectation's prerequisites that the run did not test.</summary>
     public ImmutableArray<Untested> NotTested { get; init; } = [];
 
     public ExpectationStatus Status =>
@@ -49,7 +50,7 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         _ => "not reached",
     };
 
-    /// <summary>The status on a screen.</summary>
+    /// <summary>The status label in text reports.</summary>
     internal string Label => Status switch
     {
         ExpectationStatus.Held or ExpectationStatus.Violated => StatusName,
@@ -57,7 +58,7 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         _ => "not tested",
     };
 
-    /// <summary>The reason that goes with <see cref="Label"/>; empty if it held.</summary>
+    /// <summary>The explanation shown with <see cref="Label"/>; empty if the expectation held.</summary>
     internal string Why => Status switch
     {
         ExpectationStatus.NotExercised => $"nothing to check: {string.Join(", ", Reasons)}",
@@ -68,15 +69,15 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         _ => string.Join(", ", Reasons),
     };
 
-    /// <summary>The checkers that refuted it, or else what was not tested or could not be checked.</summary>
+    /// <summary>The names of the checkers or untested items that account for the status.</summary>
     public ImmutableArray<string> Reasons =>
         Status == ExpectationStatus.NotExercised ? Idle
         : Verdict == Verdict.Invalid || NotTested.IsEmpty ? Refuters
         : [.. NotTested.Select(untested => untested.Name).Distinct(StringComparer.Ordinal)];
 
     /// <summary>
-    /// One for each expectation, in their order. A checker speaks for the first that names it. A scenario's own
-    /// expectations also depend on all of its faults, steps and waits.
+    /// Evaluates a scenario's expectations in order, skipping those whose checkers did not run. Each checker counts for
+    /// the first that names it. Scenario-specific ones also require all planned faults, steps and waits.
     /// </summary>
     public static ImmutableArray<ExpectationOutcome> Of(ScenarioCard scenario, RunVerdict verdict)
     {
@@ -132,7 +133,9 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
         ? result.Looked.GetValueOrDefault(counter) == 0
         : !result.Looked.IsEmpty && result.Looked.Values.All(count => count == 0);
 
-    /// <summary>The coverage checker lists all that is avoided; only a fault that was planned leaves a gap.</summary>
+    /// <summary>
+    /// Returns a checker's relevant untested items. Of the coverage checker's exclusions, only planned faults count.
+    /// </summary>
     private static IEnumerable<Untested> Gaps(CheckResult result) => result.NotTested.Where(untested => untested.Reason switch
     {
         UntestedReason.NotApplicable => false,

@@ -13,20 +13,20 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Harness.Records.Reports;
 
 /// <summary>
-/// The last lines of a run: what is new, known issues, what it did not test, how to replay it, and the verdict. Only
-/// paths and the command may be wider than <see cref="TextLayout.Width"/>, so that they can be copied.
+/// Formats a run's final console summary: new causes, known issues, untested items, replay command and verdict. Paths
+/// and commands are not wrapped, so that they can be copied.
 /// </summary>
 public static class RunDigest
 {
-    /// <summary>Leaves room for the few lines about checking and storing that come before, within 25.</summary>
+    /// <summary>
+    /// The summary's line budget, which leaves room for preceding progress lines on a 25-line screen.
+    /// </summary>
     public const int MaxLines = 20;
 
     private const int MaxCauses = 5;
     private const int MaxReasons = 3;
     private const int MaxKnown = 3;
 
-    /// <param name="run">The run.</param>
-    /// <param name="verdict">Its result.</param>
     /// <param name="outcome">The verdict that decides the exit code, which differs if known issues are accepted.</param>
     public static IReadOnlyList<string> Format(StoredRun run, RunVerdict verdict, Verdict outcome)
     {
@@ -67,11 +67,13 @@ public static class RunDigest
         return [.. reasons, .. Causes(run, hints, "Hint", room - reasons.Count), .. ending];
     }
 
-    /// <summary>The replay command has the lists of known issues, and the run's path has the date.</summary>
+    /// <summary>Returns the build and suite version. The date and known-issue lists appear on other lines.</summary>
     private static string[] DescribeBuild(StoredRun run) =>
         run.Subject.Suite is { } suite ? [run.Tested.Build, $"suite {suite.Split('+')[0]}"] : [run.Tested.Build];
 
-    /// <summary>As many as fit. Neighbours with the same next step share it.</summary>
+    /// <summary>
+    /// Formats as many reasons for an unknown verdict as fit. Adjacent reasons share identical advice.
+    /// </summary>
     private static List<string> Reasons(ImmutableArray<UnknownReason> reasons, int room)
     {
         for (var count = Math.Min(reasons.Length, MaxReasons); ; count--)
@@ -91,7 +93,9 @@ public static class RunDigest
         }
     }
 
-    /// <summary>One line for each, which ends with the whole link.</summary>
+    /// <summary>
+    /// Formats the first known causes on one line each with an untruncated link, and the rest as ids.
+    /// </summary>
     private static IEnumerable<string> Fold(StoredRun run, ImmutableArray<Cause> known)
     {
         const int ShortestTitle = 50;
@@ -113,7 +117,9 @@ public static class RunDigest
                 $"{"",-12}also {string.Join(", ", issues.Skip(listed).Select(issue => issue.Id))}", TextLayout.Columns);
     }
 
-    /// <summary>Each gets a line; then, in order, as many as fit get their proof, then the rest.</summary>
+    /// <summary>
+    /// Formats causes within a line budget: headlines first, then evidence and full details as space allows.
+    /// </summary>
     private static List<string> Causes(StoredRun run, List<Cause> causes, string noun, int room)
     {
         // The proof of the first is worth more than the titles of the last.
@@ -144,7 +150,9 @@ public static class RunDigest
         }
     }
 
-    /// <summary>Excused findings are left out, because the line of their issue has counted them.</summary>
+    /// <summary>
+    /// Lists the evidence that known issues explained, except findings, which each issue's line already counts.
+    /// </summary>
     private static IEnumerable<string> FindExcused(RunVerdict verdict) => KnownIssueSection.Excused(verdict with
     {
         Issues =
@@ -200,7 +208,7 @@ public static class RunDigest
     private static List<string> Label(string label, IEnumerable<string> items, int maxLines) =>
         string.Join("; ", items) is { Length: > 0 } text ? TextLayout.Wrap($"{label,-12}", text, maxLines) : [];
 
-    /// <summary>Relative to the working directory, if it is below that.</summary>
+    /// <summary>Makes a path relative if it is below the working directory.</summary>
     private static string Shorten(string path) =>
         Path.GetRelativePath(".", path) is var relative && relative[0] is not ('.' or '-') ? relative : path;
 }

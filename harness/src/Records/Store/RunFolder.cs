@@ -5,26 +5,26 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>Where everything of one run stands.</summary>
-/// <param name="Root">The run's folder, <c>store/&lt;name&gt;/&lt;time&gt;</c>.</param>
+/// <summary>The paths of one run's files.</summary>
+/// <param name="Root">The run's folder, <c>store/NAME/TIME</c>.</param>
 public sealed record RunFolder(string Root)
 {
-    /// <summary>How folders are named after the moment at which their run began.</summary>
+    /// <summary>The format of the start time in run folder names.</summary>
     internal const string TimeFormat = "yyyyMMdd'T'HHmmss.fff'Z'";
 
-    /// <summary>Its place in the store, <c>&lt;name&gt;/&lt;time&gt;</c>, also if it was reached through <c>latest</c>.</summary>
+    /// <summary>The run's <c>NAME/TIME</c> path in the store, with symlinks such as <c>latest</c> resolved.</summary>
     public string Label => string.Join('/', Target.Split(Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
 
-    /// <summary>When the run began, to the millisecond: what its folder says, or else the age of its plan.</summary>
+    /// <summary>The run's start time, from its folder name or else the plan's modification time.</summary>
     public DateTimeOffset Started => TimeInName ?? new DateTimeOffset(File.GetLastWriteTimeUtc(Plan));
 
-    /// <summary>Null if the folder was renamed.</summary>
+    /// <summary>The start time in the folder's name; null if the folder was renamed.</summary>
     internal DateTimeOffset? TimeInName => DateTimeOffset.TryParseExact(
         Path.GetFileName(Target).Split('-')[0], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
         ? time
         : null;
 
-    /// <summary>The folder itself, where <see cref="Root"/> is a link to it.</summary>
+    /// <summary>The run's folder, resolved if <see cref="Root"/> is a symlink.</summary>
     public string Target =>
         Directory.Exists(Root) ? Directory.ResolveLinkTarget(Root, returnFinalTarget: true)?.FullName ?? Root : Root;
 
@@ -35,7 +35,7 @@ public sealed record RunFolder(string Root)
             ? plain + HistoryCompression.Suffix
             : plain;
 
-    /// <summary>The part of the history that is of one workload of several.</summary>
+    /// <summary>Returns the path of one workload's history.</summary>
     public string HistoryOf(string workload) => Path.Combine(Root, "histories", $"{workload}.jsonl");
 
     public string Timeline => Path.Combine(Root, "timeline.jsonl");
@@ -46,34 +46,34 @@ public sealed record RunFolder(string Root)
 
     public string Summary => Path.Combine(Root, "summary.txt");
 
-    /// <summary>The run as a page for a browser.</summary>
+    /// <summary>The path of the HTML report.</summary>
     public string Report => Path.Combine(Root, "report.html");
 
-    /// <summary>What a checker found, drawn: <c>linearizable.svg</c>.</summary>
+    /// <summary>Returns the path of a checker's diagram, such as <c>linearizable.svg</c>.</summary>
     public string Picture(string checker) => Path.Combine(Root, $"{checker}.svg");
 
-    /// <summary>The key-encryption key of the run's cluster, 32 bytes.</summary>
+    /// <summary>The path of the cluster's 32-byte KEK file.</summary>
     public string Kek => Path.Combine(Root, "kek");
 
-    /// <summary>The key that may have replaced it.</summary>
+    /// <summary>The path of the replacement KEK file.</summary>
     public string NextKek => $"{Kek}-next";
 
-    /// <summary>The folders of all nodes.</summary>
     public string Nodes => Path.Combine(Root, "nodes");
 
-    /// <summary>The folder of one node, as it left it.</summary>
+    /// <summary>Returns the path of a node's working folder.</summary>
     public string Node(string id) => Path.Combine(Nodes, id);
 
-    /// <summary>The captures of disks: <c>captures/&lt;label&gt;/&lt;node&gt;</c>.</summary>
+    /// <summary>The folder that holds disk captures as <c>LABEL/NODE</c>.</summary>
     public string Captures => Path.Combine(Root, "captures");
 
-    /// <summary>The capture of one node's disk.</summary>
     public string Capture(string label, string id) => Path.Combine(Captures, label, id);
 
     /// <summary>The log or the input of a scenario's call or program.</summary>
     internal string StepFile(string id, string extension) => Path.Combine(Root, "steps", $"{id}.{extension}");
 
-    /// <summary>What the run tested; null if its timeline is missing, damaged or does not say.</summary>
+    /// <summary>
+    /// Reads the tested build from the timeline. Returns null if that is missing, corrupt or does not record it.
+    /// </summary>
     public RunSubject? ReadSubject()
     {
         try

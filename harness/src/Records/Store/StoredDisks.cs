@@ -9,8 +9,8 @@ using Elastickv.Jepsen.Harness.Plans.Steps;
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
 /// <summary>
-/// The images that a run left in its folder: those of stopped nodes while it went on, in the order of time, and then those of its end. Of a run that did not come
-/// to its end, the folders of the nodes themselves take their place.
+/// Loads a run's disk images: mid-run captures in order, then the final ones. Uses the node folders if the run ended
+/// without final captures.
 /// </summary>
 internal static class StoredDisks
 {
@@ -31,7 +31,7 @@ internal static class StoredDisks
         static bool IsSource(DiskImage image) => image.Label.StartsWith(CaptureLabel.Source, StringComparison.Ordinal);
     }
 
-    /// <summary>Only what the timeline tells of is whole: a capture that a killed suite left half made is none.</summary>
+    /// <summary>Returns the mid-run captures recorded in the timeline. Unrecorded ones may be incomplete.</summary>
     private static IEnumerable<DiskImage> DuringTheRun(RunFolder folder, ImmutableArray<string> nodes, ImmutableArray<RunEvent> timeline) =>
         from capture in timeline
         where capture.Kind == RunEventKind.Capture && capture.Name != CaptureLabel.Final
@@ -39,7 +39,10 @@ internal static class StoredDisks
         where nodes.Contains(id) && Directory.Exists(folder.Capture(capture.Name, id))
         select FolderImage.Read(id, capture.Name, folder.Capture(capture.Name, id));
 
-    /// <summary>The folders of the programs that began. One that is missing cannot pass for empty.</summary>
+    /// <summary>
+    /// Returns the output folders of the program steps that started. A missing folder is flagged instead of treated as
+    /// empty.
+    /// </summary>
     public static ImmutableArray<DiskImage> ListExports(StoredRun run) =>
     [
         .. from step in run.Plan.Steps.OfType<ProgramStep>()

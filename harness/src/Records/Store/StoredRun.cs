@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Harness.Records.Store;
 
-/// <summary>What a run left in its folder, also if the suite was killed in the middle of it.</summary>
+/// <summary>A run loaded from its folder, which may be incomplete if the suite was killed.</summary>
 public sealed record StoredRun
 {
     internal const string DeniedRemedy =
@@ -24,17 +24,17 @@ public sealed record StoredRun
 
     public required History History { get; init; }
 
-    /// <summary>Whether the last line of the history broke off.</summary>
+    /// <summary>Whether the history's last line was truncated.</summary>
     public required bool TornHistory { get; init; }
 
     public required ImmutableArray<RunEvent> Timeline { get; init; }
 
-    /// <summary>In the order of time.</summary>
+    /// <summary>The captured disk images in chronological order.</summary>
     public required ImmutableArray<DiskImage> Disks { get; init; }
 
     public required ReadOnlyMemory<byte> Kek { get; init; }
 
-    /// <summary>The KEK that may have replaced it; empty if there is none.</summary>
+    /// <summary>The replacement KEK; empty if there is none.</summary>
     public ReadOnlyMemory<byte> NextKek { get; init; }
 
     /// <summary>The data keys that a key service has unwrapped; see <see cref="UnwrappedKeys"/>.</summary>
@@ -43,36 +43,39 @@ public sealed record StoredRun
     /// <summary>The nodes' credential for the key service; empty if there is none.</summary>
     internal ReadOnlyMemory<byte> ServiceToken { get; init; }
 
-    /// <summary>What is known to be wrong with its nodes.</summary>
+    /// <summary>The open known issues against which the run is checked.</summary>
     public ImmutableArray<KnownIssue> KnownIssues { get; init; } = [];
 
-    /// <summary>The same with the entries of fixed bugs in their places; empty if those are not at hand.</summary>
+    /// <summary>All listed issues in order, including fixed ones; empty if unavailable.</summary>
     internal ImmutableArray<KnownIssue> ListedIssues { get; init; } = [];
 
-    /// <summary>The entries that excuse nothing, but still recognize their bug.</summary>
+    /// <summary>The issues marked as fixed, which are used only to recognize regressions.</summary>
     internal ImmutableArray<KnownIssue> FixedIssues =>
         [.. ListedIssues.ExceptBy(KnownIssues.Select(open => open.Id), issue => issue.Id, StringComparer.Ordinal)];
 
-    /// <summary>Whether it is checked with <c>--accept-known</c>; null for what the run was given.</summary>
+    /// <summary>Overrides the run's recorded <c>--accept-known</c> setting; null to keep it.</summary>
     public bool? AcceptsKnown { get; init; }
 
-    /// <summary>The node and the known issues that its replay command names.</summary>
+    /// <summary>The build and known-issue lists used in the replay command.</summary>
     public RunSubject Subject { get => field ?? RunSubject.In(Timeline) ?? UnrecordedSubject; init; }
 
-    /// <summary>What its reports name as tested.</summary>
+    /// <summary>The tested build and date, as shown in reports.</summary>
     internal Provenance Tested => new(RunSubject.In(Timeline) is null ? [] : [Subject], Folder.TimeInName);
 
-    /// <summary>For an old run that does not name its node. Leaving it out would select the reference node.</summary>
+    /// <summary>
+    /// A placeholder build for old runs that recorded none, so that their replay command does not select the reference
+    /// node.
+    /// </summary>
     internal static RunSubject UnrecordedSubject { get; } =
         new(RunSubject.ProcessDriver, "./elastickv") { IsNamed = true };
 
-    /// <summary>Whether the disks were removed after the run was judged, as a campaign does for valid runs.</summary>
+    /// <summary>Whether the disks were deleted after the run was checked, as campaigns do for valid runs.</summary>
     public bool IsPruned =>
         File.Exists(Folder.Verdict) && !Directory.Exists(Folder.Captures) && !Directory.Exists(Folder.Nodes)
         && Timeline.Any(happened => happened.Kind == RunEventKind.Capture);
 
     /// <param name="path">The folder of the run.</param>
-    /// <param name="faults">Every fault that there is.</param>
+    /// <param name="faults">The fault catalogue.</param>
     /// <exception cref="StoreException">The folder holds no run.</exception>
     /// <exception cref="PlanException">Its plan cannot be read.</exception>
     /// <exception cref="Checker.Formats.Json.MalformedInputException">Its history or timeline cannot be read.</exception>
@@ -96,7 +99,9 @@ public sealed record StoredRun
         }
     }
 
-    /// <summary>Enough to describe the run, but not to check it. Only the run's owner may read its keys.</summary>
+    /// <summary>
+    /// Loads a run without its keys, which only its owner can read. The result can be reported on but not checked.
+    /// </summary>
     internal static StoredRun LoadWithoutKeys(string path, ImmutableArray<Fault> faults)
     {
         var folder = new RunFolder(Path.GetFullPath(path));

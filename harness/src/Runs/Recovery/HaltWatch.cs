@@ -7,11 +7,17 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Notices nodes that live on with closed ports, as after an entry that they could not apply. That is an exit in all but name: it goes on record with the line of the log that says why, and is ended.</summary>
+/// <summary>
+/// Detects nodes whose process still runs with closed ports, as after a failed apply. Records the halt as an exit with
+/// its fatal log line, then kills and restarts the node.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKeeper keeper, Timeline timeline, TimeProvider time)
 {
-    /// <summary>How many times in a row nobody may be there; a busy node answers late, but its port is open.</summary>
+    /// <summary>
+    /// The number of consecutive failed connections that indicates a halt. A busy node responds late, but keeps its
+    /// port open.
+    /// </summary>
     private const int Patience = 6;
     private const int TailLines = 200;
     private static readonly string[] FatalWords = ["halt", "engine shutting down", "engine stopped"];
@@ -33,7 +39,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
                 continue;
             closed = 0;
 
-            // A machine that is gone closes the ports of its nodes, too: only the node itself can say that it has halted.
+            // A lost host also closes the ports, so require a fatal line in the node's log.
             if ((await node.ReadLogTailAsync(TailLines, cancellationToken)).LastOrDefault(IsFatal) is not { } reason)
                 continue;
             var cause = keeper.IsExcused(node) ? ExitReason.Excused : ExitReason.Itself;

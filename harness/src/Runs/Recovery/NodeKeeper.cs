@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Harness.Runs.Workarounds;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Supervises the nodes: starts them, repairs or replaces those that refuse, and records all of it. What it knows of a
-/// node is that node's <see cref="NodeStatus"/>.
+/// The node supervisor: starts nodes, repairs or replaces those that refuse to start, and records each action. Tracks
+/// each node in a <see cref="NodeStatus"/>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeKeeper : INodeKeeper
@@ -22,7 +22,7 @@ public sealed class NodeKeeper : INodeKeeper
     /// <summary>How long a group may take to remove a lost node; it may have lost too many to do so.</summary>
     private static readonly TimeSpan ReplaceLimit = TimeSpan.FromSeconds(15);
 
-    /// <summary>The same where too few run to agree on it, unless another one is just coming back.</summary>
+    /// <summary>The shorter removal timeout used when no majority is running.</summary>
     private static readonly TimeSpan ReplaceLimitOfFew = TimeSpan.FromSeconds(2);
 
     private readonly ICluster _cluster;
@@ -33,11 +33,7 @@ public sealed class NodeKeeper : INodeKeeper
     private readonly SidecarRepair _sidecars;
     private readonly MemberReplacement _members;
 
-    /// <param name="cluster">The nodes.</param>
-    /// <param name="control">Changes who belongs to the group.</param>
-    /// <param name="timeline">Takes starts and refusals.</param>
-    /// <param name="time">The run's clock.</param>
-    /// <param name="lost">Called once nothing brings the majority back, or a node has rejected the suite's flags.</param>
+    /// <param name="lost">Called when the majority is permanently lost, or a node rejects the suite's flags.</param>
     public NodeKeeper(ICluster cluster, IClusterControl control, Timeline timeline, TimeProvider time, Action? lost = null)
         : this(cluster, control, timeline, RunWorkarounds.None, time, lost)
     {
@@ -64,15 +60,15 @@ public sealed class NodeKeeper : INodeKeeper
     public bool IsOnRecord(NodeExit exit) => _nodes.Any(node => node.HasRecorded(exit));
 
     /// <summary>
-    /// Whether the node may end by itself now. Ask this before <see cref="IsOnRecord"/>: an expected exit is on record
-    /// before it is no longer expected.
+    /// Checks whether an exit of the node is currently expected. Call this before <see cref="IsOnRecord"/>, because an
+    /// expected exit is recorded before this flag clears.
     /// </summary>
     public bool IsExcused(INode node) => Find(node).Status.Supervision == Supervision.ExitExpected;
 
-    /// <summary>Whether the node is being started or brought back now.</summary>
+    /// <summary>Checks whether the supervisor is currently starting, stopping or recovering the node.</summary>
     public bool IsAtWork(INode node) => Find(node).Lock.IsTaken;
 
-    /// <summary>Whether a node was removed from the group and is no voter again yet.</summary>
+    /// <summary>Checks whether a node was removed from the group and is not yet a voter again.</summary>
     public bool IsOutside(INode node) => Find(node).Status.Membership != Membership.Voter;
 
     public bool IsBack(INode node) => Find(node).IsBack;
@@ -82,7 +78,7 @@ public sealed class NodeKeeper : INodeKeeper
 
     public void Excuse(INode node) => Find(node).Apply(status => status.ExpectExit());
 
-    /// <summary>Notes that a node ends by itself whenever it was started.</summary>
+    /// <summary>Marks a node as lost because it keeps exiting.</summary>
     public void GiveUp(INode node) => _starter.GiveUp(Find(node));
 
     public void NothingToTamper(INode node, string fault, string reason) =>
@@ -135,7 +131,7 @@ public sealed class NodeKeeper : INodeKeeper
     public Task<bool> BringBackAsync(INode node, TimeSpan limit, CancellationToken cancellationToken) =>
         RecoverAsync(node, kept => RejoinAsync(kept, limit, cancellationToken), cancellationToken);
 
-    /// <summary>Brings back a node that has ended by itself, unless a fault has taken it down since.</summary>
+    /// <summary>Recovers a node that exited on its own, unless a fault has since taken control of it.</summary>
     public async Task ReviveAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         var kept = Find(node);
@@ -183,7 +179,7 @@ public sealed class NodeKeeper : INodeKeeper
         return await _members.RemoveAsync(kept, limit, cancellationToken);
     }
 
-    /// <summary>Records a start that somebody else made.</summary>
+    /// <summary>Records a start performed outside the supervisor.</summary>
     internal void Record(INode node, string reason, NodeStart start)
     {
         if (start.Exit is { } exit)
@@ -193,7 +189,7 @@ public sealed class NodeKeeper : INodeKeeper
 
     internal SupervisedNode Find(INode node) => _nodes.First(kept => kept.Node.Id == node.Id);
 
-    /// <summary>Ends whatever a fault has asked for the node, runs a recovery under its lock, and remembers the result.</summary>
+    /// <summary>Resumes supervision of a node, runs a recovery under its lock, and stores the result.</summary>
     private async Task<bool> RecoverAsync(INode node, Func<SupervisedNode, Task<bool>> recover, CancellationToken cancellationToken)
     {
         var kept = Find(node);
@@ -204,7 +200,9 @@ public sealed class NodeKeeper : INodeKeeper
         return hasWorked;
     }
 
-    /// <summary>Records the last exit first, while it is still known whether it was expected.</summary>
+    /// <summary>
+    /// Resumes supervision, first recording the last exit while it is still known whether it was expected.
+    /// </summary>
     private void Watch(SupervisedNode node)
     {
         node.RecordExit(_timeline);
@@ -215,8 +213,8 @@ public sealed class NodeKeeper : INodeKeeper
         await RunOrRepairAsync(node, limit, cancellationToken) && await _members.PromoteAsync(node, limit, cancellationToken);
 
     /// <summary>
-    /// A node that refuses twice although nothing is wrong with it is a finding. So that there can be others it is
-    /// repaired, unless the majority refuses as well.
+    /// Starts a stopped node. After two unprovoked refusals, which are a finding, repairs it so that the run can
+    /// continue, unless the majority is lost.
     /// </summary>
     private async Task<bool> RunOrRepairAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -240,7 +238,10 @@ public sealed class NodeKeeper : INodeKeeper
         _ => _starter.StartAsync(node, StartReason.Restart, cancellationToken),
     };
 
-    /// <summary>A replacement is safe only if it gets its keys before it joins, or needs none. Else it would lose data.</summary>
+    /// <summary>
+    /// Repairs a node that keeps refusing to start. Replaces it only if it can get its keys before joining, or needs
+    /// none; otherwise rebuilds its sidecar.
+    /// </summary>
     private async Task<bool> RepairLostAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         if (node.Status.Membership == Membership.Keyless)

@@ -6,20 +6,24 @@ using Elastickv.Jepsen.Harness.Runs.Workarounds;
 
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
-/// <summary>Starts nodes, records every start, and notices when going on is pointless.</summary>
+/// <summary>
+/// Starts nodes, records every start, and ends the run if the majority is lost or a node rejects its flags.
+/// </summary>
 /// <param name="endRun">Called once the majority is lost, or a node has rejected the suite's flags.</param>
 internal sealed class NodeStarter(
     IReadOnlyList<SupervisedNode> nodes, RunWorkarounds workarounds, RepairEvidence evidence, Timeline timeline,
     Action? endRun)
 {
-    /// <summary>After this a start counts as silent. A container on a very busy machine takes half a minute.</summary>
+    /// <summary>
+    /// The time after which a start counts as hung. A container on a very busy machine can take 30 s.
+    /// </summary>
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
 
     private volatile FlagRejection? _rejection;
 
     public PointRecovery Points { get; } = new(timeline);
 
-    /// <summary>Set once a node has rejected the command line of a start that should have worked.</summary>
+    /// <summary>The flag error from a start that should have succeeded; null if there was none.</summary>
     public FlagRejection? Rejection => _rejection;
 
     public bool IsMajorityLost => nodes.Count(node => node.Status.Health == Health.Lost) > nodes.Count / 2;
@@ -31,7 +35,7 @@ internal sealed class NodeStarter(
                 node.Node, other => nodes.First(kept => kept.Node.Id == other.Id).HasOwnFiles, cancellationToken)
             : Task.CompletedTask;
 
-    /// <summary>Returns whether the node runs.</summary>
+    /// <summary>Starts a node, records the outcome, and returns whether it became ready.</summary>
     public async Task<bool> StartAsync(SupervisedNode node, string reason, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"{node.Node.Id} to start");
@@ -60,7 +64,7 @@ internal sealed class NodeStarter(
         return start.Ready;
     }
 
-    /// <summary>Makes a start that the node must refuse. It is stopped afterwards, whatever it did.</summary>
+    /// <summary>Attempts a start that the node must refuse, and leaves the node stopped.</summary>
     public async Task TryStartAsync(INode node, string reason, StartChange change, CancellationToken cancellationToken)
     {
         using var wait = timeline.Waits.Begin($"{node.Id} to refuse to start");
@@ -71,7 +75,7 @@ internal sealed class NodeStarter(
             await CompareSidecarAsync(node, sidecar, cancellationToken);
     }
 
-    /// <summary>A node that refuses to start must leave its sidecar as it was (spec §10.3).</summary>
+    /// <summary>Records an event if a refused start changed the sidecar, which spec §10.3 forbids.</summary>
     public async Task CompareSidecarAsync(INode node, byte[]? before, CancellationToken cancellationToken)
     {
         var after = await node.ReadSidecarAsync(cancellationToken);
@@ -104,7 +108,9 @@ internal sealed class NodeStarter(
             endRun?.Invoke();
     }
 
-    /// <summary>A start that dies at an armed point is repeated. A request arms at most two kills.</summary>
+    /// <summary>
+    /// Starts a node, retrying if it kills itself at an armed instrumentation point. A request arms at most two kills.
+    /// </summary>
     private async Task<(NodeStart Start, bool FollowsKill)> LaunchPastPointsAsync(
         SupervisedNode node, CancellationToken cancellationToken)
     {

@@ -13,12 +13,12 @@ using Elastickv.Jepsen.Harness.Runs.Logs;
 namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 
 /// <summary>
-/// Keeps a node's sidecar or disk for the checkers before the suite changes it: a repair would hide a bug in it. What a
-/// fault has damaged is not the node's own work, and is not kept.
+/// Saves a node's sidecar or disk for the checkers before a repair can hide a bug. Skips files that a fault has
+/// damaged.
 /// </summary>
 internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
 {
-    /// <summary>Each capture may take as much room as a node's disk.</summary>
+    /// <summary>The maximum number of pre-repair captures, each of which may be as large as a node's disk.</summary>
     private const int MaxCaptures = 20, MaxExitsOfNode = 3;
 
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);

@@ -21,19 +21,21 @@ internal sealed class SupervisedNode(INode node)
 
     public bool IsBack => node.State != NodeState.Stopped && Status.Membership == Membership.Voter;
 
-    /// <summary>Whether its process has yet to serve or exit. No quorum may count on it until then.</summary>
+    /// <summary>
+    /// Whether the node is starting and has neither become ready nor exited, so that it does not count toward a quorum.
+    /// </summary>
     public bool IsStarting { get; set; }
 
-    /// <summary>Whether a fault has damaged or rolled back its disk, which lasts until it is wiped.</summary>
+    /// <summary>Whether a fault has corrupted or rolled back the node's disk since it was last wiped.</summary>
     public bool HasDamagedDisk { get; set; }
 
-    /// <summary>Whether it was wiped, and has not been started as a newcomer since.</summary>
+    /// <summary>Whether the node was wiped and has not been started since.</summary>
     public bool IsBlank { get; set; }
 
     /// <summary>Whether it stopped unexpectedly, and has been neither captured nor started since.</summary>
     public bool NeedsCapture { get; set; }
 
-    /// <summary>Whether no fault has changed its files.</summary>
+    /// <summary>Whether the node's files are unmodified by faults.</summary>
     public bool HasOwnFiles => !HasDamagedDisk && Status.Tampering is null;
 
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
@@ -41,14 +43,14 @@ internal sealed class SupervisedNode(INode node)
     /// <summary>Whether an exit is on the timeline already.</summary>
     public bool HasRecorded(NodeExit exit) => Volatile.Read(ref _recordedExits).Contains(exit, ReferenceEqualityComparer.Instance);
 
-    /// <summary>Returns false if it was marked already.</summary>
+    /// <summary>Marks an exit as recorded. Returns false if it already was.</summary>
     public bool MarkRecorded(NodeExit exit) => ImmutableInterlocked.Update(
         ref _recordedExits,
         exits => exits.Contains(exit, ReferenceEqualityComparer.Instance) ? exits : exits.Add(exit));
 
     /// <summary>
-    /// Records and returns the last exit if it is new and nobody asked for it. Call this before every start: later the
-    /// exit would seem to be the new process's, or be replaced by that one's.
+    /// Records and returns the last exit if it is new and was not requested. Call this before every start, so that the
+    /// exit is not lost or attributed to the next process.
     /// </summary>
     public NodeExit? RecordExit(Timeline timeline)
     {
