@@ -17,7 +17,7 @@ public static class CaptureLabel
     /// <summary>What a program printed. Its path is relative to the run's folder.</summary>
     internal const string Printed = "_printed";
 
-    /// <summary>The nodes' replies, which may hold values but no secret. Paths are relative to the run's folder.</summary>
+    /// <summary>Replies, which may hold values but no secret. Paths are relative to the run's folder.</summary>
     internal const string Replies = "_replies";
 
     /// <summary>Begins the label of a cluster's last capture, before a restored cluster takes its place.</summary>

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>The states of a key service that no run of the real node has recorded, so only the nightly has it.</summary>
+/// <summary>No run of the real node has recorded these states, so only the nightly has it.</summary>
 internal sealed class KeyServiceStates : Scenario
 {
     public const string Title = "key-service-states";

@@ -22,7 +22,9 @@ internal static class OpaqueExports
     private const int MaxRandomText = 512;
 
     private static readonly SearchValues<byte> Binary = SearchValues.Create(
-        [.. Enumerable.Range(1, 31).Where(code => code is not (>= '\a' and <= '\r' or '\e')).Select(code => (byte)code)]);
+    [
+        .. Enumerable.Range(1, 31).Where(code => code is not (>= '\a' and <= '\r' or '\e')).Select(code => (byte)code),
+    ]);
 
     /// <summary>Names the first such file of each export. One with a leak of values is known to be cleartext.</summary>
     public static IEnumerable<Finding> Find(RunRecord run, List<Finding> leaks, CancellationToken stop) =>

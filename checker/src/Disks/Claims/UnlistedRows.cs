@@ -12,7 +12,7 @@ internal static class UnlistedRows
 {
     public static string FindPrefix(StoredRow row) => RowSample.FindPrefix(Encoding.Latin1.GetString(row.UserKey.Span));
 
-    /// <summary>Reports such a row if it is missing or differs. That may be a bug, so the line still checks it.</summary>
+    /// <summary>Reports such a row that is missing or differs. That may be a bug, so its line checks it.</summary>
     public static bool TryReportDifference(ReplicaState state, StoredRow row, AuditNotes notes)
     {
         if (row.IsUnlisted)

@@ -7,6 +7,12 @@ internal static class FindingsPage
 {
     private const string Marker = "<!-- The rest is generated from the shipped list by `make docs`. Do not edit. -->";
 
+    private static readonly string[] ConfirmedByPatch =
+    [
+        "U-01", "U-02", "U-03", "U-04", "U-05", "U-08", "U-12", "U-15", "U-20", "U-36", "U-38", "U-48", "U-70", "U-71",
+        "U-81", "U-93", "U-97",
+    ];
+
     /// <summary>Returns the page with its generated part renewed.</summary>
     public static string Update(string page)
     {
@@ -32,7 +38,8 @@ internal static class FindingsPage
             HarmOrder.Describe(issue.Needs),
             issue.Trigger,
             issue.Root is null ? issue.Effect : $"{issue.Effect} Root: {issue.Root}.",
-            string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`")),
+            string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`"))
+                + (ConfirmedByPatch.Contains(issue.Id, StringComparer.Ordinal) ? " (confirmed)" : ""),
             issue switch
             {
                 { ReproducedBy: { } name } => $"`{name}`",
