@@ -1,6 +1,8 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Audits;
+using Elastickv.Jepsen.Cli.Commands.Help;
+using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tools.Audits;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Bench;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tools.Bench;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 

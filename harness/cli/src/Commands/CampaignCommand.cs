@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Commands.Help;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Consistency.Models;
 using Elastickv.Jepsen.Checker.Consistency.Transactions.Consistency;
-using Elastickv.Jepsen.Cli.Checks;
-using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Commands.Help;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Tools.Checks;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 

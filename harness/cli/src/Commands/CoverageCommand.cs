@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.CodeCoverage;
+using Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Defects;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Defects;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 

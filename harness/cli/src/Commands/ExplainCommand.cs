@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Repro;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Comparisons;

@@ -1,6 +1,7 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Instrumenting;
+using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tools.Instrumenting;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 

@@ -2,10 +2,8 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Archives;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Projects;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -27,7 +25,8 @@ internal static class JudgeCommand
         var directory =
             new RunArgument("Folder of a stored run. Of a campaign, the stored result is shown. Runs in tar "
             + "archives, or anywhere below a folder, get one line each and are left unchanged.");
-        var (archive, known, verbose) = (new ArchiveOption(), new KnownIssueOptions(), RunEnding.CreateVerboseOption());
+        var (archive, known, verbose) =
+            (new ArchiveOption(), new KnownIssueOptions(), ClusterOptions.CreateVerboseOption());
         var command = new Command("judge", Summary) { directory, archive, verbose };
         foreach (var option in known.All)
             command.Add(option);

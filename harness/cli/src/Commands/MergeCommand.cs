@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Commands.Help;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
@@ -51,8 +53,8 @@ internal static class MergeCommand
         command.SetAction(async (parsed, _) =>
         {
             var (promises, sources) =
-                (required.Read(parsed), KnownIssueOptions.RemoveNone(parsed.GetValue(lists) ?? []));
-            var newer = KnownIssueOptions.Combine(sources).FindAll(issue => !LawfulEntry.Is(issue));
+                (required.Read(parsed), KnownIssueLists.RemoveNone(parsed.GetValue(lists) ?? []));
+            var newer = KnownIssueLists.Combine(sources).FindAll(issue => !LawfulEntry.Is(issue));
             var result = CampaignMerge.Read(parsed.GetRequiredValue(paths), faults) with { Baseline = baseline.Read(parsed, faults) };
             result = result with
             {

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
-using Elastickv.Jepsen.Cli.Pruning;
+using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Pruning;
 using Elastickv.Jepsen.Harness.Records.Store;

@@ -2,15 +2,14 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using Elastickv.Jepsen.Checker.Formats.Bytes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Projects;
-using Elastickv.Jepsen.Cli.Repro;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
-using Elastickv.Jepsen.Cli.Twins;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.Replay;
 using Elastickv.Jepsen.Workloads.Reproductions;
@@ -172,12 +171,12 @@ internal sealed class ReproCommand
     private async Task<Verdict> TryAsync(
         ParseResult parsed, KnownIssueChoice known, List<KnownIssue> issues, CancellationToken stop)
     {
-        if (parsed.GetValue(_repeat) is < 1 or > RepeatOption.MaxRepeats)
-            throw new BadInputException($"--repeat is out of range: give 1 to {RepeatOption.MaxRepeats}.");
+        if (parsed.GetValue(_repeat) is < 1 or > Statistics.MaxRepeats)
+            throw new BadInputException($"--repeat is out of range: give 1 to {Statistics.MaxRepeats}.");
 
         var (driver, output) = (await _cluster.FindDriverAsync(parsed, stop), parsed.InvocationConfiguration.Output);
         var seed = parsed.GetValue(_seed) ?? (ulong)RandomNumberGenerator.GetInt32(int.MaxValue);
-        var plan = NodeSupport.EmptyPlan(ScenarioOptions.Usual) with { Seed = seed };
+        var plan = NodeSupport.EmptyPlan(ScenarioSetup.Usual) with { Seed = seed };
         var template = _cluster.Read(parsed, driver, plan, "repro") with { KnownIssues = known };
         if (parsed.GetValue(_bisect))
             ReferenceDefault.RefuseInBisection(template.Subject);

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -52,5 +52,5 @@ internal static class ScenariosCommand
 
     /// <summary>How long clients work in it on an idle machine; start and verdict take a few seconds more.</summary>
     private static string About(Scenario scenario) =>
-        string.Create(CultureInfo.InvariantCulture, $"About {Math.Ceiling(PlanTimes.Estimate(scenario.PlanOf(0, ScenarioOptions.Usual)).TotalSeconds)} s.");
+        string.Create(CultureInfo.InvariantCulture, $"About {Math.Ceiling(PlanTimes.Estimate(scenario.PlanOf(0, ScenarioSetup.Usual)).TotalSeconds)} s.");
 }

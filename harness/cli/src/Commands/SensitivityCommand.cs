@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Defects;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Sensitivity;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Defects;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tools.Sensitivity;
 using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Store;
 
@@ -60,7 +61,7 @@ internal static class SensitivityCommand
             var known = await NodeDefects.AskAsync(NodeBinary.Default, stop);
             var trials = new TrialChoice(parsed.GetRequiredValue(seeds), parsed.GetValue(shard), parsed.GetValue(only)) { DefectsOnly = parsed.GetValue(defectsOnly) }.Of(known);
             var driver = await cluster.FindDriverAsync(parsed, stop);
-            var run = new SensitivityRun(known, trial => cluster.Read(parsed, driver, trial.Scenario.PlanOf(trial.Seed, trial.Defect?.PlantIn(ScenarioOptions.Usual) ?? ScenarioOptions.Usual), trial.Row), faults, signals);
+            var run = new SensitivityRun(known, trial => cluster.Read(parsed, driver, trial.Scenario.PlanOf(trial.Seed, trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual), trial.Row), faults, signals);
             using var journal = parsed.GetValue(results) is { } path ? new Journal<TrialRecord>(path) : null;
             if (parsed.GetValue(recorded))
                 trials = [.. trials.Where(trial => journal?.Entries.Any(record => record.Row == trial.Row && record.Seed == trial.Seed) == true)];

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Serving;

@@ -1,6 +1,7 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Archives;
-using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Records.Archives;
 using Elastickv.Jepsen.Harness.Records.Store;

@@ -1,6 +1,4 @@
-using System.CommandLine.Parsing;
 using System.Globalization;
-using System.Numerics;
 using System.Text.RegularExpressions;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
@@ -8,9 +6,6 @@ namespace Elastickv.Jepsen.Cli.Terminal;
 /// <summary>Reads a time such as <c>90s</c>, <c>30m</c> or <c>1h30m</c>.</summary>
 internal static partial class Duration
 {
-    /// <summary>The name in help of a value that <see cref="ParseSeconds"/> reads.</summary>
-    public const string HelpName = "seconds";
-
     public static TimeSpan? TryParse(string text)
     {
         var match = Form().Match(text);
@@ -18,18 +13,6 @@ internal static partial class Duration
 
         int Part(string unit) =>
             match.Groups[unit] is { Success: true } part ? int.Parse(part.Value, CultureInfo.InvariantCulture) : 0;
-    }
-
-    /// <summary>The parser of an option that takes a number of seconds, or a time with units.</summary>
-    public static T ParseSeconds<T>(ArgumentResult given)
-        where T : struct, INumber<T>
-    {
-        var text = given.Tokens[^1].Value;
-        if (TryParse(text) is { } time)
-            return T.CreateSaturating(time.TotalSeconds);
-        if (!T.TryParse(text, CultureInfo.InvariantCulture, out var seconds))
-            given.AddError($"{text} is not a time.");
-        return seconds;
     }
 
     [GeneratedRegex(

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;

@@ -1,6 +1,6 @@
 using System.Text;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Harness.Tests;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;

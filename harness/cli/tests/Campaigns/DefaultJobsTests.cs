@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Tests.Campaigns;

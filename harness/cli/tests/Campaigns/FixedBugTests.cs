@@ -1,6 +1,6 @@
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;

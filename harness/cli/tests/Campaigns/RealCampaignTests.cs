@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;

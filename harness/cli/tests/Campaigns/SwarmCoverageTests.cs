@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;

@@ -1,7 +1,7 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Faults;

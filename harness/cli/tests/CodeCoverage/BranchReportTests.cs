@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.CodeCoverage;
+using Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
 using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tests.CodeCoverage;

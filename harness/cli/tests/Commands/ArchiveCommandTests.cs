@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Archives;
+using Elastickv.Jepsen.Cli.Launch.Archives;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Plans.Generation;

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.Manual;
-using Elastickv.Jepsen.Cli.Projects;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Projects;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Cli.Tools.Manual;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Json.Schema;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
@@ -19,7 +19,7 @@ public sealed class KeptVerdictTests
                 Causes = [new("cleartext", "cleartext", leak, 1) { Known = "U-30 docs/findings.md#u-30" }],
                 Issues = [new("U-08") { Excused = [new(Count: 1, Total: 9, Unit: "writes")] }],
             };
-        var issues = KnownIssueOptions.Combine([KnownIssueFile.Shipped]).Where(issue => issue.Id != dropped);
+        var issues = KnownIssueLists.Combine([KnownIssueFile.Shipped]).Where(issue => issue.Id != dropped);
         var known = new KnownIssueChoice([.. issues], Accepts: true);
 
         return known.Of(known.Narrow(stored));

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Tests.Commands;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
@@ -18,7 +18,7 @@ public sealed class ScenarioCommandTests : IDisposable
     [Test]
     public async Task Whatever_judges_a_run_speaks_for_something_that_is_expected()
     {
-        PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioOptions.Usual), _run.Plan);
+        PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioSetup.Usual), _run.Plan);
         await File.WriteAllBytesAsync(_run.Kek, new byte[32]);
 
         var output = (await CommandLineRun.OfAsync("judge", "--verbose", _run.Root)).Output;

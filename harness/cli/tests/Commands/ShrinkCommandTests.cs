@@ -3,8 +3,8 @@ using System.CommandLine;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Shrinking;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Records.Store;
 using Elastickv.Jepsen.Nemesis;
@@ -82,7 +82,7 @@ public sealed class ShrinkCommandTests : IDisposable
 
     private void Store(Verdict verdict, params Cause[] others)
     {
-        PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioOptions.Usual), _run.Plan);
+        PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioSetup.Usual), _run.Plan);
         var finding = new Finding("lost-write", "gone");
         using var file = File.Create(_run.Verdict);
         VerdictFile.Write(

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Costs;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using MathNet.Numerics.Distributions;
 

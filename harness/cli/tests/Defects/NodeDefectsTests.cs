@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Elastickv.Jepsen.Cli.Defects;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Defects;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Harness.Plans.Expectations;
 using Elastickv.Jepsen.Harness.Plans.Scenarios;
@@ -30,7 +30,7 @@ public sealed class NodeDefectsTests
     {
         var scripted = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
         var inScenarios = ScenarioCatalogue.All
-            .SelectMany(one => one.PlanOf(1, ScenarioOptions.Usual).Settings.Faults, (one, fault) => (one.Name, fault))
+            .SelectMany(one => one.PlanOf(1, ScenarioSetup.Usual).Settings.Faults, (one, fault) => (one.Name, fault))
             .ToLookup(pair => pair.fault, pair => pair.Name);
 
         using var all = Assert.EnterMultipleScope();
@@ -63,9 +63,9 @@ public sealed class NodeDefectsTests
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]
     public void Every_scenario_has_clients_that_there_are(Scenario scenario) =>
-        Assert.That(() => WorkloadCatalogue.Find(scenario.PlanOf(1, ScenarioOptions.Usual).Settings.Workload), Throws.Nothing);
+        Assert.That(() => WorkloadCatalogue.Find(scenario.PlanOf(1, ScenarioSetup.Usual).Settings.Workload), Throws.Nothing);
 
-    private static ScenarioCard CardOf(string scenario) => ScenarioCatalogue.All.Single(known => known.Name == scenario).PlanOf(1, ScenarioOptions.Usual).Scenario!;
+    private static ScenarioCard CardOf(string scenario) => ScenarioCatalogue.All.Single(known => known.Name == scenario).PlanOf(1, ScenarioSetup.Usual).Scenario!;
 
     [TestCase("/bin/true")]
     [TestCase("/bin/false")]

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Points;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Jobs.Points;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -26,7 +26,7 @@ internal sealed class CrashSweepTests
     [Test]
     public void Each_disk_call_is_blamed_only_for_its_own_crashes()
     {
-        var results = Sweep(ScenarioOptions.Usual, out _).GroupBy(crash => crash.Point.Name.Split('.')[^1])
+        var results = Sweep(ScenarioSetup.Usual, out _).GroupBy(crash => crash.Point.Name.Split('.')[^1])
             .Select(
                 same => $"{same.Key} {same.First().Trigger}: {string.Join(' ', same.Select(crash => crash.Status))}");
 
@@ -45,7 +45,7 @@ internal sealed class CrashSweepTests
     [Test]
     public void A_survey_with_a_bug_blames_no_disk_call()
     {
-        var results = Sweep(ScenarioOptions.Usual with { Defect = "stale-read" }, out var runs);
+        var results = Sweep(ScenarioSetup.Usual with { Defect = "stale-read" }, out var runs);
 
         Assert.That(runs, Has.Count.EqualTo(1));
         Assert.That(new PointReport { Crashes = results, NeedsKills = true }.FindObjection([]), Is.Not.Null);
@@ -54,13 +54,13 @@ internal sealed class CrashSweepTests
     [TestCase(true, null)]
     [TestCase(false, 3)]
     public void Other_clusters_are_swept_too(bool unencrypted, int? groups) => Assert.That(
-        Sweep(ScenarioOptions.Usual with { Unencrypted = unencrypted, Groups = groups }, out _)[0].Status,
+        Sweep(ScenarioSetup.Usual with { Unencrypted = unencrypted, Groups = groups }, out _)[0].Status,
         Is.EqualTo(CrashStatus.Survived));
 
     [Test]
     public void A_night_finishes_some_disk_calls_before_it_begins_others()
     {
-        Sweep(ScenarioOptions.Usual, out var runs, maxOpen: 1);
+        Sweep(ScenarioSetup.Usual, out var runs, maxOpen: 1);
 
         Assert.That(runs[1..4].Select(run => run.Kills.Single().At), Is.All.EqualTo("a.go:f:os.Fine"));
     }
@@ -68,8 +68,8 @@ internal sealed class CrashSweepTests
     [Test]
     public void A_kill_after_which_its_node_stops_is_broken_without_a_run_of_its_own()
     {
-        Sweep(ScenarioOptions.Usual, out var runs);
-        var early = new CrashSweep(new SweepPlans(ScenarioOptions.Usual), Table.DiskCalls, runs[..2]);
+        Sweep(ScenarioSetup.Usual, out var runs);
+        var early = new CrashSweep(new SweepPlans(ScenarioSetup.Usual), Table.DiskCalls, runs[..2]);
 
         Assert.That(early.ListResults().Single(crash => crash.Status == CrashStatus.Broken).Point.Name, Is.EqualTo(Fatal));
         Assert.That(runs.SelectMany(run => run.Kills).Count(kill => kill.At == Fatal), Is.EqualTo(1));
@@ -78,7 +78,7 @@ internal sealed class CrashSweepTests
     [Test]
     public void A_call_that_needs_SST_snapshots_is_swept_with_them()
     {
-        Sweep(ScenarioOptions.Usual, out var runs);
+        Sweep(ScenarioSetup.Usual, out var runs);
         var survey = PlanNext();
         runs.Add(Simulate(survey.Name, survey.Plan));
         var kill = PlanNext();
@@ -87,7 +87,7 @@ internal sealed class CrashSweepTests
         Assert.That(kill.Plan.Settings.NodeEnv, Does.ContainKey("ELASTICKV_PEBBLE_SST_INGEST_SNAPSHOT"));
 
         (string Name, Plan Plan) PlanNext() =>
-            new CrashSweep(new SweepPlans(ScenarioOptions.Usual), Table.DiskCalls, runs) { TriesSstSnapshots = true }
+            new CrashSweep(new SweepPlans(ScenarioSetup.Usual), Table.DiskCalls, runs) { TriesSstSnapshots = true }
                 .PlanNext().Single();
     }
 

@@ -4,8 +4,8 @@ using Elastickv.Jepsen.Checker.Causes;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Points;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Jobs.Points;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters.Points;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
@@ -93,7 +93,7 @@ internal sealed class DelayTests
         [.. plan.Steps.OfType<FaultBeginStep>().SelectMany(step => (step.Fault as DelayAtPoints)?.At ?? [])];
 
     private static (CampaignRun Run, BitArray Executed) Run(string name, params int[] executed) => (
-        new CampaignRun(name, "process", ScenarioCatalogue.All[0].PlanOf(1, ScenarioOptions.Usual), ""),
+        new CampaignRun(name, "process", ScenarioCatalogue.All[0].PlanOf(1, ScenarioSetup.Usual), ""),
         new BitArray([.. Table.Points.Select(point => executed.Contains(point.Id))]));
 
     /// <summary>Executes its first three points between any two exchanges.</summary>

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Points;
+using Elastickv.Jepsen.Cli.Jobs.Points;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters.Points;

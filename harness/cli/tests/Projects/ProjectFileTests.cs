@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Projects;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Launch.Projects;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Nemesis;
 

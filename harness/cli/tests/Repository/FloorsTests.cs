@@ -89,6 +89,31 @@ internal sealed class FloorsTests
             users.Distinct(StringComparer.Ordinal), Is.EqualTo(["checker/src/Explanations/IssueExplanation.cs"]));
     }
 
+    [Test]
+    public void A_layer_of_the_executable_uses_only_those_below_it()
+    {
+        List<string> layers = ["Terminal", "Launch", "Jobs", "Tools", "Commands", ""];
+        var files = Read("harness/cli/src");
+        var upwards =
+            from file in files
+            from used in file.Usings
+            where used.StartsWith("Elastickv.Jepsen.Cli.", StringComparison.Ordinal)
+            where layers.IndexOf(used.Split('.')[3]) > layers.IndexOf(file.Folder(1))
+            select $"{file.Path} uses {used}";
+
+        Assert.That(files.Select(file => file.Folder(1)).Distinct(), Is.EquivalentTo(layers));
+        Assert.That(upwards, Is.Empty);
+    }
+
+    /// <summary>A campaign makes a random plan by parsing the command that it prints, so the two agree.</summary>
+    [Test]
+    public void Only_commands_and_the_options_of_random_plans_see_the_parser() => Assert.That(
+        from file in Read("harness/cli/src")
+        where file.Folder(1) is not ("Commands" or "")
+        where file.Usings.Any(used => used.StartsWith("System.CommandLine", StringComparison.Ordinal))
+        select Path.GetFileNameWithoutExtension(file.Path),
+        Is.EquivalentTo(["RandomPlanOptions", "SettingOptions", "GeneratorOption", "SecondsOption"]));
+
     private static List<SourceFile> Read(string room, [CallerFilePath] string thisFile = "")
     {
         var folder = Path.GetFullPath(Path.Combine(Path.GetDirectoryName(thisFile)!, "../../../..", room));

@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Tests.Manual;
 using Elastickv.Jepsen.Harness.Records.Store;
 

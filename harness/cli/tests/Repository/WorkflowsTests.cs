@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Text.RegularExpressions;
-using Elastickv.Jepsen.Cli.Projects;
+using Elastickv.Jepsen.Cli.Launch.Projects;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repository;
 

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Manual;
-using Elastickv.Jepsen.Cli.Repro;
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Cli.Tests.Repository;
+using Elastickv.Jepsen.Cli.Tools.Manual;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Nemesis;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Runs;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Repro;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
 using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Tests.Repro;

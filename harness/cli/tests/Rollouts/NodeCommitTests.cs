@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 

@@ -1,5 +1,5 @@
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;
 using Elastickv.Jepsen.Harness.Tests;
@@ -18,7 +18,7 @@ internal sealed class RequestFilesTests
     public void A_plan_carries_the_races_that_it_sends_and_others_get_a_warning(string scenario, bool sends)
     {
         var files = new RequestFiles([("ci/mine.txt", Table)]);
-        var plan = ScenarioCatalogue.All.Single(one => one.Name == scenario).PlanOf(1, ScenarioOptions.Usual);
+        var plan = ScenarioCatalogue.All.Single(one => one.Name == scenario).PlanOf(1, ScenarioSetup.Usual);
         using var output = new StringWriter();
 
         files.CheckUsedBy(plan, output);

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Elastickv.Jepsen.Cli.Commands;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters.Processes;
 using Elastickv.Jepsen.Harness.Plans;
 using Elastickv.Jepsen.Harness.Plans.Files;

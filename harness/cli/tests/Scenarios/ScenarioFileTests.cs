@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Cli.Tests.Repository;
 using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 using Elastickv.Jepsen.Harness.Plans;
@@ -50,7 +50,7 @@ public sealed class ScenarioFileTests : IDisposable
             var plan = ScenarioFile.Read(Write(text, scenario.Name)).PlanOf(1, Overrides.None);
 
             Assert.That(MatchesSchema(text), scenario.Name);
-            Assert.That(Describe(plan), Is.EqualTo(Describe(scenario.PlanOf(1, ScenarioOptions.Usual))), scenario.Name);
+            Assert.That(Describe(plan), Is.EqualTo(Describe(scenario.PlanOf(1, ScenarioSetup.Usual))), scenario.Name);
         }
     });
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Elastickv.Jepsen.Cli.Defects;
-using Elastickv.Jepsen.Cli.Sensitivity;
+using Elastickv.Jepsen.Cli.Launch.Defects;
 using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Cli.Tools.Sensitivity;
 using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tests.Sensitivity;

@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Jobs.Series;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using static Elastickv.Jepsen.Cli.Tests.Series.Samples;
 

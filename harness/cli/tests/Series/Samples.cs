@@ -1,5 +1,5 @@
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Jobs.Series;
 
 namespace Elastickv.Jepsen.Cli.Tests.Series;
 

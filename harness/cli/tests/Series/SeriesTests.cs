@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 using Elastickv.Jepsen.Checker.Evidence;
 using Elastickv.Jepsen.Checker.Evidence.Events;
 using Elastickv.Jepsen.Checker.Verdicts;
-using Elastickv.Jepsen.Cli.Campaigns;
-using Elastickv.Jepsen.Cli.KnownIssues;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Scenarios;
-using Elastickv.Jepsen.Cli.Series;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
 using Elastickv.Jepsen.Harness.Clusters;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
@@ -28,7 +28,7 @@ internal sealed class SeriesTests : IDisposable
 
     private RolloutRequest Request => new CampaignSubject(
             new DriverChoice(Driver.Process, ""), MachineAbilities.OfProcesses, new RunSubject("process", "node"))
-        .CreateRequest(NodeSupport.EmptyPlan(ScenarioOptions.Usual), "test", _folder.Path);
+        .CreateRequest(NodeSupport.EmptyPlan(ScenarioSetup.Usual), "test", _folder.Path);
 
     public void Dispose() => _folder.Dispose();
 

@@ -1,3 +1,4 @@
+using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Nemesis;
 

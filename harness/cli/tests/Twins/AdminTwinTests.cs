@@ -1,6 +1,6 @@
 using Elastickv.Jepsen.Checker.Evidence.Events;
-using Elastickv.Jepsen.Cli.Rollouts;
-using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
 using Elastickv.Jepsen.Harness.Plans.Seeds;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Requests;

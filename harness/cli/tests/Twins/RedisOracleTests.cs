@@ -1,4 +1,4 @@
-using Elastickv.Jepsen.Cli.Twins;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
 using Elastickv.Jepsen.Harness.Tests;
 using Elastickv.Jepsen.Workloads.Requests;
 

@@ -1,0 +1,24 @@
+namespace Elastickv.Jepsen.Cli.Commands.Help;
+
+/// <summary>What <c>--help</c> shows. <c>--help-all</c> has the rest.</summary>
+internal static class EverydayHelp
+{
+    public const string AllOption = "--help-all";
+
+    /// <summary>The everyday commands, each with its everyday options.</summary>
+    public static IReadOnlyDictionary<string, string[]> Options { get; } =
+        new Dictionary<string, string[]>(StringComparer.Ordinal)
+        {
+            ["init"] = ["--node-binary", "--image", "--workflow", "--jobs"],
+            ["rollout"] =
+                ["--node-binary", "--image", "--seed", "--time-limit", "--faults", "--workload", "--plan", "--against"],
+            ["scenario"] = ["--node-binary", "--image", "--seed", "--repeat", "--against", "--dry-run"],
+            ["campaign"] = ["--node-binary", "--image", "--against", "--budget", "--jobs", "--shard"],
+            ["repro"] = ["--list", "--fixed", "--node-binary", "--image", "--against"],
+            ["doctor"] = [],
+            ["explain"] = [],
+            ["shrink"] = ["--budget", "--cause", "--save-scenario"],
+            ["known-issue"] = ["--add-to", "--as-bug", "--fixed"],
+            ["judge"] = ["--known-issues", "--accept-known", "--drop-known", "--verbose"],
+        };
+}

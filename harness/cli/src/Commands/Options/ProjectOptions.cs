@@ -1,0 +1,151 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using Elastickv.Jepsen.Cli.Commands.Help;
+using Elastickv.Jepsen.Cli.Launch.Projects;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Commands.Options;
+
+/// <summary>
+/// Adds the project file's keys to a command line as options, so that no command reads the file itself. It stays with
+/// the parsed line, to tell which options were typed.
+/// </summary>
+internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntry> supplied) : ParserConfiguration
+{
+    public const string OptionName = "--project";
+    private const string StoreOption = "--store";
+
+    /// <summary>The commands whose first line names the file.</summary>
+    private static readonly string[] Testing = ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge"];
+
+    /// <summary>The other commands that read it. Their output may be a document, and stays as it is.</summary>
+    private static readonly string[] Reading =
+        ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
+
+    private ProjectFile Source => file;
+
+    private IReadOnlyList<ProjectEntry> Supplied => supplied;
+
+    public static void Install(RootCommand root)
+    {
+        foreach (var command in root.Subcommands.Where(one => Testing.Contains(one.Name) || Reading.Contains(one.Name)))
+        {
+            command.Add(new Option<string?>(OptionName)
+            {
+                Description = $"The project file, or {ProjectFile.None}. Options override it. "
+                    + $"[default: the nearest {ProjectFile.Name}, from this folder upwards]",
+                HelpName = "file",
+            });
+        }
+    }
+
+    /// <summary>Whether the user typed an option, as opposed to its default or the project file.</summary>
+    public static bool IsTyped(ParseResult parsed, Option option) =>
+        parsed.GetResult(option) is { Implicit: false } given
+        && CountSupplied(parsed, option) is var count && (count == 0 || given.Tokens.Count > count);
+
+    /// <summary>The values of an option without those that the project file has added.</summary>
+    public static string[] ListTyped(ParseResult parsed, Option<string[]> option) =>
+        [.. (parsed.GetValue(option) ?? []).SkipLast(CountSupplied(parsed, option))];
+
+    /// <summary>The file that a command has read; null for none.</summary>
+    public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
+
+    /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>
+    public static ParseResult Apply(ParseResult parsed, string[] args)
+    {
+        if (FindFile(parsed) is not { } path)
+            return parsed;
+        var project = ProjectFile.Read(path);
+        var entries = project.Entries.Where(entry => entry.Key.Option != StoreOption && Applies(entry.Key, parsed))
+            .ToList();
+        var end = args.TakeWhile(word => word != "--").Count();
+        string[] words =
+        [
+            .. args[..end],
+            .. entries.SelectMany(entry => entry.Values, (entry, value) => $"{entry.Key.Option}={value}"),
+            .. NameStore(project, parsed),
+            .. args[end..],
+        ];
+        var completed = parsed.RootCommandResult.Command.Parse(words, new ProjectOptions(project, entries));
+        return completed.Errors.Count == 0
+            ? completed
+            : throw new BadInputException($"{path}: {ParseErrorText.Of(completed)}");
+    }
+
+    /// <summary>The first line of a run; null without a project file.</summary>
+    public static string? Announce(ParseResult parsed) =>
+        parsed.Configuration is ProjectOptions project && Testing.Contains(parsed.CommandResult.Command.Name)
+            ? ErrorLine.Of($"project {Path.GetRelativePath(".", project.Source.FullName)}")
+            : null;
+
+    /// <summary>Adds the line of the file to an error that is about something which the user never typed.</summary>
+    public static string Locate(ParseResult parsed, string error)
+    {
+        var words = error.Split([' ', '\'', '"', ',', ';']).Select(word => word.TrimEnd(':', '.'))
+            .ToHashSet(StringComparer.Ordinal);
+        return parsed.Configuration is ProjectOptions project
+            && project.Supplied.FirstOrDefault(one => words.Overlaps(one.Values.Add(one.Key.Option))) is { } entry
+            ? $"{error} (\"{entry.Key.Name}\" is set in {project.Source.FullName}:{entry.Line})"
+            : error;
+    }
+
+    private static int CountSupplied(ParseResult parsed, Option option) => (parsed.Configuration as ProjectOptions)
+        ?.Supplied.FirstOrDefault(entry => entry.Key.Option == option.Name)?.Values.Length ?? 0;
+
+    private static string? FindFile(ParseResult parsed)
+    {
+        if (parsed.Action != parsed.CommandResult.Command.Action || !Has(parsed, OptionName))
+            return null;
+        if (parsed.GetValue<string?>(OptionName) is { } named)
+            return named == ProjectFile.None ? null : named;
+
+        // A campaign, a scenario or a list may have been given this name.
+        var found = ProjectFile.Find(".");
+        return parsed.Tokens.Any(token => File.Exists(token.Value) && Path.GetFullPath(token.Value) == found)
+            ? null
+            : found;
+    }
+
+    private static bool Applies(ProjectKey key, ParseResult parsed)
+    {
+        var command = parsed.CommandResult.Command.Name;
+        var campaign = command == "campaign" ? parsed.GetValue<string>("campaign") : null;
+        var isInScope = key.Scope switch
+        {
+            ProjectScope.Comparison => IsGiven(parsed, "--against") && campaign is null or "pull-request",
+            ProjectScope.NightlyAndGate => campaign is "nightly" or "gate",
+            ProjectScope.Gate => campaign == "gate",
+            _ => true,
+        };
+        return isInScope && Has(parsed, key.Option) && (key.IsCumulative || !IsGiven(parsed, key.Option))
+            && !key.YieldsTo.Any(one => IsGiven(parsed, one));
+    }
+
+    /// <summary>The store is beside the file, so that every folder of a checkout has the same latest run.</summary>
+    private static string[] NameStore(ProjectFile project, ParseResult parsed)
+    {
+        var store = project.Entries.FirstOrDefault(entry => entry.Key.Option == StoreOption)?.Values[0]
+            ?? Path.Combine(project.Folder, StoreLocation.Choose(project.Folder));
+        if (Path.GetRelativePath(".", store) is var relative && char.IsLetter(relative[0]))
+            store = relative;
+        if (Has(parsed, StoreOption))
+            return IsGiven(parsed, StoreOption) ? [] : [$"{StoreOption}={store}"];
+        var namesRun = parsed.CommandResult.Children.OfType<ArgumentResult>().Any(given => given.Tokens.Count > 0);
+        return parsed.CommandResult.Command.Name switch
+        {
+            _ when namesRun || IsGiven(parsed, "--shipped") || IsGiven(parsed, "--fixed") => [],
+            "archive" => [store],
+            "judge" or "explain" or "shrink" or "known-issue" or "formats" => [$"{store}/latest"],
+            _ => [],
+        };
+    }
+
+    private static bool Has(ParseResult parsed, string option) =>
+        parsed.CommandResult.Command.Options.Any(known => known.Name == option);
+
+    private static bool IsGiven(ParseResult parsed, string option) =>
+        parsed.CommandResult.Children.OfType<OptionResult>()
+            .Any(given => !given.Implicit && given.Option.Name == option);
+}

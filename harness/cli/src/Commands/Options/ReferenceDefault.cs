@@ -1,0 +1,52 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Terminal;
+
+namespace Elastickv.Jepsen.Cli.Commands.Options;
+
+/// <summary>Refuses to fall back on the reference node where the user must have meant another build.</summary>
+internal static class ReferenceDefault
+{
+    private static readonly string[] Commands = ["rollout", "scenario", "campaign", "repro", "twins", "node"];
+
+    /// <summary>These name a build, start no node, or make sense only for the reference node.</summary>
+    private static readonly string[] Exempting = ["--node-binary", "--image", "--dry-run", "--list", "--defect"];
+
+    /// <exception cref="BadInputException">The folder is in a Go module, and no build is named.</exception>
+    public static void RefuseInGoModule(ParseResult parsed, string folder)
+    {
+        var command = parsed.CommandResult;
+        if (parsed.Action == command.Command.Action && Commands.Contains(command.Command.Name)
+            && !command.Children.OfType<OptionResult>().Any(one => !one.Implicit && Exempting.Contains(one.Option.Name))
+            && FindModule(folder) is { } module)
+        {
+            throw new BadInputException($"no build is named, and {module} is a Go module: add --node-binary or "
+                + "--image, or run init. To test the reference node, use a folder outside the module.");
+        }
+    }
+
+    /// <exception cref="BadInputException">No build is named, so every commit would get the same result.</exception>
+    public static void RefuseInBisection(RunSubject build)
+    {
+        if (!build.IsNamed)
+        {
+            throw new BadInputException(
+                "--bisect needs each commit's build: add --node-binary or --image. Older commits lack jepsen.json.");
+        }
+    }
+
+    /// <summary>A repository inside a module, such as a clone of the suite, is not a part of it.</summary>
+    private static string? FindModule(string start)
+    {
+        for (var folder = new DirectoryInfo(start); folder is not null; folder = folder.Parent)
+        {
+            if (File.Exists(Path.Combine(folder.FullName, "go.mod")))
+                return folder.FullName;
+            if (Path.Exists(Path.Combine(folder.FullName, ".git")))
+                break;
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+
+namespace Elastickv.Jepsen.Cli.Commands.Options;
+
+/// <summary>The options of a campaign's stages, and the order of the stages.</summary>
+internal sealed class StageOptions(ImmutableArray<Fault> faults)
+{
+    private readonly TwinOptions _answers = new();
+    private readonly CostBudgetOption _budgets = new("--cost-budget");
+    private readonly CostDurationOption _duration = new("--cost-duration");
+
+    public IEnumerable<Option> All => [.. _answers.All, _budgets, _duration];
+
+    /// <summary>The stages of one shard, the quickest proofs first.</summary>
+    /// <exception cref="BadInputException">An option is wrong, or is for a stage that the campaign lacks.</exception>
+    public List<ICampaignStage> Read(ParseResult parsed, CampaignOrder order)
+    {
+        ICampaignStage?[] stages =
+        [
+            FixedBugsStage.Plan(order),
+            ReadAnswers(parsed, order),
+            order.RunShard is null ? null : new RunsStage(faults),
+            order is { RunShard: not null, Against: { } against } ? new BaseStage(order, against, faults) : null,
+            CostStage.Plan(order, _duration.Read(parsed), defaults => _budgets.Read(parsed, defaults)),
+        ];
+        return [.. stages.OfType<ICampaignStage>()];
+    }
+
+    private AnswersStage? ReadAnswers(ParseResult parsed, CampaignOrder order)
+    {
+        var (subject, files) = (order.Subjects[0], order.Subjects[0].Requests);
+        var asked = _answers.Read(
+            parsed, files, subject.Node, order.Kind.AnswersBase(order)?.Node, subject.SetupFor(scenario: null));
+        if (AnswersStage.Choose(order, asked) is { } chosen)
+            return order.ComparesAnswers ? new AnswersStage(chosen) : null;
+        var isAsked = _answers.All.Any(option => ProjectOptions.IsTyped(parsed, option))
+            || (files.AreTyped && !order.AllRuns.Any(run => files.AreSentBy(run.Plan)));
+        return !isAsked ? null : throw new BadInputException(
+            "this campaign compares no answers: leave out --requests, or run twins, or rollout --dense for races.");
+    }
+}

@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Commands.Options;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Jobs.Series;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
+
+namespace Elastickv.Jepsen.Cli.Commands;
+
+/// <summary>
+/// Carries out <c>rollout</c> and <c>scenario</c>: one run, repeats, a comparison or a bisection step.
+/// </summary>
+internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> faults, Signals signals)
+{
+    private readonly TextWriter _output = parsed.InvocationConfiguration.Output;
+
+    /// <param name="options">The options of the series.</param>
+    /// <param name="plan">Makes one request for each repeat.</param>
+    public async Task<int> RunAsync(SeriesOptions options, Func<Task<IReadOnlyList<RolloutRequest>>> plan)
+    {
+        try
+        {
+            var series = options.Read(parsed, await plan());
+            return series switch
+            {
+                _ when options.Bisects(parsed) => await BisectAsync(series),
+                { Against: { } against } => ExitCode.Of(await CompareAsync(series, against)),
+                { Runs: [var only] } => only.KnownIssues.Policy.Decide((await LaunchAsync(only)).Verdict).ExitCode,
+                _ => ExitCode.Of(await RepeatAsync(series)),
+            };
+        }
+        catch (OperationCanceledException) when (options.Bisects(parsed) && signals.Stop.IsCancellationRequested)
+        {
+            return Bisection.Interrupted;
+        }
+    }
+
+    /// <summary>Each step of a bisection may overwrite the binary or the image's tag.</summary>
+    private async Task<RolloutRequest?> FindBadBuildAsync(RolloutRequest step)
+    {
+        try
+        {
+            return step.Recorded is { Digest: { } digest } bad && bad.Driver == step.Subject.Driver
+                && await Subjects.DigestAsync(bad, step.Engines.Values.FirstOrDefault(), signals.Stop) == digest
+                ? step with { Subject = step.Subject with { Node = bad.Node, IsNamed = bad.IsNamed, Commit = bad.Commit } }
+                : null;
+        }
+        catch (Exception e) when (QuietRuns.IsUnusableBuild(e))
+        {
+            return null;
+        }
+    }
+
+    private async Task<int> BisectAsync(SeriesRequest series)
+    {
+        if (!series.HasFixedLength)
+            series = series with { OnBadBuild = await FindBadBuildAsync(series.Runs[0]) };
+        var quiet = new QuietRuns("bisect", faults);
+        signals.Answer = _ => _output.WriteLine(SeriesText.Stopping);
+        return await Bisection.RunAsync(series, request => quiet.RunAsync(request, signals.Stop), _output);
+    }
+
+    private async Task<Verdict> RepeatAsync(SeriesRequest series)
+    {
+        var runs = new List<RunSample>();
+        try
+        {
+            foreach (var request in series.Runs.TakeWhile(_ => !signals.Stop.IsCancellationRequested))
+            {
+                await _output.WriteLineAsync($"repeat {runs.Count + 1} of {series.Runs.Count}");
+                runs.Add(RunSample.Of(await LaunchAsync(request), request.KnownIssues.Policy));
+                await _output.WriteLineAsync();
+            }
+        }
+        catch (OperationCanceledException) when (signals.Stop.IsCancellationRequested)
+        {
+            // The finished runs are still summed up.
+        }
+
+        series.RecordRate(runs);
+        var isCutShort = runs.Count < series.Runs.Count && !(series.Runs[0].Keep && runs.Count > 0);
+        var verdict = runs.Select(run => run.Verdict)
+            .Append(isCutShort || series.Sought?.Count(runs).Runs == 0 ? Verdict.Unknown : Verdict.Valid)
+            .Max();
+        await JobSummary.AppendAsync($"\n## All repeats: {VerdictName.Of(verdict)}\n", _output);
+        if (runs.Find(run => run.Verdict == Verdict.Invalid) is { } invalid)
+            await PrintAsync([$"First invalid run: {invalid.Folder}"]);
+        await PrintAsync([$"Tested: {Provenance.Name(series.Runs[0].Subject)}"]);
+        await PrintAsync(SeriesText.Summarize(runs, series.Sought, SeriesText.Heading(verdict)));
+        return verdict;
+    }
+
+    private async Task<Verdict> CompareAsync(SeriesRequest series, BaseBuild against)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        var (first, policy) = (await LaunchAsync(series.Runs[0]), series.Runs[0].KnownIssues.Policy);
+        if (series.Runs.Count == 1 && first.Verdict.Verdict != Verdict.Invalid)
+            return policy.Decide(first.Verdict).Verdict;
+
+        await _output.WriteLineAsync();
+        var group = new ComparisonGroup(shares: 1);
+        var seconds = TimeProvider.System.GetElapsedTime(began).TotalSeconds;
+        var runs = group.Begin(RunSample.Of(first, policy), seconds, series.Runs.Count, series.Sought);
+        using var comparer = new BuildComparer(against, faults, _output, signals)
+        {
+            // Two clusters cannot share fixed ports.
+            Jobs = series.Runs[0] is { BasePort: null, Engines.Count: 0 } ? Math.Min(2, Environment.ProcessorCount) : 1,
+        };
+        var (_, comparison) = await comparer.CompareAsync(group, [new PlanComparison(first, runs, series.Runs, policy)])
+            .SingleAsync(CancellationToken.None);
+        series.RecordRate(runs.Candidate);
+
+        var verdict = policy.Decide(first.Verdict, comparison.Result).Verdict;
+        var heading = $"{SeriesText.Heading(verdict)} {comparison.Reason}";
+        await JobSummary.AppendAsync($"\n## Against the base: {VerdictName.Of(verdict)}\n", _output);
+        await PrintAsync(["", $"Against {against.Node.Node}:", .. SeriesText.List(comparison)]);
+        await PrintAsync(
+            series.Runs.Count == 1 ? [heading] : SeriesText.Summarize(runs.Candidate, series.Sought, $"{heading};"));
+        return verdict;
+    }
+
+    private Task<JudgedRun> LaunchAsync(RolloutRequest request) =>
+        new RunLauncher(faults).ShowAsync(request, _output, signals);
+
+    private async Task PrintAsync(IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+            await _output.WriteLineAsync(PrintableText.Of(line));
+    }
+}

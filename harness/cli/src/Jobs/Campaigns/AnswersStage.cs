@@ -1,0 +1,100 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Compares answers, in one shard of a campaign.</summary>
+internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
+{
+    private readonly Lock _recording = new();
+    private readonly HashSet<string> _printed = new(StringComparer.Ordinal);
+
+    public string Name => "answers";
+
+    public TimeSpan Duration => request.Duration;
+
+    /// <summary>What the campaign compares, in whichever shard; null for nothing.</summary>
+    /// <param name="asked">What the options say.</param>
+    public static TwinRequest? Choose(CampaignOrder order, TwinRequest asked) =>
+        asked is { Base: null, Settings.Unencrypted: true } ? null : order.Kind.Answers(order, asked with
+        {
+            Known = order.KnownIssues.Issues,
+            Touched = TwinSchedule.FindTouched(order.Change?.Paths ?? []),
+            AllowsSharedExits = asked.Base is not null,
+            Catalogue = order.KnownIssues,
+            FindRequests = new ReproFiles(order.KnownIssues).FindRequests,
+        });
+
+    public async Task RunAsync(StageContext context)
+    {
+        // A resumed campaign has the same node, but may have another base or other approvals.
+        var report = request.Base is null
+            && TwinReport.Read(context.Folder.Root) is { Baseline: TwinReport.Clear } kept
+            && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
+                ? kept
+                : await CompareAsync(context);
+        context.HasFailed |= report.Verdict == Verdict.Invalid;
+        await context.Output.WriteLineAsync($"{report.Describe()}\n");
+    }
+
+    private async Task<TwinReport> CompareAsync(StageContext context)
+    {
+        var (order, folder) = (context.Order, context.Folder.Root);
+        // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
+        var unfinished = request.BeginReport() with { Doubts = ["it was interrupted"] };
+        unfinished.Write(folder);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.Stop);
+        try
+        {
+            end.Token.ThrowIfCancellationRequested();
+            await using var progress = context.Announce("comparing answers with the base");
+            var stored = request.Base is not null && order.Against is { } against
+                ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, end.Token))
+                : null;
+            var asked = request with { BaseFolder = stored, Proven = Record };
+            var report = await TwinSession.RunAsync(asked, folder, context.Details, end.Token);
+            if (order.Kind.IsAboutChange)
+                PrintFailures(report, context.Output);
+            return report;
+        }
+        catch (Exception failure) when (failure
+            is ClusterException or NodeFlagsException or EngineException or IOException or OperationCanceledException)
+        {
+            if (!end.IsCancellationRequested)
+                unfinished = unfinished with { Doubts = [ErrorLine.Of(failure.Message)] };
+            unfinished.Write(folder);
+            return unfinished;
+        }
+
+        void Record(TwinDifference failure)
+        {
+            lock (_recording)
+            {
+                unfinished = unfinished with { Differences = unfinished.Differences.Add(failure) };
+                unfinished = (request.Approved?.ApplyTo(unfinished) ?? unfinished).WriteReproductions(folder);
+                unfinished.Write(folder);
+                PrintFailures(unfinished, context.Output);
+            }
+
+            if (order.FailsFast && unfinished.Verdict == Verdict.Invalid)
+                end.Cancel();
+        }
+    }
+
+    private void PrintFailures(TwinReport report, TextWriter output)
+    {
+        foreach (var item in new AnswersResult(report).ListFailures(request.Node).Where(one => _printed.Add(one.Text)))
+        {
+            foreach (var line in item.ListDetails().Prepend($"FAILED {item.Text}"))
+                output.WriteLine(PrintableText.Of(line));
+        }
+    }
+}

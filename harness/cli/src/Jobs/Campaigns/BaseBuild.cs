@@ -1,0 +1,44 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Probing;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>The build that a candidate is compared with.</summary>
+/// <param name="Node">Its binary or image.</param>
+/// <param name="Budget">How long all comparisons of the command may take.</param>
+internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
+{
+    /// <summary>The commit that the caller says it was built from; null if none was given.</summary>
+    public string? NamedCommit { get; init; }
+
+    /// <summary>
+    /// The same run on this build. A planted defect stands for the candidate's change, and is left out.
+    /// </summary>
+    public RolloutRequest Repeat(RolloutRequest request) => request with
+    {
+        Plan = request.Plan with { Settings = request.Plan.Settings with { Defect = null } },
+        Subject = request.Subject with { Node = Node.Node, IsNamed = true, Commit = Node.Commit },
+        IsBase = true,
+    };
+
+    /// <summary>The name of a program that a plan would start for both builds; null if there is none.</summary>
+    public string? FindSharedProgram(RolloutRequest request)
+    {
+        return request.Plan.Steps.Select(step => step switch
+        {
+            ProgramStep own => own.Program,
+            FaultBeginStep { Fault: OperatorStep or AdminQueries } => FindShared(
+                binary => AdminTool.Find(request.Plan.Settings.AdminBinary, binary, isInBinary: false)?.Program),
+            FaultBeginStep { Fault: SnapshotRestore } => FindShared(
+                binary => SnapshotTool.Find(isInBinary: false, binary, request.Store)?.Program),
+            _ => null,
+        }).FirstOrDefault(name => name is not null);
+
+        string? FindShared(Func<string, string?> locate) =>
+            locate(Node.Node) is { } path && path == locate(request.Subject.Node) ? Path.GetFileName(path) : null;
+    }
+}

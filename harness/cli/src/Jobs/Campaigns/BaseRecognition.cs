@@ -1,0 +1,49 @@
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive.</summary>
+internal static class BaseRecognition
+{
+    /// <summary>Flags of elastickv for features that the suite does not need, so that no other node has them.</summary>
+    private static readonly string[] OwnFlags = ["keyvizEnabled", "filesystemMount", "leaderBalance"];
+
+    /// <summary>Reads the base's <c>--help</c>, and starts no cluster. Null if it cannot be run.</summary>
+    public static async Task<NodeSupport?> InspectAsync(
+        BaseBuild against, CampaignSubject subject, string store, CancellationToken stop)
+    {
+        var plan = NodeSupport.EmptyPlan(subject.Setup.ApplyTo(RandomPlans.Defaults));
+        var folder = new RunStore(store).Create(NodeSupport.FolderName, DateTimeOffset.UtcNow);
+        var request = against.Repeat(subject.CreateRequest(plan, NodeSupport.FolderName, store));
+        try
+        {
+            await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
+            return new NodeSupport(cluster.Abilities, new NodeProfile { Flags = cluster.Flags });
+        }
+        catch (Exception failure) when (failure is ClusterException or NodeFlagsException)
+        {
+            // The comparison meets the same problem, and reports it.
+            return null;
+        }
+        finally
+        {
+            if (Directory.Exists(folder.Root))
+                RunStore.Discard(folder);
+        }
+    }
+
+    public static async Task<KnownIssueChoice> ChooseListAsync(
+        BaseBuild against, CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
+    {
+        var flags = (await InspectAsync(against, subject, store, stop))?.Profile.Flags ?? [];
+        if (OwnFlags.Count(flags.Contains) * 2 < OwnFlags.Length)
+            return KnownIssueChoice.Nothing;
+        await output.WriteLineAsync("the base is elastickv, so the runs use "
+            + $"--known-issues {KnownIssueFile.Shipped} --accept-known; --known-issues none turns that off");
+        return new KnownIssueChoice(KnownIssueFile.ReadShipped(), Accepts: true) { Sources = [KnownIssueFile.Shipped] };
+    }
+}

@@ -1,0 +1,62 @@
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>
+/// The key of a base's stored results: its digest, unless the caller names its commit. The commit that Go stamps into
+/// a binary is no identity, because a worktree gets that of the checkout above it.
+/// </summary>
+internal static class BuildKey
+{
+    /// <summary>The usual label of the revision will not do: an image inherits it from its base image.</summary>
+    private const string Label = "elastickv-jepsen.build";
+
+    private const int HeaderSize = 32;
+
+    private static readonly byte[] GoHeader = [0xFF, .. " Go buildinf:"u8];
+
+    public static string NameFolder(string store, string key) =>
+        Path.Combine(store, "base-results", key.Split(':')[^1]);
+
+    public static async Task<string> FindAsync(BaseBuild against, EngineAddress? engine, CancellationToken stop)
+    {
+        var build = against.Node;
+        var stated = build.Driver == RunSubject.DockerDriver
+            ? (await Subjects.FindImageAsync(build.Node, engine, stop)).Labels.GetValueOrDefault(Label)
+            : against.NamedCommit is { } commit && ReadGoBuild(build.Node) is { } flags ? $"{commit} {flags}" : null;
+        return stated is { Length: > 0 }
+            ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(stated)))
+            : await Subjects.DigestAsync(build, engine, stop) ?? "missing";
+    }
+
+    /// <summary>
+    /// What <c>go version -m</c> prints. Null if local changes or a local module may be in the build.
+    /// </summary>
+    private static string? ReadGoBuild(string path)
+    {
+        if (NodeCommit.Find(path, GoHeader) is not { } header)
+            return null;
+        using var reader = new BinaryReader(File.OpenRead(path), Encoding.Latin1);
+        reader.BaseStream.Position = header + HeaderSize;
+        try
+        {
+            var (version, settings) = (reader.ReadString(), reader.ReadString());
+            var hasPoints = NodeCommit.Find(path, Encoding.ASCII.GetBytes(PointProtocol.Variable)) is not null;
+            // The module's own version depends on the tags that a checkout has fetched.
+            var lines = settings.Split('\n').Where(line => !line.StartsWith("mod\t", StringComparison.Ordinal));
+            return settings.Contains("\tvcs.modified=false\n", StringComparison.Ordinal)
+                && !settings.Split('\n').Any(line => line.Split('\t') is ["=>" or "dep", _, "(devel)", ..])
+                ? $"{version} {hasPoints} {string.Join('\n', lines)}"
+                : null;
+        }
+        catch (Exception e) when (e is IOException or FormatException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>How long the remaining runs of a campaign should take on this machine and node.</summary>
+/// <param name="expected">The seconds of each run, by its id.</param>
+internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expected, int jobs)
+{
+    /// <summary>What the nodes, the clients and the check of one run keep busy, on average.</summary>
+    private const double CoresPerRun = 0.67;
+
+    /// <summary>How much longer runs wait for a node that ignores the short election timeout of scenarios.</summary>
+    private const double SlowElections = 1.5;
+
+    /// <summary>The first guess counts as much as finished runs of so many seconds.</summary>
+    private const double PriorSeconds = 150;
+
+    private static readonly TimeSpan SlowElectionTime = TimeSpan.FromSeconds(2.5);
+
+    public static CampaignEstimate Create(CampaignOrder order, int cores)
+    {
+        var jobs = Math.Max(1, Math.Min(order.Jobs, order.Campaign.Runs.Length));
+        return new(order.Campaign.Runs.ToDictionary(run => run.Id, Expect, StringComparer.Ordinal), jobs);
+
+        double Expect(CampaignRun run) => CampaignTimes.Usual(run.Plan).TotalSeconds * Slowdown(
+            jobs, cores, order.FindSubject(run).Support?.Profile.ElectionTime);
+    }
+
+    /// <summary>A run waits for its plan and for a core. The longer of the two dominates.</summary>
+    internal static double Slowdown(int jobs, int cores, TimeSpan? electionTime) =>
+        double.Hypot(electionTime > SlowElectionTime ? SlowElections : 1, CoresPerRun * jobs / cores);
+
+    /// <param name="finished">All attempts so far. Their times correct the estimate.</param>
+    public int MinutesLeft(IEnumerable<CampaignEntry> finished)
+    {
+        var attempts = finished.ToLookup(entry => entry.Id, StringComparer.Ordinal);
+        var judged = expected.Where(run => attempts[run.Key].Any(entry => entry.Error is null)).ToList();
+        var pace = (PriorSeconds + judged.Sum(run => attempts[run.Key].Sum(entry => entry.Seconds)))
+            / (PriorSeconds + judged.Sum(run => run.Value));
+        var left = expected.Except(judged).Select(run => run.Value * pace).DefaultIfEmpty().ToList();
+        return (int)Math.Ceiling(Math.Max(left.Sum() / jobs, left.Max()) / 60);
+    }
+}

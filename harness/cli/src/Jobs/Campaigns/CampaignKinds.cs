@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>The table of built-in campaigns.</summary>
+internal static class CampaignKinds
+{
+    /// <summary>A cluster keeps about two thirds of a core busy.</summary>
+    private const double FullLoad = 1.5;
+
+    private static readonly TimeSpan MinAnswers = TimeSpan.FromSeconds(25), MaxAnswers = TimeSpan.FromMinutes(10);
+
+    public static ImmutableArray<CampaignKind> All { get; } =
+    [
+        new(CampaignCatalogue.PullRequest)
+        {
+            Define = CampaignCatalogue.PullRequestOf,
+            NeedsProbe = true,
+            Budget = CampaignCatalogue.PullRequestBudget,
+            // It has little time to repeat a starved run.
+            JobsPerCore = _ => 1,
+            OwnOptions = ["--diff"],
+            IsAboutChange = true,
+            FixedBugsBudget = TimeSpan.FromSeconds(45),
+            AnswersBase = order => order.Against,
+            Answers = (order, usual) => usual.Base is null ? null : usual with
+            {
+                Duration = Clamp(order.Budget * (order.IsSeparate ? 1 : 0.3), TwinRequest.MinFullDuration),
+                EndsWhenSent = true,
+            },
+            Cost = (order, usual) => order.Against is null ? null : new(usual.Node, order.Against.Node, usual.Setup)
+            {
+                MayEndEarly = !order.IsSeparate && usual.Duration == CostRequest.DefaultDuration,
+            },
+        },
+        new(CampaignCatalogue.Nightly)
+        {
+            IsSeeded = true,
+            Budget = TimeSpan.FromHours(1),
+            // All shards must choose the same runs, whatever their machines.
+            JobsPerCore = shard => shard.Count == 1 ? FullLoad : 0,
+            OwnOptions = ["--seed", "--generator", "--no-scenarios"],
+            // That promise needs the comparison of encrypted and clear, and a campaign has only one.
+            AnswersBase = order =>
+                order.Campaign.RequiredPromises.Contains(AnswerPromise.Unchanged.Id) ? null : order.Against,
+            Answers = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
+            {
+                Seed = usual.Base is null ? order.AllRuns.Max(run => run.Plan.Seed) : usual.Seed,
+                Duration = Clamp(order.Budget / 10, MaxAnswers),
+                SendsAll = true,
+            },
+            Cost = (order, usual) => order.Budget.TotalMinutes < 20 ? null : usual,
+        },
+        new(CampaignCatalogue.Gate)
+        {
+            Define = CampaignCatalogue.GateOf,
+            NeedsProbe = true,
+            JobsPerCore = _ => FullLoad,
+            Answers = (_, usual) => usual with { Derives = false },
+            Cost = (_, usual) => usual,
+        },
+        new(CampaignCatalogue.Soak) { Define = _ => CampaignCatalogue.SoakAlone, TestsFixedBugs = false },
+        new(CampaignCatalogue.CrashSweep)
+        {
+            Define = _ => CampaignCatalogue.SweepAlone,
+            NeedsProbe = true,
+            JobsPerCore = _ => FullLoad,
+            TestsFixedBugs = false,
+            SweepsAllPoints = true,
+        },
+    ];
+
+    /// <param name="name">A built-in name, or the path of a campaign file.</param>
+    public static CampaignKind Find(string name) => All.FirstOrDefault(kind => kind.Name == name) ?? new(name);
+
+    private static TimeSpan Clamp(TimeSpan share, TimeSpan most) =>
+        new(Math.Clamp(share.Ticks, MinAnswers.Ticks, most.Ticks));
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Finds out before the first run what each subject supports, by starting it once.</summary>
+internal static class CampaignPreflight
+{
+    /// <summary>The subject with what it supports, or as it was if it cannot be started.</summary>
+    public static async Task<CampaignSubject> ProbeAsync(CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
+    {
+        var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioSetup.Usual.ElectionTimeout };
+        var plan = NodeSupport.EmptyPlan(subject.SetupFor(scenario: null).ApplyTo(settings));
+        var request = subject.CreateRequest(plan, NodeSupport.FolderName, store);
+        try
+        {
+            var support = await NodeSupport.ProbeAsync(request, output, stop);
+            return subject with { Support = support, Elections = new() };
+        }
+        catch (ClusterException exception)
+        {
+            // The runs meet the same problem, and the campaign's reports record it.
+            await output.WriteLineAsync($"the probe failed: {ErrorLine.Of(exception.Message)}");
+            return subject;
+        }
+    }
+
+    /// <summary>What the runs of a campaign will not be able to test.</summary>
+    public static ImmutableArray<Untested> FindSkipped(CampaignOrder order) =>
+    [
+        .. from subject in order.Subjects
+           let support = subject.Support
+           where support is not null
+           from run in order.AllRuns
+           where run.Driver == subject.DriverName
+           from skipped in PlanCoverage.FindSkipped(run.Plan, subject.Machine, support.Abilities, support.Profile)
+           select skipped,
+    ];
+}

@@ -1,0 +1,46 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
+using Elastickv.Jepsen.Harness.Records.Reports;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Says what a campaign is about to do.</summary>
+internal static class CampaignPreview
+{
+    /// <param name="finished">The attempts before it was resumed.</param>
+    public static string Summarize(
+        CampaignOrder order, List<ICampaignStage> stages, IEnumerable<CampaignEntry> finished)
+    {
+        var minutes = CampaignEstimate.Create(order, Environment.ProcessorCount).MinutesLeft(finished)
+            + (int)Math.Round(stages.Sum(stage => stage.Duration.TotalMinutes));
+        var jobs = order.Jobs > 1 ? $", {order.Jobs} at a time" : "";
+        var budget = order.Budget == Timeout.InfiniteTimeSpan
+            ? ""
+            : string.Create(CultureInfo.InvariantCulture, $"; the budget is {order.Budget.TotalMinutes:0.#} min");
+        var size = order.Campaign.FillsBudget ? $"as many runs as fit{jobs}"
+            : order.Kind.SweepsAllPoints ? $"a survey, then kills at the disk calls that it executes{jobs}"
+            : $"{TextLayout.Count(order.Campaign.Runs.Length, "run")}{jobs}, about {minutes} min";
+        List<string> lines =
+        [
+            CampaignQuestion.Of(order.Campaign).Text,
+            $"campaign {order.Campaign.Name}, shard {order.Shard}: {size}{budget}",
+            $"stages: {string.Join(", ", stages.Select(stage => stage.Name))}",
+            .. order.Subjects.Select(subject => $"{subject.Driver}"),
+        ];
+        if (!order.Added.IsEmpty)
+            lines.Add($"added for known bugs, unless \"known-scenarios\" is false: {string.Join(", ", order.Added)}");
+        return string.Join('\n', lines.Select(PrintableText.Of));
+    }
+
+    /// <summary>The output of <c>--dry-run</c>.</summary>
+    public static string ListRuns(CampaignOrder order, List<ICampaignStage> stages) => string.Join('\n',
+    [
+        Summarize(order, stages, []),
+        .. order.Campaign.Runs.Select(
+            run => PrintableText.Of($"  {run.Id} (about {(int)CampaignTimes.Usual(run.Plan).TotalSeconds} s)")),
+        .. order.Campaign.Skipped.Select(one => PrintableText.Of($"  not here: {one.Run.Id}: {one.Reason.Why}")),
+        "No node was started. A real campaign first asks the build what it supports, which can change the runs.",
+    ]);
+}

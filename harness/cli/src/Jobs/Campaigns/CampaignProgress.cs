@@ -1,0 +1,96 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Prints one whole line when a run begins and one when it ends, so that runs can overlap.</summary>
+/// <param name="recorded">The attempts before the campaign was resumed.</param>
+internal sealed class CampaignProgress(
+    Campaign campaign, IReadOnlyList<CampaignEntry> recorded, CampaignEstimate estimate, TextWriter output)
+    : ICampaignObserver
+{
+    private const int RunsPerEstimate = 10;
+
+    private readonly List<CampaignEntry> _attempts = [.. recorded];
+    private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
+
+    /// <summary>Whether the start of a first attempt gets no line.</summary>
+    public bool IsBrief { get; init; }
+
+    /// <summary>Gets each invalid run.</summary>
+    public required Action<CampaignOutcome> Failed { get; init; }
+
+    public void Begins(CampaignRun run, int done, TimeSpan expected)
+    {
+        var text = string.Create(CultureInfo.InvariantCulture, $"{run.Id} (about {expected.TotalSeconds:0} s)");
+        if (_ended.Contains(run.Id))
+            Write("retry", text);
+        else if (!IsBrief)
+            Write("start", text);
+    }
+
+    public void Ended(CampaignOutcome outcome)
+    {
+        _ended.Add(outcome.Run.Id);
+        var reason = Describe(outcome) is { Length: > 0 } text ? $": {text}" : "";
+        Write(
+            outcome.Outcome switch
+            {
+                { Verdict: Verdict.Invalid } => "INVALID",
+                { Reason: OutcomeReason.PreventedByKnownIssue or OutcomeReason.NotTested } => "partial",
+                _ => VerdictName.Of(outcome.Verdict),
+            },
+            string.Create(CultureInfo.InvariantCulture, $"{outcome.Run.Id} ({outcome.Entry.Seconds:0} s){reason}"));
+        if (outcome.Verdict == Verdict.Invalid)
+        {
+            output.WriteLine(PrintableText.Of($"   replay: {outcome.Run.Command}"));
+            Failed(outcome);
+        }
+
+        _attempts.Add(outcome.Entry);
+        if (!campaign.FillsBudget && _attempts.Count % RunsPerEstimate == 0 && _ended.Count < campaign.Runs.Length)
+            Write("left", string.Create(CultureInfo.InvariantCulture, $"about {estimate.MinutesLeft(_attempts)} min"));
+    }
+
+    public void Steers(string reason) => Write("steer", ErrorLine.Of(reason));
+
+    /// <summary>Names the new causes, and counts the known ones. The report has the rest.</summary>
+    private static string Describe(CampaignOutcome outcome)
+    {
+        var decided = outcome.Outcome;
+        string[] parts =
+        [
+            decided switch
+            {
+                { NewCauses.IsEmpty: false } => "new: " + string.Join(
+                    ", ",
+                    decided.NewCauses.Select(cause => CauseIdentity.Of(cause).Name).Distinct(StringComparer.Ordinal)),
+                { Reason: OutcomeReason.PreventedByKnownIssue } => $"cut short by {NameKnown(decided)}",
+                { Reason: OutcomeReason.NotTested } => "not tested, to avoid a known bug",
+                { KnownCauses.IsEmpty: false, Verdict: not Verdict.Unknown } => "",
+                _ => OutcomeText.Reason(outcome),
+            },
+            decided.KnownCauses.IsEmpty ? "" : $"{decided.KnownCauses.Length} known",
+        ];
+        return string.Join("; ", parts.Where(part => part.Length > 0));
+    }
+
+    private static string NameKnown(RunOutcome run) => string.Join(
+        " or ",
+        run.KnownCauses.Select(cause => IssueReference.Parse(cause.Known!).Id).Distinct(StringComparer.Ordinal)
+            .DefaultIfEmpty("a known bug"));
+
+    private void Write(string status, string text)
+    {
+        var total = campaign.Runs.Length.ToString(CultureInfo.InvariantCulture);
+        var ended = _ended.Count.ToString(CultureInfo.InvariantCulture).PadLeft(total.Length);
+        output.WriteLine(ErrorLine.Of($"[{ended}{(campaign.FillsBudget ? "" : $"/{total}")}] {status,-7} {text}"));
+        output.Flush();
+    }
+}

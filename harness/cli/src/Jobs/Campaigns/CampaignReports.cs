@@ -1,0 +1,51 @@
+using Elastickv.Jepsen.Cli.Jobs.Points;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Writes the reports of <c>campaign</c> and <c>merge</c>, and prints the conclusion.</summary>
+internal static class CampaignReports
+{
+    /// <returns>The exit code.</returns>
+    public static async Task<int> WriteAsync(CampaignResult result, CampaignFolder folder, TextWriter output)
+    {
+        var markdown = MarkdownSummary.Of(result);
+        await File.WriteAllTextAsync(folder.Summary, CampaignSummary.Of(result));
+        await File.WriteAllTextAsync(folder.Markdown, markdown);
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Root, PromiseReport.PageName), PromiseReport.FormatPage(result, folder.Root));
+        await File.WriteAllTextAsync(Path.Combine(folder.Root, CampaignPage.Name), CampaignPage.Format(result));
+        SubjectFile.Write(folder, result.Campaign.Tested);
+        await using (var verdict = File.Create(folder.Verdict))
+            CampaignVerdictFile.Write(result, verdict);
+        await using (var junit = File.Create(folder.JUnit))
+            JUnitReport.Write(result, junit);
+        await JobSummary.AppendAsync(markdown, output);
+        if (result.Find<PointsResult>()?.Points is { } points)
+            await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
+        await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
+
+        // A merge also lacks the verdict of a run whose files were lost, although that was carried out.
+        return result.IsFailure && result.Final.All(outcome => outcome.Entry.Folder is null)
+            ? ExitCode.Failure
+            : ExitCode.Of(result.Verdict);
+    }
+
+    /// <param name="isWhole">False for a shard, whose missed statements another one may have executed.</param>
+    private static async Task WritePointsAsync(
+        PointReport points, CampaignFolder folder, bool isWhole, TextWriter output)
+    {
+        // The next night reads the output of a merge.
+        points.Write(folder.Root);
+
+        if (points.Change is not { } change || !isWhole || !Annotations.AreRead)
+            return;
+        foreach (var line in Annotations.Format(change))
+            await output.WriteLineAsync(line);
+    }
+}

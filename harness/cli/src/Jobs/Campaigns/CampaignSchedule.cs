@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Selects the runs of all shards together from the definitions of a campaign.</summary>
+internal static class CampaignSchedule
+{
+    /// <summary>A fast machine needs less than the usual time for a swarm plan, and must not run out.</summary>
+    private const double Surplus = 1.4;
+
+    private static readonly TimeSpan LeastForSwarm = TimeSpan.FromSeconds(90);
+
+    /// <param name="subjects">The definition for each subject, with the planner of that subject.</param>
+    /// <param name="budget">The time of each shard.</param>
+    /// <exception cref="BadInputException">The budget is too short for any run.</exception>
+    public static (ImmutableArray<CampaignRun> Runs, ImmutableArray<SkippedRun> Skipped) Plan(
+        IReadOnlyList<(CampaignPlanner Planner, CampaignDefinition Definition)> subjects, TimeSpan budget, int shards)
+    {
+        var (required, others, skipped) = (new List<CampaignRun>(), new List<CampaignRun>(), new List<SkippedRun>());
+        foreach (var (planner, definition) in subjects)
+        {
+            ImmutableArray<CampaignRun> planned = [.. definition.Parts.SelectMany(planner.Plan).DistinctBy(run => run.Id)];
+            if (definition.AddsReproductions && (definition.Complete || definition.OffersChoice))
+                planned = planned.AddRange(planner.PlanFixedBugs(planned));
+            var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
+
+            // A gate runs what it can of such a scenario. A night has better uses for its time, and asks for no waiver.
+            var unsupported = (
+                from run in planned
+                let reason = definition.OffersChoice ? planner.FindUnsupported(run) : null
+                where reason is not null
+                select new SkippedRun(run, reason)).DistinctBy(one => one.Run.Name).ToList();
+            skipped.AddRange(unsupported);
+            required.AddRange(reproductions.Where(IsSupported));
+            others.AddRange(planned.Where(run => IsSupported(run) && !reproductions.Any(other => other.Name == run.Name)));
+            skipped.AddRange(definition.Parts.SelectMany(planner.Skipped).DistinctBy(run => run.Run.Subject));
+
+            bool IsSupported(CampaignRun run) => !unsupported.Exists(one => one.Run.Name == run.Name);
+        }
+
+        if (!subjects[0].Definition.OffersChoice)
+            return ([.. required, .. others], [.. skipped]);
+
+        others.AddRange(required);
+        var share = budget * shards * (others.Count == 0 ? Surplus : 1) / subjects.Count;
+        ImmutableArray<CampaignRun> runs =
+        [
+            .. subjects.SelectMany(subject => subject.Definition.Swarms?.Choose(subject.Planner, share, budget) ?? []),
+            // A queue holds every run that would fit on a machine of its own.
+            .. NightChoice.Of(others, budget, machines: others.Count),
+        ];
+        if (!runs.IsEmpty)
+            return (runs, [.. skipped]);
+        var least = others.Count == 0 ? LeastForSwarm : NightChoice.LeastFor(others);
+        throw new BadInputException(
+            $"--budget {budget.TotalSeconds:0}s has no room for any run: give at least {least.TotalSeconds:0}s.");
+    }
+
+    /// <summary>The runs of one shard. A queue is dealt out in turn, so that all shards begin at its head.</summary>
+    public static ImmutableArray<CampaignRun> ShareOf(
+        Shard shard, ImmutableArray<CampaignRun> runs, CampaignDefinition definition) =>
+        definition.OffersChoice
+            ? [.. runs.Where((_, index) => index % shard.Count == shard.Number - 1)]
+            : shard.Of(runs);
+}

@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Cli.Launch.Archives;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Costs;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>A campaign from its order to its exit code.</summary>
+internal static class CampaignSession
+{
+    private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
+        + "Finished runs are kept, and the same command resumes the campaign.";
+
+    public static async Task<int> RunAsync(
+        CampaignOrder order,
+        List<ICampaignStage> stages,
+        ImmutableArray<Fault> faults,
+        TextWriter output,
+        Signals signals)
+    {
+        // The number of jobs is no part of the identity: a campaign can be resumed with another.
+        var identity = await CampaignIdentity.OfAsync(
+            (order.ChooseFor?.Invoke(1) ?? order) with { Points = order.Points }, signals.Stop);
+        var adoption = CampaignIdentity.AdoptFromOtherSuite(order.Store, identity);
+        var refusal = CampaignIdentity.WhyNotResumed(order.Store, identity);
+        var folder = CampaignFolder.Open(order.Store, identity, DateTimeOffset.UtcNow);
+        if (order.ChooseFor is { } choose && CampaignJobs.Planned(folder, order.Jobs) is var jobs && jobs != order.Jobs)
+            order = choose(jobs) with { Points = order.Points };
+        CampaignJobs.ReserveThreads(order.Jobs);
+        while (new RunUnderWay(folder).Settle() is { } judged)
+        {
+            ShardFile.KeepVerdict(folder, judged);
+            await ArchiveUpload.SendAsync(order.Archive, judged, faults, output, signals.Stop);
+        }
+
+        using var journal = new Journal<CampaignEntry>(folder.Journal);
+        await output.WriteLineAsync(CampaignPreview.Summarize(order, stages, journal.Entries));
+        await output.WriteLineAsync(folder.IsResumed
+            ? $"resuming {folder.Root}: {journal.Entries.Count} finished so far"
+            : $"folder {folder.Root}");
+        if ((folder.IsResumed ? adoption : refusal) is { } note)
+            await output.WriteLineAsync(note);
+        var campaign = await BeginAsync(order, folder, output, signals.Stop);
+        var shared = CampaignIdentity.SharedByShards(order, identity);
+        ShardFile.Write(folder, campaign, order.Shard, shared);
+        signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
+
+        // Before it was resumed, the campaign may have had another base.
+        File.Delete(Path.Combine(folder.Root, CostReport.FileName));
+        if (order.Against is null)
+            ComparisonFile.WriteAll(folder.Root, []);
+        if (!stages.Exists(stage => stage is AnswersStage))
+            File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
+
+        var context = new StageContext(order, folder, output, signals) { Journal = journal, Runs = new(campaign, []) };
+        await context.RunAsync(stages);
+        ShardFile.Write(folder, context.Runs.Campaign, order.Shard, shared);
+        var coverage = await CampaignCoverage.WriteAsync(order, identity, folder, output, signals.Stop);
+        var result = context.Runs.WithComparisons(folder) with
+        {
+            CodeCoverage = coverage.AddRange(context.Runs.CodeCoverage),
+            Baseline = order.Baseline,
+        };
+
+        // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
+        if (!signals.Stop.IsCancellationRequested && (!result.LacksRuns || (context.HasFailed && order.FailsFast)))
+        {
+            folder.Close();
+            Reduce(result, output, signals.Stop);
+        }
+
+        await output.WriteLineAsync();
+        return await CampaignReports.WriteAsync(result, folder, output);
+    }
+
+    /// <summary>Puts the runs in order, and records what they test.</summary>
+    private static async Task<Campaign> BeginAsync(
+        CampaignOrder order, CampaignFolder folder, TextWriter output, CancellationToken stop)
+    {
+        var campaign = await PrepareAsync(order, output);
+        if (campaign.FillsBudget)
+            campaign = campaign with { Runs = await EarlierNights.SortAsync(order, output, stop) };
+        campaign = campaign with { Tested = await DescribeAsync(order, folder, stop) };
+        SubjectFile.Write(folder, campaign.Tested);
+        await output.WriteLineAsync(Subjects.Announce(campaign.Tested));
+        return campaign;
+    }
+
+    private static async Task<Provenance> DescribeAsync(
+        CampaignOrder order, CampaignFolder folder, CancellationToken stop)
+    {
+        var subjects = await Task.WhenAll(
+            order.Subjects.Select(subject => Subjects.InspectAsync(subject.Recorded, engine: null, stop)));
+        var defect = (order.Campaign.Runs.FirstOrDefault()?.Plan.Settings
+            ?? order.Subjects[0].Setup.ApplyTo(RandomPlans.Defaults)).Defect;
+        return new Provenance(
+            [.. subjects.Select(subject => subject with { Defect = defect })], new RunFolder(folder.Root).TimeInName);
+    }
+
+    /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>
+    private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output)
+    {
+        var skipped = CampaignPreflight.FindSkipped(order);
+        var campaign = order.Campaign.WaiveLacks(skipped);
+        var features = order.Subjects.Select(subject => subject.Support).OfType<NodeSupport>()
+            .SelectMany(support => NewFeatures.Find(support.Profile.Flags, support.Calls));
+        campaign = campaign with { Unsupported = [.. campaign.IsComplete ? skipped : [], .. features] };
+        var gaps = CampaignGap.Of(campaign, []).RemoveAll(gap => gap.Item.TestedBy is not null);
+        foreach (var gap in gaps)
+            await output.WriteLineAsync($"will not be tested: {GapText.Describe(gap)}");
+        if (GapText.Remedy(campaign, gaps) is { } remedy)
+            await output.WriteLineAsync(remedy);
+        return campaign;
+    }
+
+    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    private static void Reduce(CampaignResult result, TextWriter output, CancellationToken stop)
+    {
+        using var progress = Heartbeat.Start("compressing the runs that passed", Console.Error);
+        try
+        {
+            CampaignStorage.Reduce(result, stop);
+        }
+        catch (Exception e) when (e
+            is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)
+        {
+            output.WriteLine(ErrorLine.Of($"Some runs were not compressed: {e.Message}"));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Runs;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>What a campaign is about: the node under test and how it is started.</summary>
+/// <param name="Driver">Processes or containers.</param>
+/// <param name="Machine">What can be done to the nodes.</param>
+/// <param name="Node">The binary or image.</param>
+internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Machine, RunSubject Node)
+{
+    /// <summary>The options that change how every node is started.</summary>
+    public Overrides Setup { get; init; } = Overrides.None;
+
+    public RequestFiles Requests { get; init; } = new([]);
+
+    public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
+
+    /// <summary>What the node supports; null if it was not probed.</summary>
+    public NodeSupport? Support { get; init; }
+
+    /// <summary>Shared by the runs of a long campaign; null where each run measures for itself.</summary>
+    public ElectionTimes? Elections { get; init; }
+
+    public string DriverName => Node.Driver;
+
+    /// <summary>The node with the known issues that its runs are given.</summary>
+    public RunSubject Recorded => Known.RecordIn(Node);
+
+    /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
+    /// <param name="upgrades">Whether the run begins on the previous build.</param>
+    public IEnumerable<string> WordsFor(bool upgrades) =>
+    [
+        .. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }),
+        .. Setup.Arguments,
+    ];
+
+    /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
+    public Overrides SetupFor(string? scenario) => Setup.Avoiding(Known.FindAvoidances(Node, scenario));
+
+    /// <param name="name">The name of the run's folder in the store.</param>
+    public RolloutRequest CreateRequest(Plan plan, string name, string store) => new()
+    {
+        Plan = plan,
+        Driver = Driver,
+        Engines = ImmutableSortedDictionary<string, EngineAddress>.Empty,
+        Subject = Recorded,
+        KnownIssues = Known,
+        Store = store,
+        Name = name,
+    };
+}

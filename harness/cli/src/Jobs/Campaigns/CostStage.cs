@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Measures cost after the runs of a campaign's last shard, when nothing else is running there.</summary>
+internal sealed class CostStage(CostRequest request) : ICampaignStage
+{
+    public string Name => "cost";
+
+    public TimeSpan Duration => request.Duration;
+
+    public bool IsSkippedAfterFailure => true;
+
+    /// <summary>Null if this shard measures nothing.</summary>
+    /// <param name="setBudgets">Puts the user's budgets in place of the defaults.</param>
+    public static CostStage? Plan(
+        CampaignOrder order,
+        TimeSpan duration,
+        Func<ImmutableArray<CostMeasure>, ImmutableArray<CostMeasure>> setBudgets)
+    {
+        var subject = order.Subjects[0];
+        var usual = new CostRequest(subject.Node, Base: null, subject.SetupFor(scenario: null)) { Duration = duration };
+        var chosen = order.Kind.Cost(order, usual);
+        if (order.Shard.Number < order.Shard.Count || chosen is { Base: null, Settings.Unencrypted: true })
+            chosen = null;
+
+        // A mistyped budget is refused by every shard, whether or not it measures.
+        var measures = setBudgets(chosen?.Measures ?? CostMeasure.ForChanges);
+        return chosen is null ? null : new(chosen with { Measures = measures, Duration = duration });
+    }
+
+    /// <summary>
+    /// A campaign that must be resumed measures when its runs are done. A change is compared at once, because its
+    /// slowness may be why they did not fit.
+    /// </summary>
+    public async Task RunAsync(StageContext context)
+    {
+        var (order, folder, result, stop) = (context.Order, context.Folder, context.Runs, context.Stop);
+        if (result.IsFailure || stop.IsCancellationRequested
+            || (request.Base is null && result.Campaign.NeedsEveryRun && !result.Left.IsEmpty))
+        {
+            return;
+        }
+
+        var comparison = new CostComparison(request, context.Details);
+        try
+        {
+            await context.Output.WriteLineAsync();
+            await using var progress = context.Announce("measuring the cost of the change");
+            var report = await comparison.RunAsync(folder.Root, stop);
+            var archive = order.Archive as SqlArchive ?? new SqliteArchive(new RunStore(order.Store).Archive);
+            if (request.Base is null)
+                await CostTable.AddAsync(archive, report, CancellationToken.None);
+        }
+        catch (ArchiveException failure)
+        {
+            await context.Output.WriteLineAsync($"cost not archived: {ErrorLine.Of(failure.Message)}");
+        }
+        catch (Exception failure) when (
+            failure is ClusterException or EngineException or IOException or OperationCanceledException)
+        {
+            var reason = stop.IsCancellationRequested ? "the campaign was interrupted" : ErrorLine.Of(failure.Message);
+            (request.BeginReport() with { Failure = reason, Suspect = comparison.IsSuspect }).Write(folder.Root);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+using System.Collections;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Points;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>
+/// Adds the runs that need points to a campaign. They come in rounds, each planned from the outcomes of those before
+/// it, so a resumed campaign plans the same again.
+/// </summary>
+internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, CampaignFolder folder)
+{
+    private const string ProfileName = "points.cover";
+
+    /// <summary>The part of a nightly's budget that they get, before its other runs.</summary>
+    private const double NightlyShare = 0.25;
+
+    private readonly CampaignSubject _subject = order.Subjects[0];
+    private readonly Dictionary<string, ImmutableArray<RunEvent>> _timelines = new(StringComparer.Ordinal);
+
+    /// <param name="run">Carries out what the journal lacks of a campaign, within a budget.</param>
+    public async Task<CampaignResult> RunAsync(Campaign campaign, Func<Campaign, TimeSpan, Task<CampaignResult>> run)
+    {
+        if (!campaign.FillsBudget)
+            return await RunRoundsAsync(campaign, order.Budget, run);
+        var first = campaign with { Runs = [.. targets.DelayedRuns.Select(CreateRun)], FillsBudget = false };
+        var done = await RunRoundsAsync(first, order.Budget * NightlyShare, run);
+        return await run(
+            campaign with { Runs = [.. done.Final.Select(one => one.Run), .. campaign.Runs] }, order.Budget);
+    }
+
+    /// <summary>Writes <c>points.json</c>, and the profile for <c>go tool cover</c>.</summary>
+    /// <returns>The line about the profile for the summaries.</returns>
+    public async Task<string> WriteReportsAsync(CampaignResult result)
+    {
+        var executed = new BitArray(targets.Table.Points.Length);
+        foreach (var (_, points) in ReadExecuted(result.Outcomes))
+            executed.Or(points);
+        var crashes = CreateSweep(result).ListResults().ToImmutableArray();
+        var tried = crashes.Where(crash => crash.Run is not null && order.Campaign.FillsBudget)
+            .Select(crash => KeyValuePair.Create(crash.Point.Name, DateTimeOffset.UtcNow));
+        new PointReport
+        {
+            Change = targets.Change is { } change ? DescribeChange(change, executed, result) : null,
+            Crashes = crashes,
+            NeedsKills = targets.IsSweep,
+            Swept = targets.Swept.SetItems(tried),
+        }.Write(folder.Root);
+        var blocks =
+            targets.Table.Points.Select(one => $"./{one.Site.File}:{one.Range} 1 {(executed[one.Id] ? 1 : 0)}");
+        await File.WriteAllLinesAsync(Path.Combine(folder.Root, ProfileName), blocks.Prepend("mode: set"));
+        return $"decided runs executed {targets.Table.Points.Count(point => executed[point.Id])} of {executed.Length} "
+            + $"statements; in the node's checkout, go tool cover reads {ProfileName}";
+    }
+
+    private async Task<CampaignResult> RunRoundsAsync(
+        Campaign campaign, TimeSpan budget, Func<Campaign, TimeSpan, Task<CampaignResult>> run)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        var own = campaign.Runs.Select(one => one.Id).ToHashSet(StringComparer.Ordinal);
+        var result = await run(campaign, budget);
+        if (!result.Left.IsEmpty && campaign.NeedsEveryRun)
+            return result;
+        var delayed = DelayPlans.DelayChange(ReadExecuted(result.Final), targets.Delayed).ToList();
+        do
+        {
+            var next = delayed.Concat(CreateSweep(result).PlanNext()).Select(CreateRun)
+                .ExceptBy(campaign.Runs.Select(one => one.Id), one => one.Id, StringComparer.Ordinal).ToList();
+            if (next.Count == 0)
+                break;
+            campaign = campaign with { Runs = campaign.Runs.AddRange(next) };
+            var spent = TimeProvider.System.GetElapsedTime(began);
+            var left = budget == Timeout.InfiniteTimeSpan ? budget : budget > spent ? budget - spent : TimeSpan.Zero;
+            result = await run(campaign, left);
+        }
+        while (result.Left.All(one => own.Contains(one.Id)));
+
+        // Only a sweep that was asked for needs all its runs. Elsewhere the report says what had no time.
+        var dropped = result.Left.RemoveAll(one => targets.IsSweep || own.Contains(one.Id));
+        return new CampaignResult(campaign with { Runs = campaign.Runs.RemoveRange(dropped) }, result.Outcomes);
+    }
+
+    private CrashSweep CreateSweep(CampaignResult result) => new(
+        new SweepPlans(_subject.SetupFor(scenario: null).ApplyTo(ScenarioSetup.Usual)),
+        targets.DiskCalls,
+        [
+            .. result.Final.Where(outcome => outcome.Run.Plan.Scenario is null)
+                .Where(outcome => outcome.Run.Name.StartsWith(SweepRun.Prefix, StringComparison.Ordinal))
+                .Select(outcome => new SweepRun(outcome, ReadTimeline(outcome))),
+        ])
+    {
+        PowerObstacle = _subject.Machine.PowerObstacle,
+        MaxOpen = order.Campaign.FillsBudget ? CrashTrigger.Writes.PerRun : int.MaxValue,
+        TriesSstSnapshots = targets.IsSweep || order.Campaign.FillsBudget,
+        TriesEveryTrigger = targets.IsSweep,
+        SurveySeed = (ulong)order.Shard.Number,
+    };
+
+    /// <summary>No option of a command gives such a plan, so its replay needs a file.</summary>
+    private CampaignRun CreateRun((string Name, Plan Plan) planned)
+    {
+        var run = new CampaignRun(planned.Name, _subject.DriverName, planned.Plan, Command: "");
+        var plans = Directory.CreateDirectory(Path.Combine(folder.Root, "plans"));
+        var path = Path.Combine(plans.FullName, $"{run.Id.Replace(' ', '-')}.json");
+        PlanFile.Write(run.Plan, path);
+        var subject = run.Plan.Settings.Upgrades ? _subject.Recorded : _subject.Recorded with { Previous = null };
+        return run with { Command = ReplayCommand.Rollout(path, subject) };
+    }
+
+    private IEnumerable<(CampaignRun Run, BitArray Executed)> ReadExecuted(IEnumerable<CampaignOutcome> outcomes) =>
+        from outcome in outcomes
+        where outcome.Verdict != Verdict.Unknown
+        select (outcome.Run, ExecutedPoints.Read(targets.Table, outcome.Entry.Folder!));
+
+    private ImmutableArray<RunEvent> ReadTimeline(CampaignOutcome outcome)
+    {
+        if (outcome.Entry.Folder is not { } run)
+            return [];
+        if (!_timelines.TryGetValue(run, out var events))
+            _timelines[run] = events = [.. TimelineReader.ReadFile(new RunFolder(run).Timeline)];
+        return events;
+    }
+
+    private ChangeReport DescribeChange(SourceChange change, BitArray executed, CampaignResult result)
+    {
+        var sleeps = result.Outcomes.SelectMany(outcome => ReadTimeline(outcome))
+            .SelectMany(entry => (entry.Data as SleptAtPoints)?.Sleeps ?? [])
+            .ToLookup(sleep => sleep.Point);
+        var statements = change.FindPoints(targets.Table).Select(point => new ChangedStatement(
+            point.Site, point.LastLine, point.HandlesError, executed[point.Id], sleeps[point.Site].Count()));
+        return new ChangeReport([.. statements], change.FindOtherFiles(targets.Table))
+        {
+            Unplaced = [.. change.FindUnplaced(targets.Table)],
+        };
+    }
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>What a nightly campaign learns from the archive.</summary>
+internal static class EarlierNights
+{
+    private const int MaxRuns = 5_000;
+
+    /// <summary>The runs of this shard: first those of fixed bugs, then those that have waited longest.</summary>
+    public static async Task<ImmutableArray<CampaignRun>> SortAsync(
+        CampaignOrder order, TextWriter output, CancellationToken stop)
+    {
+        ImmutableArray<RunOutline> earlier = [];
+        try
+        {
+            if ((order.Archive ?? OfStore(order.Store)) is { } archive)
+                earlier = await archive.ReadRunsAsync(MaxRuns, stop);
+        }
+        catch (ArchiveException exception)
+        {
+            await output.WriteLineAsync($"scenarios run in random order: {ErrorLine.Of(exception.Message)}");
+        }
+
+        var own = order.Campaign.Runs.Select(run => run.Id).ToHashSet(StringComparer.Ordinal);
+        var queue = NightOrder.LongestWaitingFirst(order.AllRuns, earlier);
+        var ofFixed = order.KnownIssues.Fixed.Select(new ReproFiles(order.KnownIssues).FindScenarioName);
+        var first = queue.IntersectBy(ofFixed, run => run.Name, StringComparer.Ordinal);
+        return [.. first.UnionBy(queue, run => run.Id, StringComparer.Ordinal).Where(run => own.Contains(run.Id))];
+    }
+
+    /// <summary>
+    /// Reads what the swarm plans of earlier nights reached. The runs of this night do not count, so that all its
+    /// shards, and a campaign that is resumed, choose the same plans.
+    /// </summary>
+    /// <param name="named">The archive that the user named; null for that of the store.</param>
+    /// <param name="store">The folder of all runs.</param>
+    /// <param name="shard">Shards have stores of their own, so they learn only from a named archive.</param>
+    /// <param name="night">The seed of this night.</param>
+    /// <param name="output">Told what was learnt.</param>
+    /// <param name="stop">Gives up.</param>
+    public static async Task<IReadOnlyDictionary<Situation, int>> ReadAsync(
+        IArchive? named, string store, Shard shard, ulong night, TextWriter output, CancellationToken stop)
+    {
+        if ((named ?? (shard == Shard.Whole ? OfStore(store) : null)) is not { } archive)
+            return ImmutableDictionary<Situation, int>.Empty;
+        try
+        {
+            var reached = await archive.ReadSituationsAsync(SwarmGenerator.Name, SwarmChoice.FirstSeed(night), stop);
+            await output.WriteLineAsync($"earlier nights reached {reached.Count} situations");
+            return reached;
+        }
+        catch (ArchiveException exception)
+        {
+            await output.WriteLineAsync($"not guided by earlier nights: {ErrorLine.Of(exception.Message)}");
+            return ImmutableDictionary<Situation, int>.Empty;
+        }
+    }
+
+    private static SqliteArchive? OfStore(string store) =>
+        new RunStore(store).Archive is var file && File.Exists(file) ? new SqliteArchive(file) : null;
+}

@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Workloads.Reproductions;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Sends the request files of fixed bugs, in a campaign's last shard.</summary>
+internal sealed class FixedBugsStage : ICampaignStage
+{
+    /// <summary>How many run at once. Each has one or two clients, and much of its time is an election.</summary>
+    private const int Clusters = 4;
+
+    private readonly Lock _reporting = new();
+    private readonly CampaignSubject _subject;
+    private readonly ReproFiles _files;
+    private readonly List<KnownIssue> _bugs;
+
+    private FixedBugsStage(CampaignOrder order, List<KnownIssue> bugs)
+    {
+        (_subject, _files, _bugs) = (order.Subjects[0], new ReproFiles(order.KnownIssues), bugs);
+        _files.Check(bugs);
+    }
+
+    public string Name => "fixed bugs";
+
+    /// <summary>Null if this shard has none to test.</summary>
+    /// <exception cref="BadInputException">A file is missing.</exception>
+    public static FixedBugsStage? Plan(CampaignOrder order) =>
+        order.Kind.TestsFixedBugs && order.Shard.Number == order.Shard.Count
+        && HarmOrder.Sort(order.KnownIssues.Fixed) is [_, ..] bugs
+            ? new(order, bugs)
+            : null;
+
+    public async Task RunAsync(StageContext context)
+    {
+        // A bug that came back before the campaign was interrupted gets no second chance.
+        var results = FixedBugs.Read(context.Folder.Root)
+            .Where(bug => bug.Verdict == Verdict.Invalid && _bugs.Exists(issue => issue.Id == bug.Id))
+            .ToDictionary(bug => bug.Id, StringComparer.Ordinal);
+        context.HasFailed |= results.Count > 0;
+        var sent = (
+            from issue in _bugs
+            let file = _files.FindRequests(issue)
+            where file is not null && !results.ContainsKey(issue.Id)
+            orderby file.Rounds
+            select (Issue: issue, File: file)).ToList();
+        await context.Output.WriteLineAsync($"sending the request files of fixed bugs ({sent.Count})");
+        await using var progress = Heartbeat.Start("testing fixed bugs", Console.Error, seconds: 30);
+        var (budget, clock) = (context.Order.Kind.FixedBugsBudget, Stopwatch.StartNew());
+        await Parallel.ForAsync(0, sent.Count, new ParallelOptions { MaxDegreeOfParallelism = Clusters }, TestAsync);
+        FixedBugs.Write(
+            context.Folder.Root, _bugs.Select(bug => results.GetValueOrDefault(bug.Id) ?? DescribeUnsent(bug)));
+
+        async ValueTask TestAsync(int at, CancellationToken _)
+        {
+            var (issue, file) = sent[at];
+            var share = (budget - clock.Elapsed) / Math.Ceiling((sent.Count - at) / (double)Clusters);
+            var bug = context is { HasFailed: true, Order.FailsFast: true }
+                ? new FixedBug(issue.Id, "the campaign had already failed")
+                : Describe(issue, await SendAsync(issue, file, share ?? TimeSpan.MaxValue, context.Stop));
+            lock (_reporting)
+            {
+                results[bug.Id] = bug;
+                context.HasFailed |= bug.Verdict == Verdict.Invalid;
+                foreach (var line in context.Stop.IsCancellationRequested ? [] : bug.ListLines())
+                    (bug.Fails ? context.Output : context.Details).WriteLine($"  {PrintableText.Of(line)}");
+            }
+        }
+    }
+
+    /// <summary>Each file has its own node, so its first result stands.</summary>
+    private async Task<ReproResult> SendAsync(
+        KnownIssue issue, RequestFile file, TimeSpan limit, CancellationToken stop)
+    {
+        try
+        {
+            stop.ThrowIfCancellationRequested();
+            await using var cluster = new RequestCluster(_subject.Node, _subject.Setup.ApplyTo(ScenarioSetup.Usual));
+            var trial = new RequestTrial(file, cluster) { OtherBugs = _files.FindOtherBugs(issue), TimeLimit = limit };
+            return await trial.RunAsync(stop);
+        }
+        catch (Exception failure) when (stop.IsCancellationRequested
+            || failure is ClusterException or NodeFlagsException or PlanException or BadInputException)
+        {
+            return new(Verdict.Unknown, stop.IsCancellationRequested ? "it was stopped" : failure.Message);
+        }
+    }
+
+    private FixedBug DescribeUnsent(KnownIssue issue) => _files.FindScenarioName(issue) is { } name
+        ? new(issue.Id, $"this campaign did not run the scenario {name}") { Scenario = name }
+        : new(issue.Id, "its entry has no reproduction");
+
+    private FixedBug Describe(KnownIssue issue, ReproResult result) => new(issue.Id, result.Reason)
+    {
+        Verdict = result.Verdict,
+        Source = issue.Source,
+        Details = [.. result.Details],
+        Replay = ShellWords.Join([Executable.Name, "repro", issue.Id, .. _subject.WordsFor(upgrades: false)]),
+    };
+}

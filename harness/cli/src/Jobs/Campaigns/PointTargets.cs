@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Cli.Jobs.Points;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>The points of an instrumented node that one shard of a campaign aims at.</summary>
+internal sealed record PointTargets(PointTable Table)
+{
+    private const int DelayedRunsOfANight = 2, DelayedRunSeconds = 45;
+
+    /// <summary>Whether the campaign is nothing but the crash sweep.</summary>
+    public bool IsSweep { get; private init; }
+
+    public SourceChange? Change { get; private init; }
+
+    /// <summary>The places of the crash sweep, in order.</summary>
+    public ImmutableArray<Point> DiskCalls { get; private init; } = [];
+
+    /// <summary>The points that get delays in a repeat of the runs that executed them.</summary>
+    public ImmutableArray<Point> Delayed { get; private init; } = [];
+
+    /// <summary>Runs whose delays are known from the start.</summary>
+    public ImmutableArray<(string Name, Plan Plan)> DelayedRuns { get; private init; } = [];
+
+    /// <inheritdoc cref="PointReport.Swept"/>
+    public ImmutableDictionary<string, DateTimeOffset> Swept { get; private init; } = [];
+
+    /// <summary>Null for a node without points.</summary>
+    /// <exception cref="BadInputException">The campaign needs points, and the node has none, or stale ones.</exception>
+    public static async Task<PointTargets?> ChooseAsync(
+        CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
+    {
+        if (order.RunShard is not { } shard)
+            return null;
+        var isSweep = order.Kind.SweepsAllPoints;
+        if (order.Subjects[0].Support?.Abilities.Points is not { } table)
+        {
+            return !isSweep && order.Change is null ? null : throw new BadInputException(
+                $"{(isSweep ? order.Kind.Name : "--diff")} needs a node with points: {PointProtocol.Remedy}.");
+        }
+
+        var changed = order.Change?.FindPoints(table) ?? [];
+        var targets = new PointTargets(table) { IsSweep = isSweep, Change = order.Change };
+        var calls = table.DiskCalls.RemoveAll(call =>
+            CrashSweep.Hash(call.Site.Name) % (ulong)shard.Count != (ulong)shard.Number - 1);
+        if (isSweep)
+            return targets with { DiskCalls = calls };
+        if (!order.Kind.IsSeeded && changed.IsEmpty)
+            return targets;
+        if (order.Against is { } against && !await HasPointsAsync(against, order, stop))
+        {
+            await output.WriteLineAsync(
+                $"no delays or kills at points, because the base has none: {PointProtocol.Remedy}");
+            return targets;
+        }
+
+        if (order.Kind.IsSeeded)
+            return targets.ForNight(order, calls, faults);
+        var functions = changed.Select(point => point.Function).ToHashSet(StringComparer.Ordinal);
+        var nearby = calls.RemoveAll(call => !functions.Contains(call.Function));
+        return targets with { Delayed = changed, DiskCalls = nearby };
+    }
+
+    /// <summary>Without the same delays, the base would look better than it is.</summary>
+    private static async Task<bool> HasPointsAsync(BaseBuild against, CampaignOrder order, CancellationToken stop) =>
+        await BaseRecognition.InspectAsync(against, order.Subjects[0], order.Store, stop)
+            is { Abilities.Points: not null };
+
+    /// <summary>What the finished campaigns of the store and the baseline have swept.</summary>
+    private static ImmutableDictionary<string, DateTimeOffset> ReadSwept(CampaignOrder order)
+    {
+        var baseline = order.Baseline?.Path is { } path && File.Exists(path)
+            ? Path.GetDirectoryName(Path.GetFullPath(path))
+            : order.Baseline?.Path;
+        var folders = CampaignFolder.All(order.Store).Where(folder => folder.IsOver).Select(folder => folder.Root)
+            .Concat(
+                ShardSearch.Files(baseline ?? "", PointReport.FileName).Select(file => Path.GetDirectoryName(file)!));
+        return PointReport.Merge(folders.Select(Read))?.Swept ?? [];
+
+        static PointReport? Read(string folder)
+        {
+            try
+            {
+                return PointReport.Read(folder) is { } report ? new PointReport { Swept = report.Swept } : null;
+            }
+            catch (Exception damage) when (ShardSearch.IsDamage(damage))
+            {
+                // Its places are swept again.
+                return null;
+            }
+        }
+    }
+
+    /// <summary>The disk calls that have waited longest come first, and each day delays the next parts.</summary>
+    private PointTargets ForNight(CampaignOrder order, ImmutableArray<Point> calls, ImmutableArray<Fault> faults)
+    {
+        var swept = ReadSwept(order);
+        var day = (ulong)DateOnly.FromDateTime(DateTime.UtcNow).DayNumber;
+        var first = ((day * (ulong)order.Shard.Count) + (ulong)order.Shard.Number) * DelayedRunsOfANight;
+        var part = new CampaignPart
+        {
+            Scenarios = [CampaignPart.Random],
+            Seeds = [.. Enumerable.Range(0, DelayedRunsOfANight).Select(turn => first + (ulong)turn)],
+            TimeLimit = DelayedRunSeconds,
+        };
+        var runs = new CampaignPlanner(order.Subjects[0], faults).Plan(part);
+        return this with
+        {
+            Swept = swept,
+            DiskCalls = [.. calls.OrderBy(call => swept.GetValueOrDefault(call.Site.Name))],
+            DelayedRuns =
+                [.. runs.Select(run => DelayPlans.AddDelays(run, DelayPlans.SelectPart(Table, run.Plan.Seed)))],
+        };
+    }
+}

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Repro;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
+
+/// <summary>Bug reports in Markdown for the failures of a stored campaign that belong to no run.</summary>
+internal static class StageExplanations
+{
+    /// <param name="folder">That of a campaign or of a merge.</param>
+    /// <exception cref="BadInputException">Its verdict is damaged.</exception>
+    public static List<string> List(string folder, KnownIssueChoice known)
+    {
+        var stored = Read(new CampaignFolder(folder, IsResumed: true));
+        var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
+        var answers = stored.Twins is { } twins ? new AnswersResult(twins).ListFailures(node: null) : [];
+        return
+        [
+            .. from bug in stored.FixedBugs ?? []
+               where bug.Verdict == Verdict.Invalid
+               let issue = files.Issues.Find(one => one.Id == bug.Id)
+               let entry = issue is null ? "" : $"\n\n{IssueReport.Format(issue, files)}"
+               select Format(bug.Title, bug.ListLines()) + entry,
+            .. answers.Select(item => Format(item.Text, item.ListDetails())),
+        ];
+    }
+
+    private static string Format(string title, IEnumerable<string> proof) =>
+        $"# {Markdown.Text(title)}\n\n{Markdown.Block(proof)}";
+
+    private static Stored Read(CampaignFolder folder)
+    {
+        if (!File.Exists(folder.Verdict))
+            return new(FixedBugs.Read(folder.Root), TwinReport.Read(folder.Root));
+        try
+        {
+            using var file = File.OpenRead(folder.Verdict);
+            return JsonSerializer.Deserialize<Stored>(file, CampaignVerdictFile.Options) ?? new();
+        }
+        catch (JsonException failure)
+        {
+            throw new BadInputException($"{folder.Verdict} is damaged: merge the campaign again.", failure);
+        }
+    }
+
+    private sealed record Stored(ImmutableArray<FixedBug>? FixedBugs = null, TwinReport? Twins = null);
+}

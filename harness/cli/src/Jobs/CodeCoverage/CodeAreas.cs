@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+
+namespace Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
+
+/// <summary>Sorts source files by the words in their paths.</summary>
+internal static class CodeAreas
+{
+    public const string Encryption = "encryption", Raft = "Raft";
+    private const string Snapshots = "snapshots", Transactions = "transactions", Adapters = "adapters", Other = "other";
+
+    /// <summary>The first that matches decides. Planted defects and generated code are in no area.</summary>
+    private static readonly (string? Area, string[] Words)[] Rules =
+    [
+        (null, ["/defects/", "/obj/", ".pb.go"]),
+
+        // The reference node's imitation of elastickv runs only in its upstream profile.
+        (Other, ["/upstream", "/bench/"]),
+        (Encryption, ["encryption", "envelope", "/guards/", "/rollout/", "/writers/", "/rewrite", "/jobs/"]),
+        (Raft, ["/raft", "/consensus/"]),
+        (Snapshots, ["snapshot"]),
+        (Adapters, ["/adapter/", "/redis/", "/dynamo/", "/s3/", "/sqs/", "/rawkv/", "/awsjson/"]),
+        (Transactions, ["/kv/", "/shards/", "transaction", "mvcc"]),
+        (Other, [""]),
+    ];
+
+    public static ImmutableArray<string> All { get; } = [Encryption, Raft, Snapshots, Transactions, Adapters, Other];
+
+    /// <param name="file">A path within the node's source.</param>
+    public static string? Find(string file) => Rules
+        .First(rule => rule.Words.Any(word => $"/{file}".Contains(word, StringComparison.OrdinalIgnoreCase))).Area;
+}

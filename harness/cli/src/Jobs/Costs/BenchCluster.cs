@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Security.Cryptography;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Harness.Runs.Rollouts;
+using Elastickv.Jepsen.Workloads.Redis;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Costs;
+
+/// <summary>A cluster without faults and without links, to be loaded at its leader.</summary>
+internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
+{
+    private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(20);
+
+    /// <summary>
+    /// The reference node puts off optimizing its code, to start quickly. Here it must do that during the warm-up, and
+    /// not while it is measured. Other nodes ignore these variables.
+    /// </summary>
+    private static readonly ImmutableSortedDictionary<string, string> EarlyOptimization =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal)
+            .Add("DOTNET_TC_CallCountThreshold", "1E")
+            .Add("DOTNET_TC_CallCountingDelayMs", "0");
+
+    private readonly ClusterControl _control = new(cluster, TimeProvider.System);
+
+    public ICluster Cluster => cluster;
+
+    /// <summary>Starts three nodes whose speed is to be measured.</summary>
+    public static Task<BenchCluster> StartAsync(
+        RunSubject node, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
+    {
+        tuning = tuning with { ExtraVariables = EarlyOptimization.SetItems(tuning.ExtraVariables) };
+        return StartAsync(node, 3, tuning, defect, folder, cancellationToken);
+    }
+
+    public static async Task<BenchCluster> StartAsync(
+        RunSubject node, int size, NodeTuning tuning, string? defect, string folder,
+        CancellationToken cancellationToken, Func<ICluster, Task>? prepare = null)
+    {
+        var cluster = await CreateAsync(node, size, tuning, defect, folder, cancellationToken);
+        try
+        {
+            if (prepare is not null)
+                await prepare(cluster);
+            await cluster.StartAsync(cancellationToken);
+            return cluster.Nodes.Select(one => one.LastExit).FirstOrDefault(exit => exit is not null) is { } ended
+                ? throw new ClusterException($"{node.Node} does not start: {ended.LastLine}")
+                : new BenchCluster(cluster);
+        }
+        catch
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Creates the nodes without starting them.</summary>
+    public static async Task<ICluster> CreateAsync(
+        RunSubject node, int size, NodeTuning tuning, string? defect, string folder, CancellationToken cancellationToken)
+    {
+        Directory.CreateDirectory(folder);
+        return node.Driver == RunSubject.DockerDriver
+            ? await DockerCluster.CreateAsync(Containers(), TimeProvider.System, cancellationToken)
+            : await ProcessCluster.CreateAsync(Processes(), TimeProvider.System, cancellationToken);
+
+        ProcessClusterOptions Processes() => new()
+        {
+            NodeBinary = node.Node,
+            NodeCount = size,
+            RunDirectory = folder,
+            Tuning = tuning,
+            Defect = defect,
+            HasLinks = false,
+        };
+
+        DockerClusterOptions Containers() => new()
+        {
+            Engine = EngineAddress.FromEnvironment(),
+            Image = node.Node,
+            NodeCount = size,
+            RunDirectory = folder,
+            Tuning = tuning,
+            Defect = defect,
+        };
+    }
+
+    public static Func<int, RespCommand> Set(int bytes, int firstKey = 0) =>
+        client => RespCommand.Of("SET", Key(firstKey + client)).With(RandomNumberGenerator.GetBytes(bytes));
+
+    public static RespCommand Get(int client) => RespCommand.Of("GET", Key(client));
+
+    /// <summary>Takes the cluster through the whole rollout.</summary>
+    public Task EncryptAsync(CancellationToken cancellationToken) =>
+        RollOutAsync(RolloutAction.InOrder, cancellationToken);
+
+    public async Task RollOutAsync(IEnumerable<string> actions, CancellationToken cancellationToken)
+    {
+        var timeline = new Timeline(new RunClock(TimeProvider.System), _ => { });
+        var driver = new RolloutDriver(
+            _control, RolloutCalls.Create(cluster, _control), timeline, new PhaseLog(timeline), TimeProvider.System);
+        foreach (var action in actions)
+        {
+            var isDone = await driver.TakeAsync(action, StepLimit, () => { }, cancellationToken);
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!isDone)
+                throw new ClusterException(
+                    $"the rollout step {action} failed: investigate with elastickv-jepsen rollout --faults none.");
+        }
+    }
+
+    public async Task<IPEndPoint> FindLeaderAsync(CancellationToken cancellationToken) =>
+        (await _control.FindLeaderAsync(LeaderLimit, cancellationToken))?.Redis ?? throw new ClusterException(
+            "the cluster has no leader: investigate with elastickv-jepsen rollout --faults none.");
+
+    /// <summary>The CPU seconds of all nodes so far; NaN if they cannot be read.</summary>
+    /// <exception cref="ClusterException">A node has exited, which would make the others look faster.</exception>
+    public async Task<double> ReadCpuAsync(CancellationToken cancellationToken)
+    {
+        if (cluster.Nodes.FirstOrDefault(node => node.State != NodeState.Running) is { } down)
+            throw new ClusterException($"{down.Id} exited under load: {down.LastExit?.LastLine}");
+        var uses = await Task.WhenAll(cluster.Nodes.Select(node => node.Meter!.ReadProcessAsync(cancellationToken)));
+        return uses.Sum(use => use?.CpuSeconds ?? double.NaN);
+    }
+
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
+
+    private static string Key(int client) => $"bench:{client}";
+}

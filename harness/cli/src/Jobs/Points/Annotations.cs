@@ -1,0 +1,22 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Harness.Records.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>The workflow commands that mark lines of a pull request on GitHub.</summary>
+internal static class Annotations
+{
+    /// <summary>GitHub shows no more warnings of a step.</summary>
+    private const int Max = 10;
+
+    public static bool AreRead => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
+
+    public static IEnumerable<string> Format(ChangeReport change) => change.ListMissedRanges().Take(Max).Select(range =>
+        $"::warning file={Escape(range.Point.File)},line={range.Point.Line},endLine={range.LastLine},"
+        + "title=Not executed::No decided run of elastickv-jepsen executed this changed code.");
+
+    private static string Escape(string property) => PrintableText.Of(property.ReplaceLineEndings(" "))
+        .Replace("%", "%25", StringComparison.Ordinal)
+        .Replace(":", "%3A", StringComparison.Ordinal)
+        .Replace(",", "%2C", StringComparison.Ordinal);
+}

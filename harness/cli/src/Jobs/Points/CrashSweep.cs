@@ -1,0 +1,195 @@
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Points;
+using Elastickv.Jepsen.Nemesis.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>
+/// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the triggers of
+/// each disk call. Kills then share runs. One that is missed is tried once more. Where a run does not show which
+/// of its kills caused a violation, each is repeated alone. Where a node survives the kill, a power loss and a
+/// second kill follow, and a kill under each other trigger, since a shared helper writes another file there.
+/// </summary>
+/// <param name="places">The disk calls to sweep, in order.</param>
+/// <param name="finished">In the order in which they ended.</param>
+internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
+{
+    private const string Survey = "survey", SstSurvey = "sst-survey";
+
+    private readonly SweepRun? _survey = finished.FirstOrDefault(run => run.Trigger == Survey);
+    private readonly SweepRun? _sstSurvey = finished.FirstOrDefault(run => run.Trigger == SstSurvey);
+
+    private readonly ILookup<(string?, CrashMode, string), SweepRun> _attempts = finished
+        .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill), run.Trigger)))
+        .ToLookup(attempt => attempt.Key, attempt => attempt.Run);
+
+    /// <summary>Why this machine cannot cut the power; null if it can.</summary>
+    public string? PowerObstacle { get; init; }
+
+    /// <summary>How many places may be unfinished at a time, so that a short budget finishes some.</summary>
+    public int MaxOpen { get; init; } = int.MaxValue;
+
+    /// <summary>Whether a second survey, with snapshots as Pebble tables, looks for the calls that the first missed.</summary>
+    public bool TriesSstSnapshots { get; init; }
+
+    /// <summary>
+    /// Whether a call that has survived is also killed under the triggers that need a run for each kill.
+    /// </summary>
+    public bool TriesEveryTrigger { get; init; }
+
+    /// <summary>Tells the surveys of shards apart.</summary>
+    public ulong SurveySeed { get; init; } = 1;
+
+    /// <summary>A number below a billion that is the same on every machine.</summary>
+    public static ulong Hash(string text) =>
+        BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text))) % 1_000_000_000;
+
+    public IEnumerable<CrashResult> ListResults() => places.SelectMany(Assess).Select(state => state.Result);
+
+    /// <summary>Empty when the sweep is over.</summary>
+    public IEnumerable<(string Name, Plan Plan)> PlanNext()
+    {
+        if (_survey is null)
+            return places.IsEmpty ? [] : [(SweepRun.Prefix + Survey, plans.CreateSurvey(SurveySeed))];
+        var attempts = places.Select(place => Assess(place).Select(state => state.Next).OfType<Attempt>().ToList())
+            .Where(open => open.Count > 0).Take(MaxOpen).SelectMany(open => open);
+        var runs =
+            from attempt in attempts
+            group attempt.Kill by (attempt.Trigger, attempt.Number, attempt.IsAlone, attempt.Kill.PowerLoss) into same
+            from kills in same.Chunk(same.Key.IsAlone ? 1 : same.Key.Trigger.PerRun)
+            let content = string.Join(' ', kills.Select(kill => $"{kill.At} {kill.Then} {kill.PowerLoss}"))
+            let seed = Hash($"{content} {same.Key.Number}")
+            select (SweepRun.Prefix + same.Key.Trigger.Name, plans.CreateKills(seed, same.Key.Trigger, kills));
+        var needsSurvey = TriesSstSnapshots && _sstSurvey is null && _survey.Outcome.Verdict != Verdict.Invalid
+            && plans.Triggers.Any(one => one.NeedsSstSnapshots) && places.Any(place => FindTriggers(place).IsEmpty);
+        return needsSurvey ? runs.Append((SweepRun.Prefix + SstSurvey, plans.CreateSstSurvey(SurveySeed))) : runs;
+    }
+
+    private List<State> Assess(Point place)
+    {
+        var name = place.Site.Name;
+        var triggers = FindTriggers(place);
+        var obstacle = _survey?.Outcome.Verdict switch
+        {
+            null => "no time was left for the survey",
+            Verdict.Invalid => "the survey found a bug without any kill at a point",
+            _ => triggers.IsEmpty ? "the survey did not execute it" : null,
+        };
+        if (obstacle is not null)
+            return [new(new CrashResult(place.Site, CrashMode.Kill, CrashStatus.NotReached, Detail: obstacle))];
+        var kill = new KillAtPoint { At = name };
+        // The survey may have seen a call by chance, so the next trigger gets the second try.
+        List<State> kills = [Assess(place, kill, triggers[0], retries: triggers.Length == 1)];
+        if (kills[0] is { Next: null, Result.Status: CrashStatus.NotReached } && triggers.Length > 1)
+            kills.Add(Assess(place, kill, triggers[1], retries: false));
+        var first = triggers[kills.Count - 1];
+        var others = triggers.Skip(kills.Count).Where(other => MayHaveOtherCaller(name, first, other))
+            .Select(other => Assess(place, kill, other, retries: false));
+        if (kills[^1].Result.Status != CrashStatus.Survived)
+            return kills[^1] is { Next: null, Result.Status: CrashStatus.NotReached } ? [.. kills, .. others] : kills;
+
+        return
+        [
+            .. kills,
+            PowerObstacle is null
+                ? Assess(place, kill with { PowerLoss = true }, first, retries: true)
+                : Skip(CrashMode.PowerLoss, PowerObstacle),
+            ChooseSecondKill(name, first) is { } second
+                ? Assess(place, kill with { Then = second }, first, retries: true)
+                : Skip(CrashMode.SecondKill, "its recovery executed no disk call"),
+            .. others,
+        ];
+
+        State Skip(CrashMode mode, string reason) =>
+            new(new CrashResult(place.Site, mode, CrashStatus.NotReached, first.Name, reason));
+    }
+
+    /// <summary>At a call that every write makes, the node would die before the other trigger begins.</summary>
+    private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
+        other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
+        && (other == CrashTrigger.FirstStart
+            || !SweepPlans.FewWrites.All(label => _survey!.ListDiskCalls(label).Contains(call)));
+
+    private State Assess(Point place, KillAtPoint kill, CrashTrigger trigger, bool retries)
+    {
+        var (name, mode) = (place.Site.Name, SweepRun.ModeOf(kill));
+        var open = new CrashResult(place.Site, mode, CrashStatus.NotReached, trigger.Name, "no time was left");
+        var attempts = _attempts[(name, mode, trigger.Name)].ToList();
+        if (attempts is not [.., var run])
+            return new(open, new Attempt(kill, trigger, Number: 0, IsAlone: false));
+        var result = open with { Run = run.Outcome.Run.Id };
+        var causes = ListCauses(run);
+        var own = causes.FindAll(cause => run.Kills.Length == 1 || run.Blame(cause).Contains(name));
+        if (own.Count > 0 && (run.HasFired(name, mode) || IsBlamed(run, name)))
+            return new(Break(run, own));
+        // The other kills share a run again, without the one that broke this run.
+        if (IsBlamed(run, point: null))
+        {
+            var again = new Attempt(kill, trigger, attempts.Count, IsAlone: false);
+            return new(result with { Detail = "another kill broke its run" }, again);
+        }
+
+        if (!run.HasFired(name, mode))
+        {
+            var misses = attempts.Count(attempt => !attempt.HasFired(name, mode) && !IsBlamed(attempt, point: null));
+            var next = retries ? new Attempt(kill, trigger, attempts.Count, IsAlone: false) : null;
+            return new(Suspect() ?? result with { Detail = run.ExplainMiss(name) }, misses == 1 ? next : null);
+        }
+
+        if (causes.Count == 0 && run.Outcome.Verdict == Verdict.Valid)
+            return new(result with { Status = CrashStatus.Survived, Detail = run.DescribeScratch() });
+        var alone = run.Kills.Length > 1 ? new Attempt(kill, trigger, attempts.Count, IsAlone: true) : null;
+        return new(Suspect() ?? result with { Detail = "its run did not decide it" }, alone);
+
+        CrashResult Break(SweepRun shown, List<Cause> found) => result with
+        {
+            Status = CrashStatus.Broken,
+            Run = shown.Outcome.Run.Id,
+            Detail = string.Join("; ", found.Select(Describe)),
+        };
+
+        // The last kill before a violation is broken until a run of its own clears it.
+        CrashResult? Suspect() => (
+            from attempt in attempts
+            let after = ListCauses(attempt).FindAll(cause => cause.Points.FirstOrDefault() == name)
+            where after.Count > 0
+            select Break(attempt, after)).FirstOrDefault();
+    }
+
+    private static string Describe(Cause cause) =>
+        cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What;
+
+    /// <summary>A known issue that needs no kill at a point says nothing about one.</summary>
+    private List<Cause> ListCauses(SweepRun run) =>
+        [.. run.Causes.Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))];
+
+    /// <param name="point">Null for any of its kills.</param>
+    private bool IsBlamed(SweepRun run, string? point) =>
+        ListCauses(run).SelectMany(run.Blame).Any(blamed => (point ?? blamed) == blamed);
+
+    private SweepRun? SurveyOf(CrashTrigger trigger) => !trigger.NeedsSstSnapshots ? _survey
+        : _sstSurvey?.Outcome.Verdict == Verdict.Invalid ? null
+        : _sstSurvey;
+
+    private ImmutableArray<CrashTrigger> FindTriggers(Point place) =>
+        plans.Triggers.RemoveAll(one => SurveyOf(one)?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
+
+    /// <summary>Prefers a call that only a recovery makes, and then one that does not depend on clients.</summary>
+    private string? ChooseSecondKill(string first, CrashTrigger under) =>
+        _attempts[(first, CrashMode.Kill, under.Name)].Last().ListRecoveryCalls(first)
+        .OrderBy(call => _survey!.ListDiskCalls(CrashTrigger.Writes.Name).Contains(call))
+        .ThenBy(call => plans.Triggers.Any(trigger => _survey!.ListDiskCalls(trigger.Name).Contains(call)))
+        .ThenBy(call => Hash($"{first} {call}"))
+        .FirstOrDefault();
+
+    private sealed record Attempt(KillAtPoint Kill, CrashTrigger Trigger, int Number, bool IsAlone);
+
+    private sealed record State(CrashResult Result, Attempt? Next = null);
+}

@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Nemesis.Faults;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>What makes a node execute some of its disk calls.</summary>
+/// <param name="Provoke">Writes its steps, given the node whose calls are wanted.</param>
+internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
+{
+    /// <summary>More than a node keeps in its log after a snapshot.</summary>
+    private const int CompactedEntries = 250;
+
+    /// <summary>Enough for a node to take a snapshot of its own.</summary>
+    private const int SnapshotEntries = 70;
+
+    public static CrashTrigger FirstStart { get; } = new(DiskCallsExecuted.FirstStart, (_, _) => { }) { PerRun = 1 };
+
+    public static CrashTrigger Rollout { get; } =
+        new("rollout", (script, _) => script.RollOut()) { PerRun = 1, SurveyEntries = 2 * SnapshotEntries };
+
+    /// <summary>With the snapshots that they cause.</summary>
+    public static CrashTrigger Writes { get; } =
+        new("writes", (_, _) => { }) { SurveyEntries = 3 * SnapshotEntries };
+
+    /// <summary>The cheapest first. A disk call is swept under each one that reaches it.</summary>
+    public static ImmutableArray<CrashTrigger> All { get; } =
+    [
+        Writes,
+        new("restart", (script, node) => script.Do(new Kill(), 0, node)),
+        new("storage-rotation", (script, _) => script.Take(RolloutAction.RotateStorage, NextKey(script)))
+        {
+            Fits = settings => !settings.Unencrypted,
+        },
+        new("raft-rotation", (script, _) => script.Take(RolloutAction.RotateRaft, NextKey(script)))
+        {
+            Fits = settings => settings is { Unencrypted: false, GroupCount: 1 },
+            SurveyEntries = SnapshotEntries,
+        },
+        new("snapshot-install", ForceSnapshot),
+        new("snapshot-send", (script, _) => ForceSnapshot(script, FaultTarget.Follower(1)))
+        {
+            Target = FaultTarget.Leader,
+        },
+        Rollout,
+        FirstStart,
+        new("replacement", (script, node) => script.Do(new ReplaceMember(), 0, node))
+        {
+            Fits = settings => settings.GroupCount == 1,
+            PerRun = 1,
+        },
+        Writes with { Name = "sst-writes", NeedsSstSnapshots = true },
+        new("sst-install", ForceSnapshot) { NeedsSstSnapshots = true },
+    ];
+
+    public string Target { get; init; } = FaultTarget.Follower(1);
+
+    /// <summary>How many kills share a run.</summary>
+    public int PerRun { get; init; } = 8;
+
+    /// <summary>For how many more log entries the survey watches the node.</summary>
+    public int SurveyEntries { get; init; } = 10;
+
+    /// <summary>Whether the nodes must write their snapshots as Pebble tables, which is off by default.</summary>
+    public bool NeedsSstSnapshots { get; init; }
+
+    public Predicate<PlanSettings> Fits { get; init; } = _ => true;
+
+    private static void ForceSnapshot(Script script, string node)
+    {
+        var cut = script.Begin(new SnapshotLag(), node);
+        script.Grow(CompactedEntries).End(cut);
+    }
+
+    /// <summary>Above every id that the rollout or an earlier step has used.</summary>
+    private static uint NextKey(Script script) => (uint)script.Steps.Length;
+}

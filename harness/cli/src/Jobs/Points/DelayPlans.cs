@@ -1,0 +1,63 @@
+using System.Collections;
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Points;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Nemesis.Points;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>Chooses the points and the runs that get delays.</summary>
+internal static class DelayPlans
+{
+    private const string Step = "delays";
+    private const int RepeatedRuns = 4;
+
+    /// <summary>The same plan with delays on all nodes, from its first step to its last.</summary>
+    public static (string Name, Plan Plan) AddDelays(CampaignRun run, IReadOnlyList<Point> points)
+    {
+        var stride = (points.Count + DelayAtPoints.MaxPoints - 1) / DelayAtPoints.MaxPoints;
+        var fault = new DelayAtPoints
+        {
+            Targets = NodeIds.All(run.Plan.Settings.Nodes),
+            At = [.. points.Where((_, index) => index % stride == 0).Select(point => point.Site.Name)],
+            Optional = true,
+        };
+        var steps = new PlanBuilder();
+        steps.Inject(fault, new Trigger(), id: Step);
+        foreach (var step in run.Plan.Steps)
+            steps.Add(step);
+        steps.Heal(Step, new Trigger { After = [.. steps.Steps.Select(step => step.Id)] });
+        return ($"{run.Name}-delayed", run.Plan with { Steps = steps.Steps });
+    }
+
+    /// <summary>Repeats the runs that executed most of a change: first what no chosen run has, then the rest.</summary>
+    /// <param name="runs">Each with the points that it executed.</param>
+    public static IEnumerable<(string Name, Plan Plan)> DelayChange(
+        IEnumerable<(CampaignRun Run, BitArray Executed)> runs, ImmutableArray<Point> changed)
+    {
+        var candidates = runs
+            .Select(one => (one.Run, Points: changed.RemoveAll(point => !one.Executed[point.Id])))
+            .Where(one => !one.Points.IsEmpty)
+            .OrderBy(one => one.Run.Id, StringComparer.Ordinal)
+            .ToList();
+        var covered = new HashSet<Point>();
+        for (var left = Math.Min(RepeatedRuns, candidates.Count); left > 0; left--)
+        {
+            var best =
+                candidates.MaxBy(one => (one.Points.Count(point => !covered.Contains(point)), one.Points.Length));
+            candidates.Remove(best);
+            covered.UnionWith(best.Points);
+            yield return AddDelays(best.Run, best.Points);
+        }
+    }
+
+    /// <summary>Consecutive turns take consecutive parts of the node, and then begin again.</summary>
+    public static Point[] SelectPart(PointTable table, ulong turn)
+    {
+        var parts = table.Points.Chunk(DelayAtPoints.MaxPoints).ToList();
+        return parts[(int)(turn % (ulong)parts.Count)];
+    }
+}

@@ -1,0 +1,28 @@
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>What a diff does to one file. Lines are numbered as they are after the change.</summary>
+internal sealed class FileChange(string path)
+{
+    public string Path => path;
+
+    /// <summary>The text of the added lines and of their context.</summary>
+    public Dictionary<int, string> Shown { get; } = [];
+
+    public List<int> Added { get; } = [];
+
+    /// <summary>Code that is gone without a replacement: the line after it, and its own first line.</summary>
+    public Dictionary<int, string> Removed { get; } = [];
+
+    /// <summary>Whether a line is more than space or a comment.</summary>
+    public static bool IsCode(string line) => line.Trim() is { Length: > 0 } text
+        && (!text.StartsWith("//", StringComparison.Ordinal) || text.StartsWith("//go:", StringComparison.Ordinal));
+
+    public static FileChange CreateNew(string path, IEnumerable<string> lines)
+    {
+        var file = new FileChange(path);
+        foreach (var (at, line) in lines.Index())
+            file.Shown[at + 1] = line;
+        file.Added.AddRange(file.Shown.Keys);
+        return file;
+    }
+}

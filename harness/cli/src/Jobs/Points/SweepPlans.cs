@@ -1,0 +1,102 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Scenarios;
+using Elastickv.Jepsen.Harness.Plans.Swarms;
+using Elastickv.Jepsen.Nemesis.Faults;
+using Elastickv.Jepsen.Nemesis.Points;
+using Elastickv.Jepsen.Nemesis.Scenarios;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Points;
+
+/// <summary>
+/// Writes the plans of the crash sweep. Each has the whole rollout, so that every disk check applies.
+/// </summary>
+internal sealed class SweepPlans(PlanSettings usual)
+{
+    /// <summary>The labels of two short records. A disk call that is in both is part of every write.</summary>
+    public static readonly ImmutableArray<string> FewWrites = ["few-writes-1", "few-writes-2"];
+
+    private const int FewEntries = 3;
+    private const int Clients = 6;
+    private const int EntriesAfterKill = 10;
+
+    /// <summary>Enough for the kills of one run on a node that elects and restarts slowly.</summary>
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(180);
+
+    public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger =>
+        !trigger.Fits(usual) || (trigger.NeedsSstSnapshots && usual.NodeEnv.ContainsKey(ClusterShape.SstSnapshots)));
+
+    /// <summary>Records the disk calls of each trigger. Those of the first start are recorded in any run.</summary>
+    public Plan CreateSurvey(ulong seed) => Create(seed, hasSstSnapshots: false, script =>
+    {
+        var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
+        foreach (var trigger in triggers.Where(trigger => !trigger.NeedsSstSnapshots))
+            Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+        script.WaitForSnapshot();
+        foreach (var label in FewWrites)
+            Surround(script.Grow(FewEntries), new RecordDiskCalls { Label = label }, CrashTrigger.Writes, FewEntries);
+    });
+
+    public Plan CreateSstSurvey(ulong seed) => Create(seed, hasSstSnapshots: true, script =>
+    {
+        script.RollOut();
+        foreach (var trigger in Triggers.Where(trigger => trigger.NeedsSstSnapshots))
+            Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+    });
+
+    public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills) =>
+        Create(seed, trigger.NeedsSstSnapshots, script => WriteKills(script, trigger, kills));
+
+    private static void WriteKills(Script script, CrashTrigger trigger, IEnumerable<KillAtPoint> kills)
+    {
+        if (trigger == CrashTrigger.FirstStart)
+        {
+            // A leader could repair a single node, so all of them crash.
+            script.Do(kills.Single() with { FirstStart = true }, 0, script.Everyone).RollOut();
+        }
+        else
+        {
+            if (trigger != CrashTrigger.Rollout)
+                script.RollOut();
+            foreach (var kill in kills)
+                Surround(script, kill, trigger, entries: 0).Grow(EntriesAfterKill);
+        }
+
+        // What a recovery has written must also survive the next start.
+        script.Do(new Kill(), 0, FaultTarget.Follower(1));
+    }
+
+    private static Script Surround(Script script, Fault fault, CrashTrigger trigger, int entries)
+    {
+        var id = script.Begin(fault, trigger.Target);
+        trigger.Provoke(script, FaultTarget.SameAs(id));
+        return script.Grow(entries).End(id);
+    }
+
+    /// <summary>
+    /// Not a scenario, which would be unknown if a kill is not reached: the sweep reports that itself.
+    /// </summary>
+    private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
+    {
+        var variables = hasSstSnapshots ? usual.NodeEnv.SetItem(ClusterShape.SstSnapshots, "true") : usual.NodeEnv;
+        var plan = new Steps(write).PlanOf(seed, usual with { NodeEnv = variables });
+        return plan with { Scenario = null, Settings = plan.Settings with { Faults = [] } };
+    }
+
+    private sealed class Steps(Action<Script> write) : Scenario
+    {
+        public override string Name => "crash-sweep";
+
+        public override string Summary => "";
+
+        public override ImmutableArray<string> Ids => [];
+
+        public override bool NeedsEncryption => false;
+
+        public override PlanSettings Settle(PlanSettings usual) =>
+            usual.WithLightLoad().WithSnapshots() with { Concurrency = Clients, TimeLimit = TimeLimit };
+
+        public override void Write(Script script) => write(script);
+    }
+}

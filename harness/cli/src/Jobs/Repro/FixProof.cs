@@ -1,0 +1,141 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Projects;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Proves that a new build lacks a bug of the old one, and that nothing else has changed.</summary>
+internal sealed class FixProof(ReproSession session, IReproducer build, IReproducer old, CancellationToken stop)
+{
+    /// <summary>Compares the two builds in some protocols, with some bugs marked as fixed.</summary>
+    public required Func<List<string>, List<KnownIssue>, CancellationToken, Task<TwinReport>> Compare { get; init; }
+
+    /// <summary>The options that name the project file, if it was typed; null without a project.</summary>
+    public string[]? Project { get; init; }
+
+    private KnownIssueChoice Known => session.Known;
+
+    /// <summary>The steps of a proof, with their usual times.</summary>
+    public static IEnumerable<string> ListSteps(KnownIssue issue, KnownIssueChoice known)
+    {
+        var (files, siblings) = (new ReproFiles(known), ListSiblings(issue, known));
+        var others = siblings is [] ? "" : $", and try {JoinIds(siblings, ", ")}, with the same root";
+        var time = siblings.Aggregate(files.Estimate(issue), (sum, one) => sum + files.Estimate(one));
+        yield return $"Run {issue.ReproducedBy} on the old and the new build{others} ({ReproSession.Round(2 * time)}).";
+        foreach (var step in ListSteps(ProofPlan.Create([issue], known)))
+            yield return step;
+    }
+
+    public async Task<Verdict> RunAsync(KnownIssue issue)
+    {
+        session.Introduce(issue);
+        if (issue.ReproducedBy is not null)
+            Announce("The proof will:", ListSteps(issue, Known));
+        var after = await build.ProvokeAsync(issue, stop);
+        if (after.Verdict != Verdict.Valid)
+            return session.Conclude(issue, after);
+        var before = await old.ProvokeAsync(issue, stop);
+        session.Print([.. ReproSession.Indent(before), $"Old build: {before.Reason}.", $"New build: {after.Reason}."]);
+        if (!before.ShowsBug)
+        {
+            session.End($"UNKNOWN: the old build did not show {issue.Id} either. Check --against, or raise --repeat");
+            return Verdict.Unknown;
+        }
+
+        List<KnownIssue> gone = [issue];
+        foreach (var sibling in ListSiblings(issue, Known))
+        {
+            var result = await session.TryAmongOthersAsync(sibling, "Same root: ", old);
+            if (result.IsNewViolation)
+                return Reject(issue, result);
+            if (result.Verdict == Verdict.Valid)
+                gone.Add(sibling);
+        }
+
+        stop.ThrowIfCancellationRequested();
+        var plan = ProofPlan.Create(gone, Known);
+        if (gone.Count > 1)
+            Announce($"With {JoinIds(gone, ", ")} gone, it will now:", ListSteps(plan));
+        var worst = JudgeChanges(await Compare(plan.Protocols, gone, stop), gone);
+
+        // A step without a result must not keep a later one from finding a violation.
+        foreach (var scenario in plan.Scenarios.TakeWhile(_ => worst.Verdict != Verdict.Invalid))
+        {
+            var result = await build.RunWithoutAsync(scenario, gone, stop);
+            worst = result.Verdict > worst.Verdict ? result : worst;
+        }
+
+        return worst.Verdict == Verdict.Valid ? Accept(gone, plan) : Reject(issue, worst);
+    }
+
+    private static IEnumerable<string> ListSteps(ProofPlan plan)
+    {
+        var subjects = plan.Protocols.Select(protocol =>
+            protocol == RequestTable.Admin ? "admin calls, starts and keys" : $"{protocol} answers");
+        yield return $"Compare the {string.Join(" and the ", subjects)} of both builds "
+            + $"({ReproSession.Round(ProofPlan.ComparisonTime)} or more). Only the bug's own outcomes may change: "
+            + "whatever else the old build refuses, the new one must still refuse.";
+        if (plan.Scenarios is [])
+            yield break;
+        yield return $"Run {string.Join(", ", plan.Scenarios)} on the new build, without avoiding the bug "
+            + $"({ReproSession.Round(plan.ScenarioTime)})."
+            + (plan.LeftOut > 0 ? $" The gate runs {plan.LeftOut} more that its workaround altered." : "");
+    }
+
+    private static List<KnownIssue> ListSiblings(KnownIssue issue, KnownIssueChoice known) =>
+        [.. known.Issues.Where(one => one.Root is not null && one.Root == issue.Root && one.Id != issue.Id)];
+
+    private static string JoinIds(List<KnownIssue> issues, string separator) =>
+        string.Join(separator, issues.Select(issue => issue.Id));
+
+    private ReproResult JudgeChanges(TwinReport report, List<KnownIssue> gone)
+    {
+        if (report.Differences.FirstOrDefault(report.Fails) is { } first)
+            return new(Verdict.Invalid, $"the new build changes more: {first.Cause}");
+        var own = gone.Concat(ListSiblings(gone[0], Known)).Select(issue => issue.Id).Concat(Known.Dropped);
+        var others = string.Join(
+            ',', report.Differences.Select(one => one.Fixes).OfType<string>().Except(own, StringComparer.Ordinal));
+        return others is ""
+            ? new(report.Verdict, report.Describe())
+            : new(Verdict.Invalid, $"the new build also changes the outcomes of {others}. "
+                + $"If it is meant to fix that too, add --drop-known {ShellWords.Quote(others)}");
+    }
+
+    private void Announce(string heading, IEnumerable<string> steps) => session.Print(
+    [
+        heading,
+        .. steps.SelectMany(step =>
+            TextLayout.Break(step, TextLayout.Columns - 2).Select((line, at) => (at == 0 ? "- " : "  ") + line)),
+        "",
+    ]);
+
+    private Verdict Reject(KnownIssue issue, ReproResult failed)
+    {
+        session.Print([.. ReproSession.Indent(failed), ""]);
+        session.End($"NOT PROVEN: the reproduction of {issue.Id} passes, but {failed.Reason}");
+        return failed.Verdict;
+    }
+
+    private Verdict Accept(List<KnownIssue> gone, ProofPlan plan)
+    {
+        var ids = JoinIds(gone, ",");
+        var record = ShellWords.Join([Executable.Name, "known-issue", "--fixed", ids, .. Project ?? []]);
+        session.Print("");
+        if (Known.Issues.Any(open => gone.Exists(one => one.Id == open.Id)))
+        {
+            session.Print(Project is null
+                ? $"Next: run init and then {record}, or add --drop-known {ShellWords.Quote(ids)} to your jobs."
+                : $"Next, record it in {ProjectFile.Name}: {record}");
+        }
+
+        var passed = string.Join(", ", plan.Scenarios.Prepend("the comparison with the old one"));
+        session.End($"FIXED: {gone[0].Id} is gone, and the new build passes {passed}");
+        return Verdict.Valid;
+    }
+}

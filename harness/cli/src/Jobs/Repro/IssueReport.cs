@@ -1,0 +1,116 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports.Explanations;
+using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>A known issue as a bug report in Markdown.</summary>
+internal static class IssueReport
+{
+    public static string Format(KnownIssue issue, ReproFiles files)
+    {
+        var relatives = files.Issues.Where(one => one.Root == issue.Root && one.Id != issue.Id).Select(one => one.Id);
+        var isShipped = IssueDescription.Find(issue.Link) is not null;
+        string[] paragraphs =
+        [
+            $"# {Markdown.Text(issue.Summary is null ? issue.Id : $"{issue.Id}: {issue.Summary.TrimEnd('.')}")}",
+            List(
+                ("Harm", HarmOrder.DescribeHarms(issue)),
+                ("It takes", HarmOrder.Describe(issue.Needs)),
+                ("Trigger", Inline(issue.Trigger)),
+                ("Expected", Markdown.Text(DescribeExpected(issue))),
+                ("Effect", Inline(issue.Effect)),
+                ("Shortest lives", string.Join("; ", issue.Lives.SelectMany(rule => rule.Shortest).Select(Markdown.Code))),
+                ("Seen in", isShipped ? "commit d9a031d, to which line numbers refer" : null),
+                ("Look at", string.Join(", ", issue.Source.Select(Markdown.Code))),
+                ("Root", Markdown.Text(issue.Root)),
+                ("With the same root", issue.Root is null ? null : Markdown.Text(string.Join(", ", relatives))),
+                ("Signature", string.Join(", ", issue.Signature.Select(Markdown.Code))),
+                ("To record its fix",
+                    Markdown.Code($"elastickv-jepsen known-issue --fixed {ShellWords.Quote(issue.Id)}")),
+                ("Link", isShipped ? null : Markdown.Text(issue.Link))),
+            "## Steps to reproduce",
+            .. DescribeSteps(issue, files),
+            .. DescribeProof(issue, files),
+        ];
+        return string.Join("\n\n", paragraphs);
+    }
+
+    private static string List(params (string Name, string? Value)[] facts) => string.Join(
+        '\n', facts.Where(fact => fact.Value is { Length: > 0 }).Select(fact => $"- {fact.Name}: {fact.Value}"));
+
+    /// <summary>Backticks mark code, and nothing else is markup.</summary>
+    private static string Inline(string? text) => string.Concat((text ?? "")
+        .Replace("``", "", StringComparison.Ordinal)
+        .Split('`')
+        .Select((part, at) => at % 2 == 1 && part.Length > 0 ? Markdown.Code(part) : Markdown.Text(part)));
+
+    private static string? DescribeExpected(KnownIssue issue) =>
+        PromiseCatalogue.All.FirstOrDefault(promise => promise.Id == issue.Breaks.FirstOrDefault())?.Text
+        ?? issue.Signature.Select(MechanismCatalogue.NameIn).Select(name => name == Cause.NodeDown
+            ? "the node keeps running"
+            : KindCatalogue.All.FirstOrDefault(kind => kind.Mechanism?.Name == name)?.Mechanism?.Expected)
+            .FirstOrDefault();
+
+    private static IEnumerable<string> DescribeSteps(KnownIssue issue, ReproFiles files)
+    {
+        if (issue.ReproducedBy is not { } name)
+        {
+            yield return Markdown.Text(issue.Reproduction?.ByHand ?? "The suite has no command for this bug.");
+            yield break;
+        }
+
+        var command = $"elastickv-jepsen repro {ShellWords.Quote(issue.Id)} --node-binary ./elastickv";
+        yield return Markdown.Block([command], "sh");
+        if (files.FindRequests(issue) is { } file)
+        {
+            yield return $"It sends these requests to {DescribeTarget(file)}"
+                + (file.Groups > 1 ? $" with {file.Groups} Raft groups" : "")
+                + (file.TakesSnapshots ? $", with a snapshot every {file.SnapshotCount} entries" : "")
+                + string.Concat(file.NodeArguments.Select(argument => $", {Markdown.Code(argument)}"))
+                + string.Concat(file.Settings.Select(setting => $", with the setting {Markdown.Code(setting)}"))
+                + (file.Rows.Exists(row => row.Sides.Count > 1) ? ". Those joined by `||` are sent at once." : ".");
+            yield return Markdown.Block(RequestTrial.Shorten([.. file.DrawRound(1).SelectMany(Describe)])
+                .Select(line => RequestRow.Fill(line, Placeholders.ShownNamespace)));
+        }
+        else
+        {
+            var summary = files.FindScenario(issue)?.Description
+                ?? ScenarioCatalogue.All.FirstOrDefault(scenario => scenario.Name == name)?.Summary;
+            yield return $"It runs the scenario {Markdown.Code(name)}. {Markdown.Text(summary)}".TrimEnd();
+        }
+
+        if (issue.Reproduction?.Seen is { } seen)
+            yield return $"Seen on the real node: {Markdown.Text(seen)}.";
+        else
+            yield return "This reproduction has not yet shown the bug on the real node.";
+    }
+
+    private static string[] DescribeProof(KnownIssue issue, ReproFiles files) => issue.ReproducedBy is null ? [] :
+    [
+        "## Proof of a fix",
+        "With `--against OLD_BUILD`, that command will:",
+        string.Join('\n', FixProof.ListSteps(issue, files.Known).Select(step => $"- {Markdown.Text(step)}")),
+    ];
+
+    private static string DescribeTarget(RequestFile file) => (file.IsEncrypted ? "encrypted" : "unencrypted") switch
+    {
+        _ when file.IsAdmin => "the cluster that `START` describes",
+        var state when file.Route == Route.Direct => $"one {state} node",
+        var state => $"the last node of an {state} cluster whose first group n1 leads",
+    };
+
+    private static IEnumerable<string> Describe(RequestRow row)
+    {
+        yield return $"> {row.Text}";
+        if (row.Right.Count > 0)
+            yield return $"  expected: {row.Expected}";
+        if (row.Wrong is not null)
+            yield return $"  actual:   {row.Wrong}";
+    }
+}

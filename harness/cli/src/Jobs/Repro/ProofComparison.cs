@@ -1,0 +1,37 @@
+using Elastickv.Jepsen.Cli.Jobs.Twins;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Compares the new build of a proof with the old one.</summary>
+/// <param name="request">The builds, the tables and the approved changes.</param>
+internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice known, string store, TextWriter output)
+{
+    public async Task<TwinReport> RunAsync(
+        IReadOnlyList<string> protocols, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
+    {
+        var ids = gone.Select(issue => issue.Id).ToList();
+        var (before, after) = (
+            known.WithFixed(known.Dropped.Except(ids, StringComparer.Ordinal)),
+            known.WithFixed([.. known.Dropped, .. ids]));
+        var comparison = request with
+        {
+            // The old build still needs what is avoided for the fixed bugs.
+            Setup = request.Setup.Avoiding(before.FindAvoidances(request.Base!, scenario: null)),
+            Tables = [.. request.Tables.Where(table => protocols.Contains(table.Protocol, StringComparer.Ordinal))],
+            Duration = ProofPlan.ComparisonTime,
+            Names = ("old", "new"),
+            NeedsSameAnswers = true,
+            AllowsSharedExits = true,
+            EndsWhenSent = true,
+            Known = after.Issues,
+            Catalogue = after,
+            FindRequests = new ReproFiles(known).FindRequests,
+        };
+        var folder = OutputFolder.CreateNamed(Path.Combine(store, "proof"));
+        return await TwinSession.RunAsync(comparison, folder, output, stop);
+    }
+}

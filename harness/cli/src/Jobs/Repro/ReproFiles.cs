@@ -1,0 +1,93 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Nemesis;
+using Elastickv.Jepsen.Workloads.Reproductions;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Finds the file that an entry names: beside its list, or else among those of the shipped list.</summary>
+internal sealed class ReproFiles(KnownIssueChoice known)
+{
+    private readonly List<(string List, KnownIssue Issue)> _entries =
+    [
+        .. known.Sources.Zip(KnownIssueFile.ReadAll(known.Sources, path => known.Texts[path]))
+            .SelectMany(pair => pair.Second, (pair, issue) => (List: pair.First, Issue: issue))
+            .GroupBy(entry => entry.Issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
+    ];
+
+    public KnownIssueChoice Known => (known with { Listed = [.. Issues] }).WithFixed(known.Dropped);
+
+    /// <summary>Every entry of the lists, the dropped ones too.</summary>
+    public List<KnownIssue> Issues => _entries.ConvertAll(entry => entry.Issue);
+
+    /// <summary>Null if it is reproduced in another way.</summary>
+    public RequestFile? FindRequests(KnownIssue issue) =>
+        issue.ReproducedBy is { } name && RequestFile.IsPath(name) ? RequestFile.Parse(Read(issue, name), name) : null;
+
+    /// <inheritdoc cref="FindRequests"/>
+    public ScenarioFile? FindScenario(KnownIssue issue) => issue.ReproducedBy is { } name && ScenarioFile.IsPath(name)
+        ? ScenarioFile.Parse(Read(issue, name), name)
+        : null;
+
+    /// <summary>The name that the runs of its scenario have; null if it is reproduced in another way.</summary>
+    public string? FindScenarioName(KnownIssue issue) =>
+        issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
+
+    /// <summary>The plan of its scenario without any options; null if it is reproduced in another way.</summary>
+    public Plan? FindUsualPlan(KnownIssue issue) => FindScenario(issue)?.PlanOf(1, Overrides.None)
+        ?? ScenarioCatalogue.All.FirstOrDefault(one => one.Name == issue.ReproducedBy)
+            ?.PlanOf(1, ScenarioSetup.Usual);
+
+    /// <summary>Roughly how long its reproduction takes on a build without the bug.</summary>
+    public TimeSpan Estimate(KnownIssue issue) => FindUsualPlan(issue) is { } plan
+        ? CampaignTimes.Usual(plan) * (issue.Reproduction?.Runs ?? 1)
+        : TimeSpan.FromSeconds(issue.ReproducedBy is null ? 0 : 10);
+
+    /// <summary>The signatures of the other open bugs; null for a file without an entry.</summary>
+    public HashSet<string>? FindOtherBugs(KnownIssue issue) => known.Listed.Any(one => one.Id == issue.Id)
+        ? known.Issues.Where(one => one.Id != issue.Id).SelectMany(one => one.Signature)
+            .ToHashSet(StringComparer.Ordinal)
+        : null;
+
+    /// <summary>Reads the files now, so that a mistake in the last does not end a command after an hour.</summary>
+    /// <returns>Their warnings.</returns>
+    public List<string> Check(List<KnownIssue> issues)
+    {
+        issues.ForEach(issue => FindScenario(issue));
+        return [.. issues.SelectMany(issue => FindRequests(issue)?.Warnings ?? [])];
+    }
+
+    /// <summary>The plan of its scenario, which avoids every other bug that it does not need.</summary>
+    /// <exception cref="PlanException">There is no such scenario, or it does not fit the setup.</exception>
+    public Plan CreatePlan(KnownIssue issue, RunSubject node, Overrides setup, ulong seed)
+    {
+        var others = known.Issues.RemoveAll(other => other.Id == issue.Id || issue.Despite.Contains(other.Id));
+        setup = setup.Avoiding(KnownCauses.Avoidances(others, node, scenario: null));
+        return FindScenario(issue)?.PlanOf(seed, setup) ?? PlanBuiltIn(issue.ReproducedBy!, seed, setup);
+    }
+
+    /// <inheritdoc cref="CreatePlan" path="/exception"/>
+    public static Plan PlanBuiltIn(string name, ulong seed, Overrides setup) =>
+        ScenarioCatalogue.All.FirstOrDefault(one => one.Name == name)
+            ?.PlanOf(seed, setup.ApplyTo(ScenarioSetup.Usual))
+        ?? throw new PlanException($"the scenario {name} is not built in: name its file in \"reproduction\".");
+
+    private string Read(KnownIssue issue, string name)
+    {
+        var list = _entries.Find(entry => entry.Issue.Id == issue.Id).List;
+        var path = Path.Combine(Path.GetDirectoryName(list) ?? "", name);
+        if (list != KnownIssueFile.Shipped && File.Exists(path))
+            return ConfigFile.ReadText(path);
+        using var shipped = new StreamReader(
+            typeof(KnownIssue).Assembly.GetManifestResourceStream($"reproductions/{name}")
+            ?? throw new BadInputException($"the file {path} does not exist: create it, or correct its name."));
+        return shipped.ReadToEnd();
+    }
+}

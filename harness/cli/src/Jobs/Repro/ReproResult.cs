@@ -1,0 +1,25 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>What came of provoking one bug on one build.</summary>
+/// <param name="Verdict">Invalid if it showed, and valid if it had enough chances and did not.</param>
+/// <param name="Reason">What that rests on, as a clause.</param>
+internal sealed record ReproResult(Verdict Verdict, string Reason)
+{
+    /// <summary>The requests or steps that prove it, or that went wrong.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    /// <summary>Whether it is invalid for a violation that no entry explains, and not for the bug itself.</summary>
+    public bool IsNewViolation { get; init; }
+
+    public bool ShowsBug => Verdict == Verdict.Invalid && !IsNewViolation;
+
+    public string Status => Verdict switch
+    {
+        _ when IsNewViolation => "not proven",
+        Verdict.Invalid => "still there",
+        Verdict.Valid => "gone",
+        _ => "not provoked",
+    };
+}

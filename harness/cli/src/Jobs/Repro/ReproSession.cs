@@ -1,0 +1,128 @@
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Reports;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Tries one bug or several on a build, and prints the results.</summary>
+internal sealed class ReproSession(IReproducer build, TextWriter output, CancellationToken stop)
+{
+    private const string Unconfirmed = "This reproduction is not known to show the bug: confirm it with --against.";
+    private const string Unproven = "To prove a fix, add --against OLD_BUILD. That also tests what it may have broken.";
+
+    /// <summary>What a line with the verdict ends in, if the build is not the user's.</summary>
+    public string Mark { get; init; } = "";
+
+    /// <summary>The lists, which say what is marked as fixed.</summary>
+    public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
+
+    public static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
+
+    public async Task<Verdict> TryOneAsync(KnownIssue issue)
+    {
+        Introduce(issue);
+        var result = await build.ProvokeAsync(issue, stop);
+        if (result.Verdict == Verdict.Valid && IsOpenBug(issue))
+            Say(issue.Reproduction?.Seen is null ? Unconfirmed : Unproven);
+        return Conclude(issue, result);
+    }
+
+    /// <summary>Entries without a reproduction are listed, but do not decide the verdict.</summary>
+    public async Task<Verdict> TryAllAsync(IReadOnlyList<KnownIssue> issues)
+    {
+        var files = new ReproFiles(Known);
+        var time = issues.Aggregate(TimeSpan.Zero, (sum, issue) => sum + files.Estimate(issue));
+        Say($"Trying {issues.Count} reproductions, for {Round(time)}. Ctrl-C shows the results so far.");
+        var rows = new List<(KnownIssue Issue, ReproResult Result)>();
+        foreach (var issue in issues)
+            rows.Add((issue, await TryAmongOthersAsync(issue, $"[{rows.Count + 1}/{issues.Count}] ")));
+        var cells =
+            from row in rows
+            let harm = PlainReproductions.Includes(row.Issue) ? "" : HarmOrder.Describe(row.Issue.MainHarm)
+            let text = row.Result.Verdict switch
+            {
+                Verdict.Unknown => row.Result.Reason,
+                Verdict.Valid when IsOpenBug(row.Issue) && row.Issue.Reproduction?.Seen is null => Unconfirmed,
+                Verdict.Invalid when Known.Dropped.Contains(row.Issue.Id) => $"It is back. {row.Issue.Summary}",
+                _ => row.Issue.Summary,
+            }
+            select new[] { row.Issue.Id, harm, NameStatus(row.Issue, row.Result), text ?? "" };
+        var counts = rows.OrderByDescending(row => row.Result.Verdict)
+            .CountBy(row => NameStatus(row.Issue, row.Result), StringComparer.Ordinal)
+            .Select(same => $"{same.Value} {same.Key}");
+        Print(["", .. ColumnText.Fit(["id", "harm", "result", ""], cells), ""]);
+        Print($"{string.Join(", ", counts)}.{Mark}");
+        return rows.Where(row => row.Issue.ReproducedBy is not null).Max(row => (Verdict?)row.Result.Verdict)
+            ?? Verdict.Unknown;
+    }
+
+    public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
+
+    /// <summary>Neither Ctrl-C nor an entry that cannot be planned costs the results of the others.</summary>
+    public async Task<ReproResult> TryAmongOthersAsync(KnownIssue issue, string label, IReproducer? old = null)
+    {
+        ReproResult result;
+        try
+        {
+            stop.ThrowIfCancellationRequested();
+            Introduce(issue, label);
+            result = await build.ProvokeAsync(issue, stop);
+            if (result.Verdict == Verdict.Valid && old is not null
+                && await old.ProvokeAsync(issue, stop) is { Verdict: not Verdict.Invalid } before)
+                result = new(Verdict.Unknown, $"the old build did not show it either: {before.Reason}");
+        }
+        catch (PlanException failure)
+        {
+            result = new(Verdict.Unknown, failure.Message);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return new(Verdict.Unknown, "the command was stopped");
+        }
+
+        Say($"  {NameStatus(issue, result)}: {result.Reason}");
+        if (result.Verdict != Verdict.Valid && !IsOpenBug(issue))
+            Print(Indent(result));
+        return result;
+    }
+
+    public void Introduce(KnownIssue issue, string label = "") => Print(issue.Summary is { } summary
+        ? TextLayout.Break($"{label}{issue.Id} ({HarmOrder.DescribeHarms(issue)}): {summary}", TextLayout.Columns)
+        : [label + issue.Id]);
+
+    public Verdict Conclude(KnownIssue issue, ReproResult result)
+    {
+        Print([.. Indent(result), ""]);
+        if (result.ShowsBug)
+            Print(issue.Source.Select(place => $"Look at: {place}"));
+        var isBack = result.ShowsBug && Known.Dropped.Contains(issue.Id);
+        var subject = isBack ? $"{issue.Id} is back" : issue.Id;
+        End($"{NameStatus(issue, result).ToUpperInvariant()}: {subject}: {result.Reason}");
+        return result.Verdict;
+    }
+
+    /// <summary>Prints the line with the verdict.</summary>
+    public void End(string text) => Say($"{text.TrimEnd('.')}.{Mark}");
+
+    private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch
+    {
+        _ when !PlainReproductions.Includes(issue) => result.Status,
+        Verdict.Valid => "pass",
+        Verdict.Invalid => "fail",
+        _ => "unknown",
+    };
+
+    private bool IsOpenBug(KnownIssue issue) => !PlainReproductions.Includes(issue) && !Known.Dropped.Contains(issue.Id);
+
+    private void Say(string text) => Print(TextLayout.Fit(text));
+
+    public void Print(params IEnumerable<string> lines)
+    {
+        foreach (var line in lines)
+            output.WriteLine(PrintableText.Of(line.ReplaceLineEndings(" ")));
+    }
+}

@@ -1,0 +1,189 @@
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Launch.Scenarios;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Provokes bugs on real nodes.</summary>
+/// <param name="Template">The build, its lists and the store. Of its plan only the seed counts.</param>
+/// <param name="Setup">How nodes are started.</param>
+/// <param name="Output">Takes the progress.</param>
+internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, TextWriter Output) : IReproducer
+{
+    private const int MaxCauses = 3;
+
+    /// <summary>How many rounds or runs must pass; null for what each reproduction says.</summary>
+    public int? Repeat { get; init; }
+
+    /// <summary>Whether it is one of the two builds in the proof of a fix.</summary>
+    public bool IsInProof { get; init; }
+
+    private KnownIssueChoice Known => Template.KnownIssues;
+
+    private ReproFiles Files => field ??= new(Known);
+
+    public async Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop)
+    {
+        if (issue.ReproducedBy is not { } name)
+        {
+            return issue.Reproduction?.ByHand is { } steps
+                ? new(Verdict.Unknown, "it must be tried by hand") { Details = [steps] }
+                : new(Verdict.Unknown, "its entry has no reproduction");
+        }
+
+        var requests = Files.FindRequests(issue);
+        if (requests is null && issue is { Explanations.IsEmpty: true, MatchesBySymptom: false })
+            return new(Verdict.Unknown, "no run could recognize it: give its entry \"explains\"");
+        using var heartbeat = Announce(name);
+        if (requests is null)
+            return await RepeatScenarioAsync(issue, stop);
+        await using var cluster = new RequestCluster(Template.Subject, Setup.ApplyTo(ScenarioSetup.Usual));
+        var trial = new RequestTrial(requests, cluster) { Rounds = Repeat, OtherBugs = Files.FindOtherBugs(issue) };
+        return await trial.RunAsync(stop);
+    }
+
+    public async Task<ReproResult> RunWithoutAsync(
+        string scenario, IReadOnlyList<KnownIssue> gone, CancellationToken stop)
+    {
+        var known = Known.WithFixed([.. Known.Dropped, .. gone.Select(issue => issue.Id)]);
+
+        // The other bugs of this scenario stay avoided, or they could end it before it has tested the fix.
+        var setup = Setup.Avoiding(known.FindAvoidances(Template.Subject, scenario: null));
+        var plan = ReproFiles.PlanBuiltIn(scenario, Template.Plan.Seed, setup);
+        using var heartbeat = Announce(scenario);
+        var run = await LaunchAsync(plan, known, known, stop);
+        if (Decide(run.Verdict) is { Verdict: Verdict.Unknown, LastingDoubt: null } first && !Passes(first))
+        {
+            // Most often the machine was busy.
+            RunStore.Discard(run.Folder);
+            run = await LaunchAsync(plan, known, known, stop);
+        }
+
+        if (!Passes(Decide(run.Verdict)))
+            return await DescribeFailureAsync(run, scenario, stop);
+        foreach (var gap in known.Of(run.Verdict) == Verdict.Valid ? [] : new RunOverview(run.Verdict).Reasons)
+            await Output.WriteLineAsync($"  {ErrorLine.Of(gap.Text)}");
+        RunStore.Discard(run.Folder);
+        return new(Verdict.Valid, $"the scenario {scenario} passed");
+    }
+
+    /// <summary>As in a pull request, a fault may be left out for another bug, or because the build lacks it.</summary>
+    private static RunOutcome Decide(RunVerdict verdict) => new OutcomePolicy
+    {
+        AcceptsKnown = true,
+        Waives = (run, name) => run.NotTested.Any(item => item.Name == name
+            && item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported or UntestedReason.Unavailable),
+    }.Decide(verdict);
+
+    private static bool Passes(RunOutcome outcome) =>
+        outcome is { Verdict: Verdict.Valid } or { Reason: OutcomeReason.NotTested };
+
+    private async Task<ReproResult> DescribeFailureAsync(JudgedRun run, string scenario, CancellationToken stop)
+    {
+        var overview = new RunOverview(run.Verdict);
+        return new(overview.Outcome.Verdict, $"the scenario {scenario} is {overview.Conclusion}")
+        {
+            IsNewViolation = overview.Outcome.Verdict == Verdict.Invalid,
+            Details =
+            [
+                .. overview.Outcome.NewCauses.Take(MaxCauses).SelectMany(cause => Describe(run, cause)),
+                .. overview.Reasons.Select(reason => reason.Text),
+                await KeepAsync(run, stop),
+            ],
+        };
+    }
+
+    private static List<string> Describe(JudgedRun run, Cause cause) =>
+        new CauseDigest(StoredRun.LoadWithoutKeys(run.Folder.Root, FaultCatalogue.All), cause, "").Full();
+
+    private ITimer Announce(string name)
+    {
+        var build = IsInProof ? $"the {(Template.IsBase ? "old" : "new")} build" : Provenance.Name(Template.Subject);
+        Output.WriteLine($"  {ErrorLine.Of($"running {name} on {build}")}");
+        return Heartbeat.Start($"running {name}", Output);
+    }
+
+    /// <summary>Starts a cluster only if the plan needs what few builds have, such as points.</summary>
+    private async Task<Untested?> FindUnsupportedAsync(Plan plan, CancellationToken stop)
+    {
+        if (Find(NodeSupport.Everything) is null)
+            return null;
+        var probe = Template with { Plan = NodeSupport.EmptyPlan(plan.Settings) };
+        return Find(await NodeSupport.ProbeAsync(probe, TextWriter.Null, stop));
+
+        Untested? Find(NodeSupport node) => PlanCoverage
+            .FindSkipped(plan, MachineAbilities.OfContainers, node.Abilities, node.Profile)
+            .FirstOrDefault();
+    }
+
+    private async Task<ReproResult> RepeatScenarioAsync(KnownIssue issue, CancellationToken stop)
+    {
+        if (await FindUnsupportedAsync(CreatePlan(0), stop) is { } lack)
+            return new(Verdict.Unknown, $"{lack.Name} was not tested: {lack.Why}");
+
+        // The entry recognizes the bug and counts its triggers. A replay of the run must not accept it.
+        var (tally, without) = (new ScenarioTally(issue, Repeat), Known.WithFixed([.. Known.Dropped, issue.Id]));
+        for (var number = 0u; ; number++)
+        {
+            var plan = CreatePlan(number);
+            var run = await LaunchAsync(
+                plan, Seek(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), without, stop);
+            var result = tally.Add(run.Verdict, plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
+            if (result is not null && tally.FindProof(run.Verdict) is { } proof)
+            {
+                var verdict = UnfixedCauses.NameSought(run.Verdict, issue);
+                AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
+                RunJudge.WriteReports(without.ApplyTo(StoredRun.Load(run.Folder.Root, FaultCatalogue.All)), verdict);
+                return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
+            }
+
+            if (IsInProof && !Template.IsBase && Known.Of(run.Verdict) == Verdict.Invalid)
+                return await DescribeFailureAsync(run, issue.ReproducedBy!, stop);
+            if (result is { Verdict: Verdict.Unknown })
+                return result with { Details = [await KeepAsync(run, stop)] };
+            await Output.WriteLineAsync($"  run {number + 1}: {ErrorLine.Of(tally.Progress)}");
+            if (Known.Of(run.Verdict) == Verdict.Invalid)
+                await Output.WriteLineAsync($"  {ErrorLine.Of(await KeepAsync(run, stop))}");
+            else
+                RunStore.Discard(run.Folder);
+            if (result is not null)
+                return result;
+        }
+
+        Plan CreatePlan(uint number) =>
+            Files.CreatePlan(issue, Template.Subject, Setup, unchecked(Template.Plan.Seed + number));
+    }
+
+    /// <summary>The lists with this entry, even if it is fixed. Its place decides what it gets to explain.</summary>
+    private KnownIssueChoice Seek(KnownIssue issue) =>
+        (Known with { Listed = [.. Known.Listed.Select(one => one.Id == issue.Id ? issue : one)] })
+        .WithFixed(Known.Dropped.Remove(issue.Id, StringComparer.Ordinal));
+
+    /// <summary>Compacts a run and makes it the latest. Returns the line that names its report.</summary>
+    private async Task<string> KeepAsync(JudgedRun run, CancellationToken stop)
+    {
+        if (!Template.IsBase)
+            new RunStore(Template.Store).MarkLatest(run.Folder);
+        await new RunLauncher(FaultCatalogue.All).KeepAsync(Template, run, stop);
+        return $"Report: {run.Folder.Report}";
+    }
+
+    private Task<JudgedRun> LaunchAsync(
+        Plan plan, KnownIssueChoice known, KnownIssueChoice recorded, CancellationToken stop)
+    {
+        var request = Template with { Plan = plan, KnownIssues = known, Subject = recorded.RecordIn(Template.Subject) };
+        return new RunLauncher(FaultCatalogue.All).RunAsync(request, RunPurpose.Trial, stop);
+    }
+}

@@ -1,0 +1,128 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Repro;
+
+/// <summary>Sends a request file, round after round, until a reply is wrong.</summary>
+internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
+{
+    private const int MaxMissesInARow = 10, MaxReply = 300, MaxLines = 60;
+    private const string AnyError = """{"error":""}""";
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly Stopwatch _clock = new();
+    private bool _hasLostAnswer;
+
+    /// <summary>How many rounds must pass; null for what the file says.</summary>
+    public int? Rounds { get; init; }
+
+    /// <summary>After this time, the rounds that have passed are enough.</summary>
+    public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
+
+    /// <summary>The signatures that the model lets pass; null if the file alone decides, as without an entry.</summary>
+    public IReadOnlySet<string>? OtherBugs { get; init; }
+
+    /// <exception cref="ClusterException">The node does not start.</exception>
+    public Task<ReproResult> RunAsync(CancellationToken stop) => RepeatAsync(Rounds ?? file.Rounds, stop);
+
+    private static string Format(JsonNode? reply) => TextLayout.Clip(ReplyJson.Format(reply), MaxReply);
+
+    /// <summary>Leaves out the middle of a round that repeats a row many times.</summary>
+    internal static List<string> Shorten(List<string> lines) => lines.Count <= MaxLines
+        ? lines
+        : [.. lines.Take(MaxLines / 2), $"... {lines.Count - MaxLines} more lines", .. lines.TakeLast(MaxLines / 2)];
+
+    private async Task<ReproResult> RepeatAsync(int needed, CancellationToken stop)
+    {
+        var (clean, misses) = (0, 0);
+        for (var round = 1; clean < needed && (clean == 0 || _clock.Elapsed < TimeLimit); round++)
+        {
+            var result = await SendRoundAsync(round, stop);
+            if (result.Verdict == Verdict.Invalid && !_hasLostAnswer)
+                RefuseLeftovers(round);
+            (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
+            if (result.Verdict == Verdict.Invalid || _hasLostAnswer)
+                return result with { Reason = $"{result.Reason} in round {round}" };
+            if (misses == MaxMissesInARow)
+                return result with { Reason = $"{result.Reason}, and {misses} rounds in a row did not count" };
+            if (misses > 0)
+                await Task.Delay(Pause, TimeProvider.System, stop);
+        }
+
+        return new(Verdict.Valid, $"every reply was right in {TextLayout.Count(clean, "round")}");
+    }
+
+    /// <summary>Without new names, a later round proves nothing, unless it is a race that passed twice.</summary>
+    private void RefuseLeftovers(int round)
+    {
+        if (file.SharesNames && round > 1 && (round == 2 || file.Rows.TrueForAll(row => row.Sides.Count == 1)))
+        {
+            throw new BadInputException($"{file.Source}: round {round} met the data of earlier rounds: "
+                + "put ${ns} in each name, or write rounds 1.");
+        }
+    }
+
+    private async Task<ReproResult> SendRoundAsync(int round, CancellationToken stop)
+    {
+        var (lines, hasRaced, space, host) = (new List<string>(), true, cluster.NextNamespace(), cluster.Open(file));
+
+        // A file that a comparison wrote has the replies of its base, right or not.
+        var model = OtherBugs is null || file.Rows.Exists(row => row.IsExact) ? null : new RoundModel(space, OtherBugs);
+        foreach (var row in file.DrawRound(round))
+        {
+            lines.Add($"> {RequestRow.Fill(row.Text, space)}");
+            var began = _clock.Elapsed;
+            var sent = await host.SendAsync(row, space, stop);
+
+            // The first row also waits for the start of the cluster.
+            _clock.Start();
+            var exit = await host.FindExitAsync(waits: sent.Lost is not null, stop);
+            _hasLostAnswer = exit is not null || sent.Lost is not null;
+            if (exit is not null)
+                return End(Verdict.Invalid, "the node exited", exit);
+            if (sent.Lost is { Loss: { } loss, Sent.Name: var name })
+                return End(row.IsWrongLoss(loss) ? Verdict.Invalid : Verdict.Unknown, $"{name} got no answer", loss);
+            var reply = sent.Json;
+            hasRaced &= sent.Overlapped;
+            if (row.HalfCloses && ReplyPattern.HasError(reply))
+                break;
+            if (row.Judge(reply, space) is not Verdict.Valid and var verdict)
+            {
+                return verdict == Verdict.Invalid
+                    ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))
+                    : End(verdict, "a request failed", Format(reply));
+            }
+
+            // A request that may fail can be refused, but a node that breaks on it has proved nothing.
+            if (model is not null && sent.Sides is [[{ IsServerError: true }]] && row.Right is [] or [AnyError])
+                return End(Verdict.Unknown, "a request failed", Format(reply));
+            model?.Add(sent, began, _clock.Elapsed);
+            if (row.Sides is not [[{ IsSleep: true }]])
+                lines.Add($"  {TextLayout.Clip(Format(reply))}");
+
+            ReproResult End(Verdict outcome, string reason, string actual) => new(outcome, reason)
+            {
+                Details =
+                    [.. Shorten(lines), $"  expected: {RequestRow.Fill(row.Expected, space)}", $"  actual:   {actual}"],
+            };
+        }
+
+        if (model?.FindViolation() is { } violation)
+        {
+            return new(Verdict.Invalid, "the replies contradict each other")
+            {
+                Details = [.. Shorten(lines), $"The model says: {violation}"],
+            };
+        }
+
+        return hasRaced ? new(Verdict.Valid, "") : new(Verdict.Unknown, "the requests of a race did not overlap");
+    }
+}

@@ -1,0 +1,91 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Plans.Files;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>
+/// The results of earlier runs of a base, in <c>base-results/KEY/</c> of the store. There is a folder for each way
+/// of starting and checking it, with a file for each plan. One comparison uses each result once.
+/// </summary>
+/// <param name="key">The <see cref="BuildKey"/> of the base.</param>
+internal sealed class BaseResults(string key)
+{
+    private const int MaxOtherPlans = 1000;
+
+    private readonly Dictionary<string, Queue<RunSample>> _unused = new(StringComparer.Ordinal);
+
+    /// <summary>Null if none is left.</summary>
+    public RunSample? Take(RolloutRequest request)
+    {
+        var path = PathOf(request);
+        if (!_unused.TryGetValue(path, out var results))
+            _unused[path] = results = new Queue<RunSample>(Read(path));
+        return results.TryDequeue(out var result) ? result : null;
+    }
+
+    /// <summary>The results under the newest other plans, where nodes were started and checked as in these.</summary>
+    public List<RunSample> ReadOthers(IReadOnlyCollection<RolloutRequest> requests) =>
+    [
+        .. requests.Select(FolderOf).Distinct(StringComparer.Ordinal).Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetFiles(folder, "*.jsonl"))
+            .Except(requests.Select(PathOf), StringComparer.Ordinal)
+            .OrderByDescending(File.GetLastWriteTimeUtc)
+            .Take(MaxOtherPlans)
+            .SelectMany(Read),
+    ];
+
+    /// <summary>
+    /// Keeps a run once. An undecided run is not kept, because a busy machine may be its reason.
+    /// </summary>
+    public void Keep(RolloutRequest request, RunSample result)
+    {
+        var path = PathOf(request);
+        var isKept = result.Folder is not null
+            && CacheFile.Read<RunSample>(path).Exists(earlier => earlier.Folder == result.Folder);
+        if (result.Verdict != Verdict.Unknown && !isKept)
+            CacheFile.Append(path, result);
+    }
+
+    private static IEnumerable<RunSample> Read(string path) =>
+        CacheFile.Read<RunSample>(path).Select(result => result with { IsStored = true });
+
+    private static string Hash(object conditions) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(conditions)));
+
+    private string PathOf(RolloutRequest request)
+    {
+        var conditions = Hash(new
+        {
+            Plan = PlanFile.Bytes(request.Plan),
+            request.Client,
+            Hosts = request.Engines.Count,
+            Environment.ProcessorCount,
+        });
+        return Path.Combine(FolderOf(request), $"{conditions}.jsonl");
+    }
+
+    private string FolderOf(RolloutRequest request)
+    {
+        var settings = request.Plan.Settings;
+        var conditions = Hash(new
+        {
+            Subjects.SuiteVersion,
+            request.Subject.Driver,
+            Previous = settings.Upgrades ? request.Subject.Previous : null,
+            settings.Defect,
+            settings.NodeArgs,
+            settings.NodeEnv,
+            request.KnownIssues.Accepts,
+            request.KnownIssues.Issues,
+            Variables = Environment.GetEnvironmentVariables().Keys.Cast<string>()
+                .Where(name => name.StartsWith("ELASTICKV_", StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
+                .Select(name => $"{name}={Environment.GetEnvironmentVariable(name)}"),
+        });
+        return Path.Combine(BuildKey.NameFolder(request.Store, key), conditions);
+    }
+}

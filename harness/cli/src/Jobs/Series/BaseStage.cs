@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Campaigns;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>
+/// Repeats the runs that have violations on both builds. Outside a pull request that includes accepted ones, because
+/// the base may have fixed a listed bug.
+/// </summary>
+internal sealed class BaseStage(CampaignOrder order, BaseBuild against, ImmutableArray<Fault> faults) : ICampaignStage
+{
+    public string Name => "repeats on the base";
+
+    public bool IsSkippedAfterFailure => true;
+
+    /// <summary>A resumed campaign keeps the comparisons that were decided.</summary>
+    public async Task RunAsync(StageContext context)
+    {
+        var (result, folder, output, signals) = (context.Runs, context.Folder, context.Output, context.Signals);
+        var shown = SelectAttempts(result)
+            .RemoveAll(one => order.Kind.IsAboutChange && !NeedsBase(one.Attempt, result));
+        var done = await ReadDecidedAsync(folder, signals.Abandon);
+        context.HasFailed |= done.Values.Any(comparison => comparison.Verdict == Verdict.Invalid);
+
+        // A repeat since then needs a comparison of its own.
+        done = done.RemoveRange(
+            shown.Where(one => ComparisonFile.Read(new RunFolder(one.Attempt.Entry.Folder!)) is null)
+                .Select(one => one.Id));
+        var open = shown.RemoveAll(one => done.ContainsKey(one.Id));
+        ComparisonFile.WriteAll(folder.Root, done);
+        if (against.Node.Node == order.Subjects[0].Node.Node)
+        {
+            try
+            {
+                await KeepAsBaseAsync(result, signals.Abandon);
+            }
+            catch (Exception e) when (e is EngineException or ClusterException or IOException)
+            {
+                await output.WriteLineAsync(ErrorLine.Of($"The results were not kept as a base: {e.Message}"));
+            }
+        }
+
+        if (open.IsEmpty)
+            return;
+
+        var group = new ComparisonGroup(shown.Length * (order.RunShard ?? order.Shard).Count);
+        using var comparer = new BuildComparer(against, faults, output, signals) { Jobs = order.Jobs };
+        await output.WriteLineAsync();
+        var plans = open.Select(one => Begin(group, one.Id, one.Attempt)).ToList();
+        await foreach (var (id, comparison) in comparer.CompareAsync(group, plans))
+        {
+            done = done.Add(id, comparison);
+            context.HasFailed |= comparison.Verdict == Verdict.Invalid;
+            ComparisonFile.WriteAll(folder.Root, done);
+            await output.WriteLineAsync(PrintableText.Of($"{id}: {comparison.Reason}"));
+            var news = comparison.Causes.RemoveAll(cause => cause is { Known: not null, Verdict: Verdict.Valid });
+            foreach (var line in SeriesText.List(comparison with { Causes = news }))
+                await output.WriteLineAsync(line);
+        }
+    }
+
+    /// <summary>
+    /// The attempts to compare, with the ids under which <see cref="CampaignResult.WithComparisons"/> finds them.
+    /// A first attempt is among them if it showed a cause that its repeat did not.
+    /// </summary>
+    public static ImmutableArray<(string Id, CampaignOutcome Attempt)> SelectAttempts(CampaignResult result) =>
+    [
+        .. from final in result.Final
+           from attempt in result.Outcomes
+           where attempt.Run.Id == final.Run.Id && attempt.Judgement?.Verdict == Verdict.Invalid
+           let isFinal = ReferenceEquals(attempt.Entry, final.Entry)
+           where isFinal || ListCauses(attempt).Except(ListCauses(final), StringComparer.Ordinal).Any()
+           select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
+    ];
+
+    /// <summary>Whether the campaign cannot pass unless the base shows the same as this attempt.</summary>
+    public static bool NeedsBase(CampaignOutcome attempt, CampaignResult result) => attempt.Verdict == Verdict.Invalid
+        || (attempt.Outcome.LastingDoubt is null && result.Undecided.Any(run => run.Entry == attempt.Entry));
+
+    private static IEnumerable<string> ListCauses(CampaignOutcome attempt) =>
+        (attempt.Judgement?.Causes ?? []).Select(cause => cause.Known ?? CauseIdentity.Of(cause).Name);
+
+    private PlanComparison Begin(ComparisonGroup group, string id, CampaignOutcome outcome)
+    {
+        var first = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+        var runs = group.Begin(RunSample.Of(first, outcome.Policy), outcome.Entry.Seconds);
+        runs.IsTestedElsewhere = id != outcome.Run.Id || outcome.IsTestedBy(first.Verdict);
+        return new PlanComparison(first, runs, [order.CreateRequest(outcome.Run)], outcome.Policy, id);
+    }
+
+    /// <summary>A build that is named as its own base is the base of the next pull requests.</summary>
+    private async Task KeepAsBaseAsync(CampaignResult result, CancellationToken end)
+    {
+        var digest = await Subjects.DigestAsync(against.Node, engine: null, end);
+        var stored = new BaseResults(await BuildKey.FindAsync(against, engine: null, end));
+        foreach (var outcome in result.Outcomes.Where(one => one.Judgement is not null))
+        {
+            var request = order.CreateRequest(outcome.Run);
+            var run = new JudgedRun(new RunFolder(outcome.Entry.Folder!), outcome.Judgement!);
+            // The binary may have been rebuilt since.
+            if (run.Folder.ReadSubject()?.Digest == digest && against.FindSharedProgram(request) is null)
+                stored.Keep(request, RunSample.Of(run, outcome.Policy));
+        }
+    }
+
+    private async Task<ImmutableDictionary<string, BuildComparison>> ReadDecidedAsync(
+        CampaignFolder folder, CancellationToken end)
+    {
+        var decided = ComparisonFile.ReadAll(folder.Root).Where(run => run.Value.Verdict != Verdict.Unknown).ToList();
+        var digest =
+            decided.Count == 0 ? null : await Subjects.DigestAsync(against.Node, engine: null, end);
+        return decided.Where(run => run.Value.BaseDigest == digest).ToImmutableDictionary(StringComparer.Ordinal);
+    }
+}

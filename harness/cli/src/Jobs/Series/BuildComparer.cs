@@ -1,0 +1,208 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Cli.Jobs.Campaigns;
+using Elastickv.Jepsen.Cli.Launch.Archives;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>Runs plans on the candidate and the base. The budget begins when this is made.</summary>
+internal sealed class BuildComparer : IDisposable
+{
+    private readonly BaseBuild _against;
+    private readonly ImmutableArray<Fault> _faults;
+    private readonly TextWriter _output;
+    private readonly CancellationToken _stop;
+    private readonly CancellationTokenSource _end;
+    private readonly Dictionary<(string Plan, string Build), QuietRuns> _launchers = [];
+    private readonly Dictionary<ComparisonTurn, RunInProgress> _running = [];
+    private readonly long _began = TimeProvider.System.GetTimestamp();
+    private BaseResults? _stored;
+    private string? _digest;
+
+    public BuildComparer(BaseBuild against, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+    {
+        (_against, _faults, _output, _stop) = (against, faults, output, signals.Stop);
+        _end = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
+        _end.CancelAfter(against.Budget);
+        signals.Answer = _ => output.WriteLine(SeriesText.Stopping);
+    }
+
+    /// <summary>How many clusters run at the same time.</summary>
+    public int Jobs { get; init; } = 1;
+
+    /// <summary>Adds runs until they decide, and stores each result in the folder of its plan's first run.</summary>
+    /// <param name="group">Chooses the plan of each run.</param>
+    /// <param name="plans">Its plans, at least one.</param>
+    /// <returns>The result of each plan, as soon as it has one.</returns>
+    public async IAsyncEnumerable<(string Id, BuildComparison Result)> CompareAsync(
+        ComparisonGroup group, IReadOnlyList<PlanComparison> plans)
+    {
+        var defect = plans[0].Requests[0].Plan.Settings.Defect;
+        var planted = defect is null ? "" : ", which runs without the planted defects";
+        await _output.WriteLineAsync(PrintableText.Of($"comparing with {_against.Node.Node}{planted}"));
+        await PrepareAsync(group, plans);
+        var open = plans.ToList();
+        try
+        {
+            while (await StartRunsAsync(group, open))
+            {
+                // What was given up may still be settled by a run of another plan.
+                foreach (var plan in open.FindAll(one => one.Runs.IsDecided && !IsRunning(one)))
+                {
+                    open.Remove(plan);
+                    yield return (plan.Id, await ConcludeAsync(plan));
+                }
+
+                await FinishRunAsync();
+            }
+        }
+        finally
+        {
+            // After a failure, the other clusters must still be removed.
+            await _end.CancelAsync();
+            foreach (var run in _running.Values)
+            {
+                await Task.WhenAny(run.Result);
+                run.End.Dispose();
+            }
+        }
+
+        foreach (var plan in open)
+        {
+            if (!plan.Runs.IsDone)
+                plan.Runs.Interruption = "the comparison ended when another plan proved a regression";
+            yield return (plan.Id, await ConcludeAsync(plan));
+        }
+    }
+
+    public void Dispose() => _end.Dispose();
+
+    private async Task<BuildComparison> ConcludeAsync(PlanComparison plan)
+    {
+        var comparison = plan.Runs.Conclude() with { Base = _against.Node.Node, BaseDigest = _digest };
+        ComparisonFile.Write(plan.First.Folder, comparison);
+        if (!_stop.IsCancellationRequested)
+            await UpdateReportsAsync(plan.First, plan.Requests[0]);
+
+        // The first run alone was selected for its causes, and measures no rate.
+        foreach (var cause in comparison.Causes.Where(cause => cause is { Run: not null, Candidate.Runs: > 1 }))
+        {
+            new CauseRates(new RunFolder(cause.Run!), plan.Requests[0].Plan)
+                .Add(cause.Signature, cause.Candidate.Shown, cause.Candidate.Runs);
+        }
+
+        return comparison;
+    }
+
+    private async Task UpdateReportsAsync(JudgedRun run, RolloutRequest request)
+    {
+        var stored = StoredRun.Load(run.Folder.Root, _faults) with { KnownIssues = request.KnownIssues.Issues };
+        if (stored.IsPruned)
+            return;
+        RunJudge.WriteReports(stored, run.Verdict);
+        await ArchiveUpload.SendAsync(request.Archive, stored, run.Verdict, _output, _stop);
+    }
+
+    private bool IsRunning(PlanComparison plan) => _running.Keys.Any(turn => turn.Runs == plan.Runs);
+
+    private async Task PrepareAsync(ComparisonGroup group, IReadOnlyList<PlanComparison> plans)
+    {
+        CampaignJobs.ReserveThreads(Jobs);
+        if (_against.Budget != Timeout.InfiniteTimeSpan)
+            group.Budget = _against.Budget.TotalSeconds;
+        foreach (var plan in plans)
+            plan.Runs.SharedProgram = plan.Requests.Select(_against.FindSharedProgram)
+                .FirstOrDefault(name => name is not null);
+        var requests = plans.SelectMany(plan => plan.Requests).Select(_against.Repeat).ToList();
+        try
+        {
+            var engine = requests[0].Engines.Values.FirstOrDefault();
+            _digest = await Subjects.DigestAsync(_against.Node, engine, _end.Token);
+            _stored = new BaseResults(await BuildKey.FindAsync(_against, engine, _end.Token));
+            group.Stored = _stored.ReadOthers(requests);
+        }
+        catch (Exception e) when (Explain(e, "base") is { } reason)
+        {
+            foreach (var plan in plans)
+                plan.Runs.Interruption = reason;
+        }
+    }
+
+    /// <summary>Fills the free jobs, and abandons runs that are no longer needed. False if nothing is running.</summary>
+    private async Task<bool> StartRunsAsync(ComparisonGroup group, List<PlanComparison> plans)
+    {
+        group.Elapsed = TimeProvider.System.GetElapsedTime(_began).TotalSeconds;
+        while (group.Next(_running.Keys) is { } turn && _running.Count < Jobs)
+            await StartRunAsync(plans.First(plan => plan.Runs == turn.Runs), turn);
+        foreach (var (_, run) in _running.Where(one => group.IsWorse || one.Key.Runs.IsDecided))
+            await run.End.CancelAsync();
+        return _running.Count > 0;
+    }
+
+    private async Task StartRunAsync(PlanComparison plan, ComparisonTurn turn)
+    {
+        var request = plan.Requests[turn.Finished % plan.Requests.Count];
+        request = turn.IsBase ? _against.Repeat(request) : request;
+        var label = PrintableText.Of(
+            $"  {(plan.Id.Length == 0 ? "" : $"{plan.Id}: ")}{turn.Build}, run {turn.Finished + 1}");
+        if (turn.IsBase && _stored?.Take(request) is { } earlier)
+        {
+            await _output.WriteLineAsync($"{label} … (stored result) {SeriesText.Describe(earlier)}");
+            turn.Runs.Add(earlier, isBase: true);
+            return;
+        }
+
+        if (!_end.IsCancellationRequested)
+            await _output.WriteLineAsync($"{label} begins");
+        var key = (plan.Id, turn.Build);
+        _launchers.TryAdd(key, new QuietRuns($"against-{turn.Build}", _faults) { Policy = plan.Policy });
+        var (launcher, end) = (_launchers[key], CancellationTokenSource.CreateLinkedTokenSource(_end.Token));
+        var result = Task.Run(() => launcher.RunAsync(request, end.Token), CancellationToken.None);
+        _running.Add(turn, new RunInProgress(label, request, result, end));
+    }
+
+    private async Task FinishRunAsync()
+    {
+        await Task.WhenAny(_running.Values.Select(one => one.Result));
+        var (turn, run) = _running.First(one => one.Value.Result.IsCompleted);
+        _running.Remove(turn);
+        using var end = run.End;
+        try
+        {
+            var result = await run.Result;
+            if (turn.IsBase && turn.Runs.SharedProgram is null)
+                _stored?.Keep(run.Request, result);
+            turn.Runs.Add(result, turn.IsBase);
+            await _output.WriteLineAsync($"{run.Label} … {SeriesText.Describe(result)}");
+        }
+        catch (Exception e) when (Explain(e, turn.Build) is { } reason)
+        {
+            turn.Runs.Interruption = reason;
+            await _output.WriteLineAsync($"{run.Label} … not finished");
+        }
+        catch (OperationCanceledException) when (end.IsCancellationRequested)
+        {
+            await _output.WriteLineAsync($"{run.Label} … no longer needed");
+        }
+    }
+
+    /// <summary>Why a failure ends a comparison; null if it is not one that is expected.</summary>
+    private string? Explain(Exception failure, string build) => failure switch
+    {
+        OperationCanceledException when _stop.IsCancellationRequested => "the comparison was stopped",
+        OperationCanceledException when _end.IsCancellationRequested =>
+            "the budget ended before the comparison was decided (raise --against-budget)",
+        _ when QuietRuns.IsUnusableBuild(failure) =>
+            $"the {build} cannot run the plan: {ErrorLine.Of(failure.Message)}",
+        _ => null,
+    };
+
+    private sealed record RunInProgress(
+        string Label, RolloutRequest Request, Task<RunSample> Result, CancellationTokenSource End);
+}

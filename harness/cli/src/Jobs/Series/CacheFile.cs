@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>
+/// A file of JSON lines that only saves work, and that several suites may share. A line that cannot be read or written
+/// is skipped.
+/// </summary>
+internal static class CacheFile
+{
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    public static List<T> Read<T>(string path)
+        where T : class
+    {
+        try
+        {
+            return [.. File.ReadLines(path).Select(Parse<T>).OfType<T>()];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
+    public static void Append<T>(string path, T entry)
+    {
+        try
+        {
+            OutputFolder.Create(Path.GetDirectoryName(path)!);
+            File.AppendAllLines(path, [JsonSerializer.Serialize(entry, Options)]);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The work is done again when it is needed.
+        }
+    }
+
+    private static T? Parse<T>(string line)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(line, Options);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

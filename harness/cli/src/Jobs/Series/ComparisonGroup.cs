@@ -1,0 +1,64 @@
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>The comparisons of one command. They share its error rate, its time, and what the base has shown.</summary>
+/// <param name="shares">Into how many parts the error rate is divided: one for each plan of each shard.</param>
+internal sealed class ComparisonGroup(int shares)
+{
+    private readonly List<PairedRuns> _plans = [];
+
+    /// <summary>The seconds that all comparisons may take.</summary>
+    public double Budget { get; set; } = double.PositiveInfinity;
+
+    /// <summary>The seconds that they have taken.</summary>
+    public double Elapsed { get; set; }
+
+    /// <summary>Earlier runs of the base under other plans, such as those of its nightly.</summary>
+    public IReadOnlyList<RunSample> Stored { get; set; } = [];
+
+    public bool IsWorse => _plans.Exists(plan => plan.IsWorse);
+
+    /// <summary>How often the comparison of one plan may blame an unchanged build.</summary>
+    public double Significance => DecisionRule.Significance / shares;
+
+    /// <summary>Begins the comparison of a plan.</summary>
+    /// <param name="first">The candidate's run.</param>
+    /// <param name="seconds">How long a run of the plan takes.</param>
+    /// <param name="repeat">How many runs the user asked for.</param>
+    /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
+    public PairedRuns Begin(RunSample first, double seconds = 1, int repeat = 1, SoughtCause? fix = null)
+    {
+        var runs = new PairedRuns(this, repeat, fix) { Seconds = seconds };
+        _plans.Add(runs);
+        runs.Add(first, isBase: false);
+        return runs;
+    }
+
+    /// <summary>The runs of the base under all plans but this one.</summary>
+    public List<RunSample> ListOtherRuns(PairedRuns asking) =>
+        [.. Stored, .. _plans.Where(plan => plan != asking && plan.SharedProgram is null).SelectMany(plan => plan.Base)];
+
+    /// <summary>
+    /// The run to begin next; null if there is none now. The base first runs each open plan once, the short ones first,
+    /// since they may settle the others. The quickest likely regression follows, because one decides the command. The
+    /// rest get equal time, so a rare bug starves no other.
+    /// </summary>
+    /// <param name="running">The runs under way. A spare job runs the same plan on the other build.</param>
+    public ComparisonTurn? Next(params IReadOnlyCollection<ComparisonTurn> running)
+    {
+        // A run under one plan may have settled a question of another.
+        _plans.ForEach(plan => plan.Decide());
+        if (IsWorse)
+            return null;
+        var turns =
+            from plan in _plans
+            where !plan.IsDone
+            let seemsWorse = plan.SeemsWorse
+            let spent = plan.Seconds * (seemsWorse ? 1 : plan.Base.Count + plan.Candidate.Count)
+            from isBase in (bool[])[true, false]
+            let isDue = isBase == plan.IsTurnOfBase
+            where isDue || plan.MayRunAhead(isBase)
+            orderby !plan.HasNewCause, !isDue, plan.Base.Count > 0, !seemsWorse, spent
+            select new ComparisonTurn(plan, isBase);
+        return turns.Except(running).FirstOrDefault();
+    }
+}

@@ -1,0 +1,86 @@
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>
+/// Decides whether a candidate build is worse than its base in one cause. It is asked after every run. Fisher's test is
+/// so conservative with few runs that all those looks together stay within the error rate that it is given.
+/// </summary>
+internal static class DecisionRule
+{
+    public const int MaxPairs = 20;
+
+    /// <summary>How often one command may blame an unchanged build.</summary>
+    public const double Significance = 0.02;
+
+    /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
+    private const double SharedShare = 0.25;
+
+    private const int DamageFactor = 3;
+
+    /// <summary>A known race easily leaves one finding in one run and several in the next.</summary>
+    private const int KnownDamageNoise = 10;
+
+    /// <summary>A known race is suspect if it has become certain, and the base shows it once in so many runs.</summary>
+    private const int KnownRateFactor = 3;
+
+    /// <param name="first">The run that was selected for showing it. It raises a suspicion, but proves none.</param>
+    /// <param name="candidateRuns">The candidate's other runs.</param>
+    /// <param name="significance">The share of the error rate for this cause.</param>
+    /// <param name="isListed">Whether known issues explain it.</param>
+    public static ComparedCause Compare(
+        SoughtCause cause,
+        RunSample first,
+        IReadOnlyCollection<RunSample> candidateRuns,
+        IReadOnlyCollection<RunSample> baseRuns,
+        double significance,
+        bool isListed)
+    {
+        var (ours, theirs) = (cause.Count(candidateRuns), cause.Count(baseRuns));
+        var status = Decide();
+        return new(cause.Name, status, candidateRuns.Count == 0 ? cause.Count([first]) : ours, theirs);
+
+        CauseStatus Decide()
+        {
+            if (theirs.Shown == 0)
+                return Statistics.Fisher(ours, theirs) <= significance ? CauseStatus.New : CauseStatus.Undecided;
+            if (Statistics.Fisher(ours, theirs) <= significance * SharedShare)
+                return CauseStatus.MoreFrequent;
+            IReadOnlyCollection<RunSample> suspects = candidateRuns.Count == 0 ? [first] : candidateRuns;
+            var seen = cause.Count(suspects);
+            var seemsWorse = IsFarMoreDamage(seen.Findings, theirs.Findings, isListed)
+                && cause.MeasureDamage(suspects)[0] > cause.MeasureDamage(baseRuns)[^1];
+            if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedShare)
+                return CauseStatus.MoreDamage;
+
+            // The pairs would not suffice to prove a smaller difference, or the damage of a rare cause.
+            var seemsFrequent = isListed
+                ? seen.Shown > 0 && seen.Shown == seen.Runs && theirs.Shown * KnownRateFactor <= theirs.Runs
+                : IsFarMoreFrequent(seen, theirs);
+            var isSuspect = seemsFrequent || (seemsWorse && seen.Shown * 2 >= suspects.Count);
+            return isSuspect ? CauseStatus.Undecided : CauseStatus.Shared;
+        }
+    }
+
+    /// <summary>Compares the numbers of findings of one cause.</summary>
+    public static bool IsFarMoreDamage(int ours, int theirs, bool isListed) =>
+        ours / DamageFactor >= theirs && (!isListed || ours - theirs >= KnownDamageNoise);
+
+    /// <summary>Whether the candidate's rate is at least 50 percentage points above the base's.</summary>
+    public static bool IsFarMoreFrequent(Tally ours, Tally theirs) =>
+        ours.Shown > 0 && 2 * ((ours.Shown * theirs.Runs) - (theirs.Shown * ours.Runs)) >= ours.Runs * theirs.Runs;
+
+    /// <summary>Whether the candidate has failed to show a cause again in about two runs of three.</summary>
+    public static bool IsRare(int shown, int runs, bool isAccepted) => runs >= (3 * shown) + (isAccepted ? 2 : 3);
+
+    /// <summary>Decides, once and at the end of a series, whether the candidate fixes a cause.</summary>
+    public static ComparedCause TestFix(
+        SoughtCause cause, IReadOnlyCollection<RunSample> candidateRuns, IReadOnlyCollection<RunSample> baseRuns)
+    {
+        var (ours, theirs) = (cause.Count(candidateRuns), cause.Count(baseRuns));
+        var status = ours.Shown > 0 ? CauseStatus.NotFixed
+            : Statistics.Fisher(theirs, ours) <= Significance ? CauseStatus.Fixed
+            : CauseStatus.Undecided;
+        return new ComparedCause(cause.Name, status, ours, theirs);
+    }
+}

@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>What a series keeps of one run.</summary>
+/// <param name="Verdict">The verdict that counts for the exit code.</param>
+/// <param name="IsConclusive">Whether every check came to a result.</param>
+/// <param name="Symptoms">Its violations.</param>
+/// <param name="Reached">Its <see cref="Milestones"/>.</param>
+internal sealed record RunSample(
+    Verdict Verdict, bool IsConclusive, ImmutableArray<Symptom> Symptoms, ImmutableArray<string> Reached)
+{
+    /// <summary>Null if the run was not kept.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>The message of its <see cref="RunOutcome.LastingDoubt"/>.</summary>
+    public string? LastingDoubt { get; init; }
+
+    /// <summary>Whether it is from the stored results of a base.</summary>
+    internal bool IsStored { get; init; }
+
+    public static RunSample Read(RunFolder folder, OutcomePolicy policy)
+    {
+        using var file = File.OpenRead(folder.Verdict);
+        return Of(new JudgedRun(folder, VerdictFile.Read(file, folder.Verdict)), policy);
+    }
+
+    public static RunSample Of(JudgedRun run, OutcomePolicy policy) =>
+        Of(run.Verdict, [.. TimelineReader.ReadFile(run.Folder.Timeline)], policy) with { Folder = run.Folder.Root };
+
+    public static RunSample Of(RunVerdict verdict, ImmutableArray<RunEvent> timeline, OutcomePolicy policy)
+    {
+        var milestones = new Milestones(timeline, verdict);
+        var causes = verdict.Verdict == Verdict.Invalid ? HarmOrder.Sort(verdict.Causes, []) : [];
+        var ifShared = policy.Decide(verdict, ComparisonResult.NoWorseButUntested);
+        return new RunSample(
+            policy.Decide(verdict).Verdict,
+            ifShared.Undecided.IsEmpty,
+            [.. causes.SelectMany(Describe), .. verdict.Counts.Select(Measure)],
+            milestones.Reached)
+        {
+            LastingDoubt = ifShared.LastingDoubt?.Message,
+        };
+
+        Symptom Measure(FindingCount count)
+        {
+            var keys = count.Keys is null ? "" : $", keys {count.Keys}";
+            var name = $"{count.Signature} (found by {count.Checker}{keys})";
+            var cause = verdict.Causes.FirstOrDefault(one => one.Parts.Any(part => part.Signature == count.Signature));
+            var trigger = cause is null ? [] : milestones.FindTrigger(cause);
+            var issues = verdict.Causes
+                .Where(one => one.Parts.Any(part => (part.Signature, part.Checker) == (count.Signature, count.Checker)))
+                .Select(one => one.Known).ToList();
+            return new(name, name, int.CreateSaturating(count.Count), trigger)
+            {
+                IsCount = true,
+                IsAccepted = true,
+                EffectOf = count.Keys is null && !issues.Contains(item: null) ? [.. issues.OfType<string>()] : [],
+            };
+        }
+
+        IEnumerable<Symptom> Describe(Cause cause)
+        {
+            var (isKnown, trigger) = (policy.AcceptsKnown && cause.Known is not null, milestones.FindTrigger(cause));
+            var signature = CauseIdentity.Of(cause).Name;
+            yield return new Symptom(signature, cause.Mechanism, Math.Max(1, cause.Findings), trigger)
+            {
+                IsAccepted = isKnown && cause.NotAccepted.IsEmpty,
+                Known = isKnown && cause.NotAccepted.IsEmpty ? cause.Known : null,
+            };
+            foreach (var name in cause.Consequences)
+            {
+                var isAccepted = isKnown && !cause.NotAccepted.Contains(name);
+                yield return new Symptom(name, name, 1, trigger) { IsConsequence = true, IsAccepted = isAccepted };
+            }
+        }
+    }
+
+    /// <summary>The verdict, and the causes that are not accepted.</summary>
+    public override string ToString()
+    {
+        if (Verdict == Verdict.Valid && !Symptoms.IsEmpty)
+            return "only known issues";
+        var causes = Symptoms.Where(one => !one.IsAccepted && !one.IsConsequence).Select(one => one.Signature);
+        return $"{VerdictName.Of(Verdict)}{(Verdict == Verdict.Invalid ? $": {string.Join("; ", causes)}" : "")}";
+    }
+}

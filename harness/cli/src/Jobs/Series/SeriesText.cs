@@ -1,0 +1,68 @@
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Series;
+
+/// <summary>What the commands print about a series of runs.</summary>
+internal static class SeriesText
+{
+    public const string Stopping = "\nStopping: the running cluster is removed, which takes a few seconds.";
+
+    /// <summary>Prints one line for a run, its first half at once.</summary>
+    public static async Task<RunSample> ShowAsync(string label, Func<Task<RunSample>> run, TextWriter output)
+    {
+        await output.WriteAsync($"  {label} … ");
+        await output.FlushAsync(CancellationToken.None);
+        RunSample? result = null;
+        try
+        {
+            return result = await run();
+        }
+        finally
+        {
+            await output.WriteLineAsync(Describe(result));
+        }
+    }
+
+    public static string Describe(RunSample? result) =>
+        ErrorLine.Of(result?.ToString() ?? "not finished");
+
+    /// <summary>The last lines of repeated runs. The very last ends in "N of M invalid".</summary>
+    /// <param name="sought">The cause that the plan once showed; null for none.</param>
+    /// <param name="heading">What the last line begins with.</param>
+    public static IEnumerable<string> Summarize(IReadOnlyList<RunSample> runs, SoughtCause? sought, string heading)
+    {
+        var invalid = runs.Count(run => run.Verdict == Verdict.Invalid);
+        var uncounted = runs
+            .Where(run => run.Verdict != Verdict.Invalid && !(sought?.Counts(run) ?? run.Verdict == Verdict.Valid))
+            .ToList();
+        if (uncounted is [var first, ..])
+        {
+            var why = sought is null ? "were unknown" : $"missed the trigger ({sought.FindMissing(first).First()})";
+            yield return $"Not counted: {uncounted.Count} of {runs.Count} runs {why}.";
+        }
+
+        var tally = sought?.Count(runs) ?? new Tally(invalid, runs.Count - uncounted.Count, Findings: 0);
+        if (sought is not null)
+            yield return PrintableText.Of($"Shown by {tally} runs that reached its trigger: {sought.Name}");
+        if (tally is { Shown: 0, Runs: > 0 })
+        {
+            var percent = Math.Ceiling(Statistics.RateRuledOut(tally.Runs) * 100);
+            yield return string.Create(
+                CultureInfo.InvariantCulture, $"This rules out a rate of {percent}% or more, with 95% confidence.");
+        }
+
+        yield return $"{heading} {invalid} of {runs.Count - uncounted.Count} invalid";
+    }
+
+    public static string Heading(Verdict verdict) => $"{VerdictName.Of(verdict).ToUpperInvariant()}:";
+
+    /// <summary>A line for each cause, and for a regression the run that shows it.</summary>
+    public static IEnumerable<string> List(BuildComparison comparison) =>
+        comparison.Causes.SelectMany(cause => cause is { Verdict: Verdict.Invalid, Run: { } run }
+            ? [$"  {cause}", $"    first in {PrintableText.Of(run)}"]
+            : (string[])[$"  {cause}"]);
+}

@@ -1,0 +1,117 @@
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>Gives a cluster definite leaders and lets it come to rest, so that no reply depends on timing.</summary>
+internal sealed class ClusterSteering(ICluster cluster)
+{
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(40), RestTimeout = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly ClusterControl _control = new(cluster, TimeProvider.System);
+    private readonly Lock _catching = new();
+    private Task _current = Task.CompletedTask;
+    private Task? _next;
+
+    private IEnumerable<INode> Running => cluster.Nodes.Where(node => node.State == NodeState.Running);
+
+    public Task<IReadOnlyList<Member>> ListMembersAsync(INode node, int group, CancellationToken stop) =>
+        _control.ForGroup(group).GetMembersAsync(node, CallTimeout, stop);
+
+    /// <exception cref="ClusterException">The node does not become the leader.</exception>
+    public async Task LeadAsync(INode node, int group, CancellationToken stop)
+    {
+        var control = _control.ForGroup(group);
+        if (!await WaitAsync(TryAsync, LeaderTimeout, stop))
+            throw new ClusterException($"{node.Id} does not become the leader of group {group}");
+
+        async Task<bool> TryAsync()
+        {
+            var leader = await control.FindLeaderAsync(TimeSpan.Zero, stop);
+            if (leader is null || leader.Id == node.Id)
+                return leader is not null;
+            foreach (var member in (await ListMembersAsync(leader, group, stop)).Where(one => one.Id == node.Id))
+                await control.TransferLeadershipAsync(leader, member, CallTimeout, stop);
+            return false;
+        }
+    }
+
+    /// <summary>Waits a while for each running member to know its leader, and to apply what that has logged.</summary>
+    public async Task ReplicateAsync(CancellationToken stop)
+    {
+        foreach (var group in Enumerable.Range(1, cluster.Groups))
+        {
+            var control = _control.ForGroup(group);
+            ulong? goal = null;
+            await WaitAsync(IsReplicatedAsync, RestTimeout, stop);
+
+            async Task<bool> IsReplicatedAsync()
+            {
+                if (await control.FindLeaderAsync(TimeSpan.Zero, stop) is not { } leader)
+                    return !Running.Any();
+                goal ??= (await control.GetPositionAsync(leader, CallTimeout, stop)).Logged;
+                var members = await ListMembersAsync(leader, group, stop);
+                var positions = await Task.WhenAll(Running.Where(node => members.Any(one => one.Id == node.Id))
+                    .Select(node => control.GetPositionAsync(node, CallTimeout, stop)));
+                return positions.All(one => (one.Leads || one.Follows) && one.Applied >= goal);
+            }
+        }
+    }
+
+    /// <summary>The same for many clients. Those that ask during one check share the next.</summary>
+    public Task CatchUpAsync(CancellationToken stop)
+    {
+        lock (_catching)
+            return _next ??= _current = CheckAfterAsync(_current);
+
+        async Task CheckAfterAsync(Task earlier)
+        {
+            await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            lock (_catching)
+                _next = null;
+            await ReplicateAsync(stop);
+        }
+    }
+
+    /// <summary>The same, after the nodes have had time to register as writers under the active keys.</summary>
+    public async Task SettleAsync(CancellationToken stop)
+    {
+        await ReplicateAsync(stop);
+        if (await _control.FindLeaderAsync(TimeSpan.Zero, stop) is not { } leader)
+            return;
+        await Task.WhenAll(Running.Select(node => WaitAsync(() => IsRegisteredAsync(node), RegistrationTimeout, stop)));
+        await ReplicateAsync(stop);
+
+        async Task<bool> IsRegisteredAsync(INode node) =>
+            !(await _control.GetCapabilityAsync(leader, CallTimeout, stop)).SidecarPresent
+            || await _control.IsRegisteredAsync(leader, node, CallTimeout, stop);
+    }
+
+    /// <summary>
+    /// A node may answer with an error and then end. This waits a while for each node to have a role, or to be gone.
+    /// </summary>
+    public Task AwaitExitsAsync(CancellationToken stop) => Task.WhenAll(Running.Select(node => WaitAsync(
+        async () => node.State != NodeState.Running
+            || (await new RaftAdmin(node.Admin).StatusAsync(CallTimeout, stop)).State != Proto.RaftAdminState.Shutdown,
+        RestTimeout,
+        stop)));
+
+    private static Task<bool> WaitAsync(Func<Task<bool>> isDone, TimeSpan timeout, CancellationToken stop)
+    {
+        return Repeat.UntilAsync(_ => AskAsync(), Poll, timeout, TimeProvider.System, stop);
+
+        async Task<bool> AskAsync()
+        {
+            try
+            {
+                return await isDone();
+            }
+            catch (GrpcException)
+            {
+                return false;
+            }
+        }
+    }
+}

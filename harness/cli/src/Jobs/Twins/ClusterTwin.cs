@@ -1,0 +1,163 @@
+using System.Net;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Rollouts;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>The cluster of one route, with definite leaders, so that no reply depends on an election.</summary>
+internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, string folder) : IAsyncDisposable
+{
+    public const int Clients = 32;
+
+    private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(40), Pause = TimeSpan.FromMilliseconds(500);
+
+    private readonly List<NodeError> _exits = [];
+    private BenchCluster? _cluster;
+
+    /// <summary>Whether the cluster has started, and no exit of it has been recorded.</summary>
+    private bool _isWatched;
+
+    public Route Route { get; init; } = Route.Direct;
+
+    /// <summary>Returns a cluster that has acknowledged a write.</summary>
+    /// <exception cref="ClusterException">None can be started.</exception>
+    public async Task<ICluster> OpenAsync(CancellationToken stop)
+    {
+        if (_cluster?.Cluster is { } open && IsUp(open))
+            return open;
+        await DiscardAsync();
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+        var own = Route == Route.Direct ? settings : settings with
+        {
+            Groups = Route.Groups,
+            NodeArgs =
+                Route.Ranges is { } all ? settings.NodeArgs.Insert(0, $"--shardRanges={all}") : settings.NodeArgs,
+            NodeSettings = Route.Setting is null ? settings.NodeSettings : settings.NodeSettings.Add(Route.Setting),
+        };
+        _cluster = await BenchCluster.StartAsync(subject, Route.Nodes, own.Tuning, own.Defect, folder, stop);
+        _isWatched = true;
+        var steering = await SteerAsync(_cluster.Cluster, stop);
+
+        // The Raft envelope needs a single group.
+        var isLone = _cluster.Cluster is { Nodes.Count: 1, Groups: 1 };
+        IEnumerable<string> steps =
+            isLone ? RolloutAction.InOrder : [RolloutAction.Bootstrap, RolloutAction.EnableStorageEnvelope];
+        await _cluster.RollOutAsync(settings.Unencrypted ? [] : steps, stop);
+        if (!isLone)
+            await (settings.Unencrypted ? steering.ReplicateAsync(stop) : steering.SettleAsync(stop));
+        foreach (var node in _cluster.Cluster.Nodes)
+            await AwaitWriteAsync(node.Redis, stop);
+        return _cluster.Cluster;
+    }
+
+    public async Task<List<Reply>> SendAsync(RequestSequence sequence, string space, CancellationToken stop)
+    {
+        var cluster = await OpenAsync(stop);
+        var steering = Route.Nodes > 1 ? await SteerAsync(cluster, stop) : null;
+        var sending = SendToAsync(cluster, steering, sequence, space, stop);
+        var replies = await ExitWatcher.WatchAsync(cluster.Nodes, sending, stop);
+        if (steering is null || replies.FindIndex(reply => reply.IsError) is not (>= 0 and var failed))
+            return replies;
+
+        // A node answers with an error if the request ends the leader to which it forwards.
+        await steering.AwaitExitsAsync(stop);
+        return ExitWatcher.FindExit(cluster.Nodes) is { } exit
+            ? [.. replies[..failed], ExitWatcher.Lose(replies[failed].Sent, exit)]
+            : replies;
+    }
+
+    /// <summary>No sequence begins after a lost reply. Those that are left get no replies.</summary>
+    public async Task<List<Reply>[]> SendTogetherAsync(
+        IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
+    {
+        var cluster = await OpenAsync(stop);
+        var steering = Route.Nodes > 1 ? await SteerAsync(cluster, stop) : null;
+        var (replies, next) = (batch.Select(_ => new List<Reply>()).ToArray(), -1);
+        List<Reply> lost = [];
+        await ExitWatcher.WatchAsync(cluster.Nodes, SendAllAsync(), stop);
+        if (steering is not null)
+            await steering.AwaitExitsAsync(stop);
+        return replies;
+
+        async Task<List<Reply>> SendAllAsync()
+        {
+            await Task.WhenAll(Enumerable.Range(0, Clients).Select(_ => Task.Run(SendEachAsync, stop)));
+            return lost;
+        }
+
+        async Task SendEachAsync()
+        {
+            while (Volatile.Read(ref lost) is [] && Interlocked.Increment(ref next) is var at && at < batch.Count)
+            {
+                var own = await SendToAsync(cluster, steering, batch[at].Sequence, batch[at].Space, stop);
+                replies[at] = own is [var first, ..] && !IsUp(cluster) ? [Reply.Lose(first.Sent, "an exit")] : own;
+                if (replies[at] is [.., { IsLost: true }])
+                    Volatile.Write(ref lost, replies[at]);
+            }
+        }
+    }
+
+    /// <summary>The first error of each cluster that has lost a node since the last call.</summary>
+    public List<NodeError> TakeExits()
+    {
+        RecordExit();
+        List<NodeError> all = [.. _exits];
+        _exits.Clear();
+        return all;
+    }
+
+    public async Task DiscardAsync()
+    {
+        RecordExit();
+        if (Interlocked.Exchange(ref _cluster, null) is { } cluster)
+            await cluster.DisposeAsync();
+    }
+
+    public async ValueTask DisposeAsync() => await DiscardAsync();
+
+    private static bool IsUp(ICluster cluster) => cluster.Nodes.All(node => node.State == NodeState.Running);
+
+    private static async Task<List<Reply>> SendToAsync(
+        ICluster cluster, ClusterSteering? steering, RequestSequence sequence, string space, CancellationToken stop)
+    {
+        await using var sender = new RequestSender(cluster.Nodes[^1], TimeProvider.System)
+        {
+            CatchUp = token => steering is null || !IsUp(cluster) ? Task.CompletedTask : steering.CatchUpAsync(token),
+        };
+        return await sender.SendAsync(sequence, space, stop);
+    }
+
+    private void RecordExit()
+    {
+        if (!_isWatched || ExitWatcher.FindExit(_cluster?.Cluster.Nodes ?? []) is not { } exit)
+            return;
+        _exits.Add(exit);
+        _isWatched = false;
+    }
+
+    private async Task<ClusterSteering> SteerAsync(ICluster cluster, CancellationToken stop)
+    {
+        var steering = new ClusterSteering(cluster);
+        foreach (var group in Enumerable.Range(1, cluster.Groups))
+            await steering.LeadAsync(cluster.Nodes[Route.FindLeader(group)], group, stop);
+        return steering;
+    }
+
+    private async Task AwaitWriteAsync(IPEndPoint redis, CancellationToken stop)
+    {
+        var (time, began) = (TimeProvider.System, TimeProvider.System.GetTimestamp());
+        while (await ProbeWrite.TimeAsync(redis, ProbeWrite.Key, ReadyTimeout, time, stop) is null)
+        {
+            if (time.GetElapsedTime(began) > ReadyTimeout)
+                throw new ClusterException($"{subject.Node} takes no writes: investigate with rollout --faults none.");
+            await Task.Delay(Pause, time, stop);
+        }
+    }
+}

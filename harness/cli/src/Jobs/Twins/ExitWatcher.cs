@@ -1,0 +1,64 @@
+using Elastickv.Jepsen.Checker.Causes;
+using Elastickv.Jepsen.Checker.Causes.NodeErrors;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>Finds out whether requests have ended a node, and ends one that takes too much memory.</summary>
+internal static class ExitWatcher
+{
+    private const long MaxResidentBytes = 3L << 30;
+    private const int MaxPolls = 15;
+
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
+    private static readonly NodeError TooLarge = new("killed with over 3 GiB of memory", "out of memory");
+
+    /// <summary>Waits for the replies, and adds the exit of a node to those that are missing.</summary>
+    public static async Task<List<Reply>> WatchAsync(
+        IReadOnlyList<INode> running, Task<List<Reply>> sending, CancellationToken stop)
+    {
+        var error = await LimitMemoryAsync(running, sending, stop);
+
+        // A dying node closes its connections before its exit is seen.
+        var replies = await sending;
+        for (var poll = 0; error is null && poll < MaxPolls && replies is [.., { IsLost: true }]; poll++)
+        {
+            await Task.Delay(Poll, TimeProvider.System, stop);
+            error = FindExit(running);
+        }
+
+        return replies.ConvertAll(one => one.IsLost && error is not null ? Lose(one.Sent, error) : one);
+    }
+
+    /// <summary>Watches until the sending ends. Returns the error of a node that it had to kill.</summary>
+    public static async Task<NodeError?> LimitMemoryAsync(
+        IReadOnlyList<INode> running, Task sending, CancellationToken stop)
+    {
+        NodeError? error = null;
+        while (await Task.WhenAny(sending, Task.Delay(Poll, TimeProvider.System, CancellationToken.None)) != sending)
+        {
+            foreach (var node in running.Where(node => node.Meter is not null))
+            {
+                if (await node.Meter!.ReadProcessAsync(stop) is not { ResidentBytes: > MaxResidentBytes })
+                    continue;
+                await node.KillAsync(stop);
+                error = TooLarge;
+            }
+        }
+
+        return error;
+    }
+
+    /// <summary>The error of the first node that has ended by itself.</summary>
+    public static NodeError? FindExit(IEnumerable<INode> nodes) => nodes
+        .Where(node => node is { State: not NodeState.Running, LastExit.Requested: false })
+        .Select(node => ReadError(node.LastExit!))
+        .FirstOrDefault();
+
+    public static NodeError ReadError(NodeExit exit) =>
+        NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
+
+    public static Reply Lose(Request sent, NodeError error) =>
+        Reply.Lose(sent, $"the node exited: {error.Signature}") with { Exit = error };
+}

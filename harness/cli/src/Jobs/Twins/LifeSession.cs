@@ -1,0 +1,57 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Lives;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>Sets up the clusters on which the lives of a request are run and compared.</summary>
+internal static class LifeSession
+{
+    private const int MaxLanes = 8;
+
+    /// <summary>Returns a runner whose clusters lie below a folder.</summary>
+    public static LifeRunner CreateRunner(RunSubject build, PlanSettings settings, string folder) => new(
+        (nodes, groups, stop) => BenchCluster.CreateAsync(
+            build, nodes, LifeRunner.Tune(settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),
+        TimeProvider.System);
+
+    /// <summary>Runs the lives for two thirds of the request's duration.</summary>
+    public static async Task<TwinReport> RunAsync(
+        TwinRequest request, TwinReport empty, StoredAnswers? stored, Action<string> print, CancellationToken stop)
+    {
+        if (request.Settings.Unencrypted)
+            return empty with { NotCompared = [$"{LifeChange.Protocol}: they need the encryption flags"] };
+        using var disks = TemporaryFolder.Create("lives");
+
+        // Nodes spend much of a life waiting for their timers, so there are more lanes than cores.
+        var lanes = Enumerable.Range(1, Math.Min(MaxLanes, 2 * Environment.ProcessorCount)).Select(lane => new LifeLane(
+            request.Base is null ? null : CreateRunner(request.Base, request.BaselineSettings, $"{disks.Path}/a{lane}"),
+            CreateRunner(request.Node, request.Settings, $"{disks.Path}/b{lane}"),
+            stored)).ToList();
+        var bugs = new LifeBugs([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed)
+        {
+            Gone = [],
+        };
+        var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
+        {
+            Budget = request.Duration * 2 / 3,
+            LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
+            NeedsFirstTier = request.Duration >= TwinRequest.MinFullDuration,
+            Approved = request.Approved,
+            Progress = print,
+        };
+        print($"{LifeChange.Protocol}: sequences of admin calls, restarts and damage, for {(int)comparison.Budget.TotalSeconds} s");
+        try
+        {
+            return await comparison.RunAsync(empty, stop);
+        }
+        finally
+        {
+            await Task.WhenAll(lanes.Select(lane => lane.DisposeAsync().AsTask()));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Launch.Rollouts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>Whose answers are compared, and how.</summary>
+/// <param name="Node">The build under test.</param>
+/// <param name="Base">The build to compare it with; null to compare it with itself without encryption.</param>
+/// <param name="Setup">How the nodes are started, and what is avoided.</param>
+internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
+{
+    /// <summary>A shorter time is taken as the wish for a quick look.</summary>
+    public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
+
+    public required IReadOnlyList<RequestTable> Tables { get; init; }
+
+    /// <summary>The rows that users' files have added to the tables.</summary>
+    public IReadOnlyList<RowOrigin> Added { get; init; } = [];
+
+    public required TimeSpan Duration { get; init; }
+
+    public ulong Seed { get; init; } = 1;
+
+    /// <summary>Whether any difference from the base fails.</summary>
+    public bool NeedsSameAnswers { get; init; }
+
+    /// <summary>Whether derived sequences follow the rows as they are written.</summary>
+    public bool Derives { get; init; } = true;
+
+    /// <summary>Whether it also sends what is slow or depends on the stored layout.</summary>
+    public bool SendsAll { get; init; }
+
+    /// <summary>Whether every section, the starts and some derived sequences are sent even if time is up.</summary>
+    public bool HasMinimum => Base is not null && Duration >= MinFullDuration;
+
+    /// <summary>Whether it ends before its time once everything has been sent.</summary>
+    public bool EndsWhenSent { get; init; }
+
+    /// <summary>Where the results of this build of the base are kept; null to keep none.</summary>
+    public string? BaseFolder { get; init; }
+
+    /// <summary>The lists with their fixed entries, to name the bug that a change fixes.</summary>
+    public KnownIssueChoice Catalogue { get; init; } = KnownIssueChoice.Nothing;
+
+    /// <summary>The request file of such an entry; null if it has none.</summary>
+    public Func<KnownIssue, RequestFile?> FindRequests { get; init; } = _ => null;
+
+    /// <summary>The protocols whose source the change touches.</summary>
+    public IReadOnlyCollection<string> Touched { get; init; } = [];
+
+    /// <summary>What the report calls the two builds.</summary>
+    public (string Base, string Node) Names { get; init; } = ("base", "candidate");
+
+    /// <inheritdoc cref="DifferenceJudge.Proven"/>
+    public Action<TwinDifference>? Proven { get; init; }
+
+    public bool AllowsSharedExits { get; init; }
+
+    public ApprovedChanges? Approved { get; init; }
+
+    public IReadOnlyList<KnownIssue> Known { get; init; } = [];
+
+    /// <summary>The texts of the user's files, by the names under which they are kept with the report.</summary>
+    public IReadOnlyList<(string Name, string Text)> Inputs { get; init; } = [];
+
+    /// <summary>The Raft envelope needs a single group. Snapshots would only take time.</summary>
+    public PlanSettings Settings =>
+        Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
+
+    /// <summary>A planted defect stands for the change, so the base does not get it.</summary>
+    public PlanSettings BaselineSettings =>
+        Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
+
+    public TwinReport BeginReport() => Base is null
+        ? new(TwinReport.Clear, "encrypted", Seed)
+        : new(Names.Base, Names.Node, Seed)
+        {
+            AllowsChanges = !NeedsSameAnswers,
+            AllowsSharedExits = AllowsSharedExits,
+        };
+}

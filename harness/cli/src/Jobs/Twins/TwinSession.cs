@@ -1,0 +1,133 @@
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Twins;
+using Elastickv.Jepsen.Workloads.Reproductions;
+using Elastickv.Jepsen.Workloads.Requests;
+using Elastickv.Jepsen.Workloads.Twins;
+
+namespace Elastickv.Jepsen.Cli.Jobs.Twins;
+
+/// <summary>Starts the clusters of both sides, compares their answers, and prints and stores the report.</summary>
+internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, string disks, TextWriter output)
+{
+    private const int MinDerived = 5000;
+
+    private readonly AddedRows _added = new(request.Added);
+    private readonly Lock _printing = new();
+
+    public static async Task<TwinReport> RunAsync(
+        TwinRequest request, string folder, TextWriter output, CancellationToken stop)
+    {
+        var report = request.BeginReport();
+        await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for about "
+            + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
+        TableReader.AddFurther(request.Tables);
+        using var disks = TemporaryFolder.Create("twins");
+        var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
+        var judge = new DifferenceJudge
+        {
+            Known = [.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))],
+            Listed = request.Base is null ? [] : request.Catalogue.Listed,
+            FindRequests = issue => FindRequests(request, issue),
+            Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
+            Writer = new ReproductionWriter(request.Settings),
+            AskRedis = redis.AskAsync,
+        };
+        report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
+        if (redis.Problem is { } problem && request.Base is not null)
+            report = report with { Notes = report.Notes.Add(problem) };
+        report = (request.Approved?.ApplyTo(report) ?? report).WriteReproductions(folder);
+        foreach (var line in report.ListDetails())
+            await output.WriteLineAsync(line);
+        report.Write(folder);
+        foreach (var (name, text) in request.Inputs)
+            await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop);
+        await output.WriteLineAsync($"\nDetails: {ErrorLine.Of(Path.Combine(folder, TwinReport.TextFileName))}");
+        return report;
+    }
+
+    /// <summary>A mistake in an entry's file only keeps a fix from being named. The command repro reports it.</summary>
+    private static RequestFile? FindRequests(TwinRequest request, KnownIssue issue)
+    {
+        try
+        {
+            return request.FindRequests(issue);
+        }
+        catch (Exception failure) when (failure is BadInputException or MalformedInputException or IOException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
+    private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
+    {
+        var (time, file) = (TimeProvider.System, TwinSetup.FindAnswers(request));
+        var stored = file is null ? null : StoredAnswers.Read(file);
+        var lives = request.Base is not null && request.Tables.Any(table => table.Protocol == RequestTable.Admin)
+            ? await LifeSession.RunAsync(request, empty, stored, Print, stop)
+            : empty;
+        await using var baseline = new RoutedTwin(
+            request.Base ?? request.Node, TwinSetup.AdmitClients(request.BaselineSettings), Path.Combine(disks, "a"));
+        await using var candidate =
+            new RoutedTwin(request.Node, TwinSetup.AdmitClients(request.Settings), Path.Combine(disks, "b"));
+        var clusters = await Task.WhenAll(baseline.Direct.OpenAsync(stop), candidate.Direct.OpenAsync(stop));
+        var byLack = request.Tables.Where(table => table.Protocol != RequestTable.Admin)
+            .ToLookup(table => clusters[0].Abilities.MissingProtocols.Contains(table.Protocol));
+        var pair = new TwinPair(baseline, candidate, time) { Stored = stored };
+        var comparison = new TwinComparison(pair, [.. byLack[false]], time)
+        {
+            Avoided = request.Settings.Avoid
+                .SelectMany(avoided => avoided.Commands, (avoided, command) => (avoided.Issue, Command: command))
+                .ToLookup(one => one.Command, one => one.Issue, StringComparer.Ordinal),
+            Derives = request.Derives,
+            SendsAll = request.SendsAll,
+            MinDerived = request.HasMinimum ? MinDerived : 0,
+            EndsWhenSent = request.EndsWhenSent,
+            Settings = request.SendsAll ? TwinSetup.ListSettings(request.Settings, clusters[0]) : [],
+            Touched = request.Touched,
+            Judge = judge,
+            Added = _added,
+            Progress = Print,
+        };
+        var parts = await Task.WhenAll(
+            comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, pair.Stored, stop));
+        if (pair.Stored?.TryWrite(file!) == false)
+            Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
+        return parts[0].Merge(parts[1]).Merge(lives).Merge(empty with
+        {
+            NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
+            Notes = [.. _added.Describe()],
+        });
+    }
+
+    private async Task<TwinReport> CompareAdminAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    {
+        var table = request.Tables.FirstOrDefault(one => one.Protocol == RequestTable.Admin);
+        if (table is null || request.Base is null)
+            return empty;
+        if (request.Settings.Unencrypted)
+            return empty with { NotCompared = ["admin: its calls need the encryption flags"] };
+        var baseline = new AdminTwin(request.Base, request.BaselineSettings, Path.Combine(disks, "admin-a"));
+        var candidate = new AdminTwin(request.Node, request.Settings, Path.Combine(disks, "admin-b"));
+        var time = TimeProvider.System;
+        var comparison = new AdminComparison(new TwinPair(baseline, candidate, time) { Stored = stored }, table, time)
+        {
+            Judge = judge,
+            Added = _added,
+            SendsAll = request.SendsAll,
+            SendsStarts = request.HasMinimum,
+            Logs = (baseline.Logs, candidate.Logs),
+            Progress = Print,
+        };
+        return await comparison.RunAsync(empty, request.Duration, stop);
+    }
+
+    private void Print(string line)
+    {
+        lock (_printing)
+            output.WriteLine($"  {ErrorLine.Of(line)}");
+    }
+}

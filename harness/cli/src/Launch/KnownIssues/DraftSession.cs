@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Workloads;
+
+namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
+
+/// <summary>Drafts entries from stored runs, and checks each run with them. The runs' files are only read.</summary>
+/// <param name="faults">Every fault that there is.</param>
+/// <param name="listed">The known issues that the runs may have been checked with.</param>
+/// <param name="progress">Gets a line for each check.</param>
+internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<KnownIssue> listed, TextWriter progress)
+{
+    /// <summary>One for findings that no verdict listed, one for each widening, and one to confirm the last.</summary>
+    private const int MaxRounds = 5;
+
+    private readonly DraftedList _drafts = new();
+    private readonly List<(string Folder, ImmutableArray<KnownIssue> Known)> _runs = [];
+
+    /// <summary>Whether an unlisted error is drafted as a bug, and not as a harmless one.</summary>
+    public bool ErrorsAreBugs { get; init; }
+
+    public bool HasBugs => !Entries.Select(ConfigFile.Bind<KnownIssue>).All(LawfulEntry.Is);
+
+    public List<JsonObject> Entries => [.. _drafts.Entries.Where(one => !one.IsTooGeneral).Select(one => one.Entry)];
+
+    public void Add(string folder, StoredRun run, RunVerdict verdict)
+    {
+        if (NewCauses.OfRun(verdict).Causes.IsEmpty)
+            return;
+        _drafts.Add(run, verdict, ErrorsAreBugs);
+        foreach (var cause in verdict.Causes.Where(cause => !ErrorsAreBugs && LawfulEntry.Suggest(cause) is not null))
+            Report($"Taking the error \"{cause.First.Variant}\" as harmless. If it is a bug, use --as-bug instead.");
+        var known = listed
+            .UnionBy(
+                KnownIssueLists.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
+            .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => Names(cause, issue)))
+            .ToImmutableArray();
+        var unlisted = verdict.Causes.FirstOrDefault(cause =>
+            cause.Known is not null && !known.Any(issue => Names(cause, issue)));
+        if (run.IsPruned)
+            Report($"{folder} cannot be checked with the draft, because its disks were removed.");
+        else if (unlisted is not null)
+            Report($"{folder} cannot be checked with the draft: give --known-issues the list that has {unlisted.Known}.");
+        else
+            _runs.Add((folder, known));
+    }
+
+    /// <summary>Widens the entries until they accept every run. Returns false if they never do.</summary>
+    public bool Verify(CancellationToken cancellationToken)
+    {
+        var isAccepted = false;
+        for (var round = 1; round <= MaxRounds && !isAccepted; round++)
+        {
+            isAccepted = true;
+            foreach (var (folder, known) in _runs)
+                isAccepted &= Check(folder, known, mayWiden: round < MaxRounds, cancellationToken);
+        }
+
+        var refused = _drafts.Entries.FindAll(one => one.IsTooGeneral);
+        refused.ForEach(one => Report(DraftAdvice.ExplainRefusal(one.Entry["signature"]!.ToJsonString())));
+        return isAccepted && refused.Count == 0;
+    }
+
+    private static bool Names(Cause cause, KnownIssue issue) =>
+        cause.Known?.StartsWith($"{issue.Id} ", StringComparison.Ordinal) == true;
+
+    private bool Check(string folder, ImmutableArray<KnownIssue> known, bool mayWiden, CancellationToken cancellationToken)
+    {
+        Report($"Checking {folder} with the draft.");
+        using var waiting = Heartbeat.Start("checking", Console.Error);
+
+        // An earlier draft in the list may have the same id.
+        var drafts = _drafts.Entries.Select(one => ConfigFile.Bind<KnownIssue>(one.Entry))
+            .Select(issue => issue with { Id = $"draft-{issue.Id}" });
+        var run = StoredRun.Load(folder, faults) with { KnownIssues = [.. known, .. drafts] };
+        using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
+        var verdict = RunJudge.Evaluate(run, workload, cancellationToken);
+        var outcome = new OutcomePolicy { AcceptsKnown = true }.Decide(verdict);
+        if (outcome.Verdict != Verdict.Invalid)
+        {
+            if (_drafts.Entries.Exists(one => one.IsTooGeneral))
+                return true;
+            var isValid = outcome.Verdict == Verdict.Valid;
+            Report($"The draft accepts {folder}{(isValid ? "" : ", but the run then exits with 2")}.");
+            var drafted = verdict.Causes.Where(cause => drafts.Any(issue => Names(cause, issue)));
+            foreach (var line in isValid ? [] : DraftAdvice.ExplainUndecided(run, outcome, drafted))
+                Report(line);
+            if (_runs.Count == 1 && HasBugs)
+                Report(DraftAdvice.MoreRuns);
+            return true;
+        }
+
+        var left = string.Join("; ", NewCauses.OfRun(verdict).Causes.Select(cause => cause.Signature));
+        Report($"{folder} still shows {left}: {(mayWiden ? "widening the draft" : "complete its entry by hand")}.");
+        if (mayWiden)
+            _drafts.Widen(run, verdict);
+        return false;
+    }
+
+    private void Report(string line) => progress.WriteLine(ErrorLine.Of(line));
+}

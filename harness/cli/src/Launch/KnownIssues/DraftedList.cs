@@ -1,0 +1,105 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Explanations;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
+
+/// <summary>The entries that are being drafted: one for each signature of a new cause, from all of its runs.</summary>
+internal sealed class DraftedList
+{
+    private readonly List<(string? Entry, CauseOccurrence Occurrence, string? Scenario)> _seen = [];
+    private readonly Dictionary<string, DraftBounds> _bounds = new(StringComparer.Ordinal);
+
+    /// <summary>For the signature of a finding, the first entry whose cause had it.</summary>
+    private readonly Dictionary<string, string?> _entryOf = new(StringComparer.Ordinal);
+
+    private readonly SortedSet<string> _lawful = new(StringComparer.Ordinal);
+
+    public List<(JsonObject Entry, bool IsTooGeneral)> Entries =>
+    [
+        .. _lawful.Select(lawful => (Complete(lawful), false)),
+        .. from one in _seen
+           group one by one.Entry into same
+           let entry = KnownIssueDraft.Create(
+               [.. same.Select(one => one.Occurrence)],
+               same.Select(one => one.Scenario).OfType<string>().FirstOrDefault(),
+               signature => _bounds.GetValueOrDefault(signature))
+           select (
+               IssuePromises.AddToDraft(entry, [.. same.Select(one => one.Occurrence)]),
+               KnownIssueDraft.IsTooGeneral(ConfigFile.Bind<KnownIssue>(entry), same.First().Occurrence.Cause)),
+    ];
+
+    /// <summary>Adds the new causes of a run.</summary>
+    /// <param name="errorsAreBugs">Whether an unlisted error is drafted as a bug, and not as a harmless one.</param>
+    public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
+    {
+        foreach (var cause in NewCauses.OfRun(verdict).Causes)
+        {
+            if (!errorsAreBugs && LawfulEntry.Suggest(cause) is { } lawful)
+            {
+                _lawful.Add(lawful);
+                continue;
+            }
+
+            foreach (var part in cause.Parts)
+                _entryOf.TryAdd(part.Signature, KnownIssueDraft.Identify(cause));
+            var parts = cause.Parts.RemoveAll(part => IsEffect(part, cause));
+            Add(KnownIssueDraft.Identify(cause), cause with { Parts = parts }, run, verdict);
+        }
+    }
+
+    /// <summary>
+    /// Takes in what a run still shows under these entries. Findings that an entry names get wider bounds. Others were
+    /// missing from the sample in the run's verdict, and are added.
+    /// </summary>
+    public void Widen(StoredRun run, RunVerdict verdict)
+    {
+        var left = NewCauses.OfRun(verdict).Causes;
+        foreach (var signature in left.SelectMany(cause => cause.Parts).Where(IsNamed).Select(part => part.Signature)
+            .Distinct(StringComparer.Ordinal))
+        {
+            if (_bounds.GetValueOrDefault(signature) is var bounds && bounds < DraftBounds.None)
+                _bounds[signature] = bounds + 1;
+        }
+
+        foreach (var cause in left)
+        {
+            var entry = cause.Parts.Select(part => _entryOf.GetValueOrDefault(part.Signature))
+                .FirstOrDefault(found => found is not null);
+            Add(entry ?? cause.Signature, cause, run, verdict);
+        }
+    }
+
+    /// <summary>
+    /// A stop excuses its outage, and a stale read the rows that it makes look stale. An explanation of their own would
+    /// accept these from any bug, so they get one only if they remain.
+    /// </summary>
+    private static bool IsEffect(CausePart part, Cause cause) => part.Mechanism switch
+    {
+        "not-serving" or "unavailable" =>
+            cause.Parts.Any(other => other.Signature.StartsWith(Cause.NodeDown, StringComparison.Ordinal)),
+        "stale-read" =>
+            part.From is null && cause.Parts.Any(other => other.Signature == part.Signature && other.From is not null),
+        _ => false,
+    };
+
+    private static JsonObject Complete(string lawful)
+    {
+        var entry = JsonNode.Parse(lawful)!.AsObject();
+        LawfulEntry.CompleteAll(entry);
+        return entry;
+    }
+
+    private bool IsNamed(CausePart part) => _seen.SelectMany(one => one.Occurrence.Cause.Parts)
+        .Any(other => other.Signature == part.Signature && other.Checker == part.Checker);
+
+    private void Add(string? entry, Cause cause, StoredRun run, RunVerdict verdict) => _seen.Add((
+        entry,
+        new CauseOccurrence(cause, run.Timeline) { AllParts = [.. verdict.Causes.SelectMany(other => other.Parts)] },
+        run.Plan.Scenario?.Name is { } name && IssueScenarios.IsAllowed(name) ? name : null));
+}

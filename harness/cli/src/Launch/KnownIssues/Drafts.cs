@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
+
+/// <summary>Reads the lists beside which entries are drafted, and adds the entries to a user's file.</summary>
+internal static class Drafts
+{
+    /// <summary>The entries of the shipped list, of the named lists or the default one, and of the file to add to.</summary>
+    /// <exception cref="BadInputException">A list cannot be read.</exception>
+    public static List<KnownIssue> ReadLists(string[] named, string? target)
+    {
+        try
+        {
+            var found = new[] { named.Length == 0 ? KnownIssueFile.Name : null, target }.OfType<string>()
+                .Where(path => File.Exists(path) && new FileInfo(path).Length > 0)
+                .Where(path => !File.ReadLines(path).All(string.IsNullOrWhiteSpace));
+            return
+            [
+                .. KnownIssueFile.ReadAll([KnownIssueFile.Shipped, .. KnownIssueLists.RemoveNone(named), .. found])
+                    .SelectMany(list => list)
+                    .GroupBy(issue => issue.Id, (_, versions) => versions.Last(), StringComparer.Ordinal),
+            ];
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"cannot read the known issues: {exception.Message} Name another file.", exception);
+        }
+    }
+
+    /// <summary>Returns the ids of the entries that the file did not have.</summary>
+    /// <exception cref="BadInputException">The file cannot be read or written, and is as it was.</exception>
+    public static IReadOnlyList<string> AddTo(string path, IReadOnlyList<JsonObject> entries)
+    {
+        if (path == KnownIssueFile.Shipped)
+            throw new BadInputException($"the list '{path}' is built in: give --add-to a file, and use both lists.");
+        try
+        {
+            var (text, added) = KnownIssueAppender.Append(path, entries);
+            if (added.Count > 0)
+                Replace(new FileInfo(path), text);
+            return added;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException($"cannot add to {path}: {exception.Message} Name another file.", exception);
+        }
+    }
+
+    /// <summary>Keeps a link and the file's mode. A full disk must not cost the entries that are there.</summary>
+    private static void Replace(FileInfo file, string text)
+    {
+        var path = (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName;
+        if (new FileInfo(path) is { Exists: false } or { Length: 0 })
+        {
+            File.WriteAllText(path, text);
+            return;
+        }
+
+        var copy = $"{path}.{Path.GetRandomFileName()}";
+        try
+        {
+            File.Copy(path, copy);
+            File.WriteAllText(copy, text);
+            File.Move(copy, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(copy);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Nemesis;
+
+namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
+
+/// <summary>
+/// The scenarios that a known issue may name. A scenario file may be anywhere and have any name, so only a name that
+/// is one slip away from a built-in one is refused.
+/// </summary>
+internal static class IssueScenarios
+{
+    private static readonly ImmutableArray<string> BuiltIn = [.. ScenarioCatalogue.All.Select(one => one.Name)];
+
+    public static ImmutableArray<string> AllowedIn(IEnumerable<KnownIssue> issues) =>
+        [.. BuiltIn.Union(
+            issues.Select(issue => issue.Scenario).OfType<string>().Where(IsAllowed), StringComparer.Ordinal)];
+
+    public static bool IsAllowed(string name) => BuiltIn.Contains(name) || !BuiltIn.Any(other => IsNear(name, other));
+
+    /// <summary>Whether one letter was added, lost or changed, or two were swapped.</summary>
+    private static bool IsNear(string one, string other)
+    {
+        var same = one.AsSpan().CommonPrefixLength(other);
+        (one, other) = (one[same..], other[same..]);
+        while (one.Length > 0 && other.Length > 0 && one[^1] == other[^1])
+            (one, other) = (one[..^1], other[..^1]);
+        return (one.Length <= 1 && other.Length <= 1)
+            || (one is [var first, var second] && other == $"{second}{first}");
+    }
+}

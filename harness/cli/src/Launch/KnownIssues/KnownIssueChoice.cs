@@ -1,0 +1,98 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Outcomes;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
+
+/// <summary>What is known of the nodes under test.</summary>
+/// <param name="Issues">The known issues that are not fixed.</param>
+/// <param name="Accepts">Whether a run that shows nothing else is good enough.</param>
+internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool Accepts)
+{
+    public static readonly KnownIssueChoice Nothing = new([], Accepts: false);
+
+    /// <summary>The values of <c>--known-issues</c> that name the lists from any folder.</summary>
+    public ImmutableArray<string> Sources { get; init; } = [];
+
+    /// <summary>The values of <c>--drop-known</c>.</summary>
+    public ImmutableArray<string> Dropped { get; init; } = [];
+
+    /// <summary>Every entry in the order of the lists, the fixed ones too.</summary>
+    public ImmutableArray<KnownIssue> Listed { get; init; } = Issues;
+
+    /// <summary>The bugs that are marked as fixed. They are neither avoided nor accepted, but still tested.</summary>
+    public ImmutableArray<KnownIssue> Fixed =>
+        Listed.RemoveAll(issue => !issue.IsBug || !Dropped.Contains(issue.Id)).AddRange(Reproductions);
+
+    /// <summary>The project's own request files. They count as <see cref="Fixed"/>.</summary>
+    public ImmutableArray<KnownIssue> Reproductions { get; init; } = [];
+
+    /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>
+    public IReadOnlyDictionary<string, string> Texts { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>Whether a stored run gives this choice without any option.</summary>
+    public bool IsCarried { get; init; }
+
+    /// <summary>The project's lists that were added to a stored run's own; null if there is no project.</summary>
+    public ImmutableArray<string>? Later { get; init; }
+
+    /// <summary>The issues without the entries that only declare an error harmless.</summary>
+    public ImmutableArray<KnownIssue> Bugs => Issues.RemoveAll(LawfulEntry.Is);
+
+    /// <summary>The rules of a run outside a campaign.</summary>
+    public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
+
+    public KnownIssueChoice WithReproductionsOf(KnownIssueChoice other) =>
+        this with { Reproductions = other.Reproductions };
+
+    /// <summary>The same lists with exactly these ids marked as fixed.</summary>
+    public KnownIssueChoice WithFixed(IEnumerable<string> ids)
+    {
+        var dropped = ids.Distinct(StringComparer.Ordinal).ToImmutableArray();
+        return this with { Issues = Listed.RemoveAll(issue => dropped.Contains(issue.Id)), Dropped = dropped };
+    }
+
+    /// <summary>What a run avoids. The scenario of a fixed bug still needs what its <c>despite</c> allows.</summary>
+    public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) =>
+        KnownCauses.Avoidances([.. Issues, .. Fixed.Select(issue => issue with { Avoid = null })], node, scenario);
+
+    /// <summary>The run as it is to be checked.</summary>
+    public StoredRun ApplyTo(StoredRun run) =>
+        run with { KnownIssues = Issues, ListedIssues = Listed, AcceptsKnown = Accepts };
+
+    /// <summary>Adds the options to what a run records, so that its replay command has them.</summary>
+    public RunSubject RecordIn(RunSubject subject) => subject with
+    {
+        KnownIssues = Sources.FirstOrDefault(),
+        MoreKnownIssues = [.. Sources.Skip(1)],
+        DroppedKnownIssues = Dropped,
+        AcceptsKnown = Accepts,
+    };
+
+    /// <summary>A stored verdict that cannot be checked again, without what only other issues have accepted.</summary>
+    public RunVerdict Narrow(RunVerdict stored)
+    {
+        var causes = stored.Causes.Select(cause => Issues.Any(issue => IssueReference.Names(cause.Known, issue))
+            ? cause
+            : cause with { Known = null, NotAccepted = [] });
+        ImmutableArray<Finding> doubts =
+        [
+            .. from used in stored.Issues
+               where !used.Excused.IsEmpty && Issues.All(issue => issue.Id != used.Id)
+               select new Finding(EvidenceKinds.NoDisk, $"{used.Id} excused a part of this run") { IsDoubt = true },
+        ];
+        var open = new CheckResult("excused", Verdict.Unknown, doubts, ImmutableSortedDictionary<string, long>.Empty);
+        return stored with
+        {
+            Causes = [.. causes],
+            Remaining = doubts.IsEmpty ? stored.Remaining : OutcomePolicy.Remaining(stored).Add(open),
+        };
+    }
+
+    /// <summary>The verdict that counts for the exit code.</summary>
+    public Verdict Of(RunVerdict verdict) => Policy.Decide(verdict).Verdict;
+}

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Launch.Projects;
+
+/// <summary><c>jepsen.json</c>: the options that a team commits instead of typing them.</summary>
+internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry> Entries)
+{
+    public const string Name = "jepsen.json";
+    public const string None = "none";
+
+    public string Folder => Path.GetDirectoryName(FullName)!;
+
+    /// <summary>
+    /// The nearest file from a folder upwards. The search ends below a shared folder such as <c>/tmp</c>, where any
+    /// user could have left a file that names a program to run.
+    /// </summary>
+    public static string? Find(string start)
+    {
+        var folder = new DirectoryInfo(start);
+        while (!File.Exists(Path.Combine(folder.FullName, Name)))
+        {
+            folder = folder.Parent;
+            if (folder is null || (!OperatingSystem.IsWindows() && folder.UnixFileMode.HasFlag(UnixFileMode.StickyBit)))
+                return null;
+        }
+
+        return Path.Combine(folder.FullName, Name);
+    }
+
+    /// <exception cref="BadInputException">It cannot be read.</exception>
+    /// <exception cref="MalformedInputException">A key or a value is wrong; the message has its line.</exception>
+    public static ProjectFile Read(string path)
+    {
+        var text = ReadText(path);
+        var file = new ProjectFile(Path.GetFullPath(path), []);
+        if (ConfigFile.Parse(text, path) is not JsonObject fields)
+            throw new MalformedInputException(path, 1, """write an object, such as {"node-binary": "elastickv"}.""");
+        var entries = new List<ProjectEntry>();
+        foreach (var (name, line) in ListKeys(text).Where(found => found.Name != "$schema"))
+        {
+            var key = ProjectKey.All.FirstOrDefault(known => known.Name == name)
+                ?? throw new MalformedInputException(path, line, $"unknown key \"{name}\": {Suggest(name)}");
+            try
+            {
+                if (fields[name] is { } value)
+                    entries.Add(new ProjectEntry(key, line, file.ReadValues(key, value)));
+            }
+            catch (JsonException exception)
+            {
+                throw new MalformedInputException(path, line, exception.Message, exception);
+            }
+        }
+
+        return entries.FindAll(entry => entry.Key.Name is "node-binary" or "image") is [_, var second]
+            ? throw new MalformedInputException(path, second.Line, "keep only one of \"node-binary\" and \"image\".")
+            : file with { Entries = [.. entries] };
+    }
+
+    private static string ReadText(string path)
+    {
+        try
+        {
+            return ConfigFile.ReadText(path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new BadInputException(
+                $"cannot read the project file: {failure.Message} Name another with --project, or {None}.", failure);
+        }
+    }
+
+    private static List<(string Name, int Line)> ListKeys(string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n'));
+        var reader = new Utf8JsonReader(
+            bytes, new JsonReaderOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
+        var (keys, line, counted) = (new List<(string, int)>(), 1, 0);
+        while (reader.Read())
+        {
+            if (reader is not { TokenType: JsonTokenType.PropertyName, CurrentDepth: 1 })
+                continue;
+            line += bytes.AsSpan(counted..(int)reader.TokenStartIndex).Count((byte)'\n');
+            counted = (int)reader.TokenStartIndex;
+            keys.Add((reader.GetString()!, line));
+        }
+
+        return keys;
+    }
+
+    private static string Suggest(string name)
+    {
+        var names = ProjectKey.All.Select(key => key.Name).ToList();
+        var longer = names.Find(known => name.Length > 3 && known.Contains(name, StringComparison.OrdinalIgnoreCase));
+        return NameHint.Suggest(name, names, maxEdits: 4)
+            ?? (longer is null ? $"use one of {string.Join(", ", names)}." : $"did you mean {longer}?");
+    }
+
+    private ImmutableArray<string> ReadValues(ProjectKey key, JsonNode value)
+    {
+        var fitted = ConfigShape.Fit(value, key.Type, key.Name);
+        ImmutableArray<string> texts = fitted is JsonArray list ? [.. list.Select(item => $"{item}")] : [$"{fitted}"];
+        if (texts.Any(text => string.IsNullOrWhiteSpace(text) || text.Contains('\0', StringComparison.Ordinal)))
+            throw new JsonException($"\"{key.Name}\" has an empty or unusable value: correct or remove it.");
+        return key switch
+        {
+            { Name: "known-issues" } =>
+                [.. texts.DefaultIfEmpty(None)
+                    .Select(text => text is KnownIssueFile.Shipped or None ? text : Locate(text))],
+            { Value: ProjectValue.Path or ProjectValue.Paths } => [.. texts.Select(Locate)],
+            _ => texts,
+        };
+    }
+
+    private string Locate(string path) => path is ['~', '/', .. var rest]
+        ? Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), rest)
+        : Path.GetFullPath(path, Folder);
+}

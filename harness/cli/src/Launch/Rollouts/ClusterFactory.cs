@@ -1,0 +1,102 @@
+using System.Net;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Clusters.Local;
+using Elastickv.Jepsen.Harness.Plans.Steps;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>Makes the cluster of a run, not started yet.</summary>
+internal static class ClusterFactory
+{
+    /// <param name="say">Told what is being made, as it begins.</param>
+    /// <exception cref="ClusterException">It cannot be made; the run's folder is gone then.</exception>
+    public static async Task<ICluster> CreateAsync(RolloutRequest request, RunFolder folder, Action<string> say, CancellationToken stop)
+    {
+        try
+        {
+            return request.Plan.Settings.KekService is { } kind
+                ? await CreateWithServiceAsync(kind, request, folder, say, stop)
+                : await CreateAsync(request, service: null, folder, say, stop);
+        }
+        catch (Exception exception) when (exception is ClusterException or EngineException or OperationCanceledException)
+        {
+            RunStore.Discard(folder);
+            throw;
+        }
+    }
+
+    private static async Task<ICluster> CreateWithServiceAsync(
+        KeyServiceKind kind, RolloutRequest request, RunFolder folder, Action<string> say, CancellationToken stop)
+    {
+        say($"starting the key service ({NodeSetupOptions.NameOf(kind)})");
+        var service = await KeyServiceHost.StartAsync(kind, stop);
+        try
+        {
+            service.SaveToken(folder.Root);
+            return new KeyServiceCluster(await CreateAsync(request, service, folder, say, stop), service, folder.Root);
+        }
+        catch
+        {
+            await service.DisposeAsync();
+            throw;
+        }
+    }
+
+    private static async Task<ICluster> CreateAsync(
+        RolloutRequest request, KeyServiceHost? service, RunFolder folder, Action<string> say, CancellationToken stop)
+    {
+        var tuning = request.Plan.Settings.Tuning with { KekUri = service?.KekUri };
+        if (request.Engines.Count > 0)
+            return await HostsCluster.CreateAsync(
+                Containers(request, folder, say), request.Engines, TimeProvider.System, stop);
+        if (request.Driver.Driver == Driver.Docker)
+        {
+            var containers = Containers(request, folder, say) with
+            {
+                Tuning = tuning,
+                OpenService = service is null ? null : service.OpenGateAsync,
+            };
+            return await DockerCluster.CreateAsync(containers, TimeProvider.System, stop);
+        }
+
+        var variables = service is null ? [] : await service.OpenGateAsync(IPAddress.Loopback);
+        return await ProcessCluster.CreateAsync(
+            Processes(request, folder) with { Tuning = tuning, Environment = variables }, TimeProvider.System, stop);
+    }
+
+    private static ProcessClusterOptions Processes(RolloutRequest request, RunFolder folder) => new()
+    {
+        NodeBinary = request.NodeBinary,
+        PreviousBinary = request.Previous,
+        RunDirectory = folder.Root,
+        NodeCount = request.Plan.Settings.Nodes,
+        Tuning = request.Plan.Settings.Tuning,
+        Defect = request.Plan.Settings.Defect,
+        BasePort = request.BasePort,
+        HasVolumes = NeedsVolumes(request),
+        InMemory = request.Plan.Settings.Dense,
+    };
+
+    private static DockerClusterOptions Containers(RolloutRequest request, RunFolder folder, Action<string> say) => new()
+    {
+        Engine = request.Engines.Count > 0 ? request.Engines.First().Value : EngineAddress.FromEnvironment(),
+        Image = request.Image,
+        ReferenceBinary = NodeBinary.Default,
+        PreviousImage = request.Previous,
+        RunDirectory = folder.Root,
+        NodeCount = request.Plan.Settings.Nodes,
+        Tuning = request.Plan.Settings.Tuning,
+        Defect = request.Plan.Settings.Defect,
+        BasePort = request.BasePort,
+        HasVolumes = NeedsVolumes(request),
+        InMemory = request.Plan.Settings.Dense,
+        SavesDeadDisks = !request.DiscardsDisks,
+        Say = say,
+    };
+
+    private static bool NeedsVolumes(RolloutRequest request) => request.Plan.Steps.OfType<FaultBeginStep>().Any(step => step.Fault.NeedsVolumes);
+}

@@ -1,0 +1,32 @@
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>The cluster of a run that is over and judged, left running for inspection until Ctrl-C.</summary>
+internal static class KeptCluster
+{
+    /// <summary>Says how to reach each node, and waits for Ctrl-C. The caller disposes of the cluster.</summary>
+    public static async Task ShowAsync(ICluster cluster, string kek, TextWriter output, Signals signals)
+    {
+        // Who stopped the run has used up the first request.
+        var end = signals.Stop.IsCancellationRequested ? signals.Abandon : signals.Stop;
+        signals.Answer = _ => output.WriteLine("Removing the cluster: a few seconds.");
+        await output.WriteLineAsync();
+        await output.WriteLineAsync("The nodes are still running; they were only paused while their disks were captured:");
+        foreach (var node in cluster.Nodes)
+        {
+            var state = node.State == NodeState.Running
+                ? $"redis-cli -h {node.Redis.Address} -p {node.Redis.Port}    gRPC at {node.Admin}"
+                : ErrorLine.Of($"is down: {node.LastExit?.LastLine}");
+            await output.WriteLineAsync($"  {node.Id}  {state}");
+        }
+
+        await output.WriteLineAsync($"  its KEK is {kek}");
+        if (cluster is DockerCluster containers)
+            await output.WriteLineAsync($"  its containers: docker ps --filter label={containers.Label}; each node's toolbox container shares its network and volumes");
+        await output.WriteLineAsync("Press Ctrl-C to stop and remove it.");
+        await Task.Delay(Timeout.InfiniteTimeSpan, end).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+}

@@ -1,0 +1,57 @@
+using System.Reflection;
+using System.Text;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>The commit of a node that nobody named: this build's own nodes have that of the suite, and Go writes it into what it builds.</summary>
+internal static class NodeCommit
+{
+    private const int HashLength = 40;
+    private const int BufferSize = 1 << 20;
+
+    /// <summary>Null where it is not known.</summary>
+    public static string? OfImage(string image) => image == DockerClusterOptions.DefaultImage ? Own : null;
+
+    /// <summary>Null where it is not known.</summary>
+    public static string? OfBinary(string path) =>
+        path == NodeBinary.Default ? Own
+        : ReadAfter(path, "vcs.revision="u8, HashLength) is { } text && text.All(char.IsAsciiHexDigitLower) ? text
+        : null;
+
+    public static bool IsModified(string path) => ReadAfter(path, "\tvcs.modified="u8, "true".Length) == "true";
+
+    public static string? OfLabels(IReadOnlyDictionary<string, string> labels) =>
+        labels.GetValueOrDefault("org.opencontainers.image.revision") is { Length: > 0 } commit ? commit : null;
+
+    private static string? Own => typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', 2) is [_, var commit] ? commit : null;
+
+    private static string? ReadAfter(string path, ReadOnlySpan<byte> stamp, int length)
+    {
+        if (Find(path, stamp) is not { } offset)
+            return null;
+        using var file = File.OpenHandle(path);
+        var value = new byte[length];
+        return RandomAccess.Read(file, value, offset + stamp.Length) == length ? Encoding.ASCII.GetString(value) : null;
+    }
+
+    /// <summary>The offset at which a file first has these bytes; null if it lacks them, or is missing.</summary>
+    public static long? Find(string path, ReadOnlySpan<byte> stamp)
+    {
+        if (!File.Exists(path))
+            return null;
+        using var file = File.OpenRead(path);
+        var (buffer, kept) = (new byte[BufferSize], 0);
+        while (file.Read(buffer, kept, buffer.Length - kept) is > 0 and var read)
+        {
+            var filled = buffer.AsSpan(0, kept + read);
+            if (filled.IndexOf(stamp) is >= 0 and var at)
+                return file.Position - filled.Length + at;
+            // It may stand across two reads.
+            kept = Math.Min(filled.Length, stamp.Length);
+            filled[^kept..].CopyTo(buffer);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Clusters.Containers;
+using Elastickv.Jepsen.Harness.Clusters.Engine;
+using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
+using Elastickv.Jepsen.Harness.Clusters.KeyServices;
+using Elastickv.Jepsen.Harness.Clusters.Volumes;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs;
+using Elastickv.Jepsen.Workloads.Requests.Admin;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>What a node supports, as one start of its cluster shows.</summary>
+internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
+{
+    /// <summary>The name of the probe's folder in the store, which is removed afterwards.</summary>
+    public const string FolderName = "probe";
+
+    /// <summary>What is assumed of a node that was not probed.</summary>
+    public static NodeSupport Everything { get; } =
+        new(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
+        {
+            ReplacesKek = true,
+            KillsItself = true,
+            RotatesOnStartup = true,
+            TakesKekUri = true,
+        }, NodeProfile.Assumed);
+
+    /// <summary>
+    /// The key services that a swarm plan may draw. Google Cloud's is left out: a node that ignores the address of
+    /// the emulator would call the real one.
+    /// </summary>
+    public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
+
+    /// <summary>The gRPC methods that the node describes, as <c>Service.Method</c>.</summary>
+    public ImmutableArray<string> Calls { get; init; } = [];
+
+    /// <summary>A plan that only starts a cluster.</summary>
+    public static Plan EmptyPlan(PlanSettings settings) => new() { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
+
+    /// <exception cref="ClusterException">The cluster cannot be made.</exception>
+    public static async Task<NodeSupport> ProbeAsync(RolloutRequest request, TextWriter output, CancellationToken stop)
+    {
+        await output.WriteLineAsync($"probing what {request.Subject.Node} supports");
+        var folder = new RunStore(request.Store).Create(FolderName, DateTimeOffset.UtcNow);
+        try
+        {
+            await using var cluster = await ClusterFactory.CreateAsync(request, folder, _ => { }, stop);
+            await cluster.StartAsync(stop);
+            var profile = await ReadProfileAsync(cluster, request.Plan.Settings, stop);
+            ImmutableArray<KeyServiceKind> services = [KeyServiceKind.Vault, KeyServiceKind.Aws];
+            return new NodeSupport(cluster.Abilities, profile)
+            {
+                Calls = cluster.Nodes.FirstOrDefault(node => node.State == NodeState.Running) is { } running
+                    ? [.. await new ReflectiveClient().ListMethodsAsync(new GrpcClient(running.GroupAdmins[0]), stop)]
+                    : [],
+                KeyServices = services.RemoveAll(
+                    kind => !request.Engines.IsEmpty || KeyServiceHost.FindMissingProgram(kind) is not null),
+            };
+        }
+        finally
+        {
+            if (Directory.Exists(folder.Root))
+                RunStore.Discard(folder);
+        }
+    }
+
+    /// <summary>What can be done to the nodes on this machine.</summary>
+    public static async Task<MachineAbilities> AskMachineAsync(Driver driver, CancellationToken stop)
+    {
+        if (driver == Driver.Process)
+            return MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() };
+        using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, stop);
+        return await ContainerMachine.ExamineAsync(engine, stop);
+    }
+
+    /// <summary>Elections are timed only to learn whether the node honours a timeout that it was given.</summary>
+    private static async Task<NodeProfile> ReadProfileAsync(
+        ICluster cluster, PlanSettings settings, CancellationToken stop)
+    {
+        var control = new ClusterControl(cluster, TimeProvider.System);
+        if (settings.ElectionTimeout is not null && cluster.Nodes.All(node => node.State == NodeState.Running))
+            return await NodeProbe.ProbeAsync(cluster, control, TimeProvider.System, stop);
+        var missing = await NodeProbe.FindUnimplementedCallsAsync(cluster, control, stop);
+        return new NodeProfile { UnimplementedCalls = missing, Flags = cluster.Flags };
+    }
+}

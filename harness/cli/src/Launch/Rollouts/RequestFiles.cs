@@ -1,0 +1,93 @@
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans;
+using Elastickv.Jepsen.Workloads;
+using Elastickv.Jepsen.Workloads.Requests;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>The user's request tables, read and checked.</summary>
+internal sealed class RequestFiles
+{
+    /// <summary>A plan has at most 4 MiB, and JSON may take six bytes for a character.</summary>
+    private const int MaxRaceText = 512 << 10;
+
+    /// <summary>The files that have races, each named by its path.</summary>
+    private readonly List<(RaceFile File, List<string> Workloads)> _races = [];
+    private readonly Lazy<TableReader> _twins = new(TableReader.ReadShipped);
+
+    /// <exception cref="BadInputException">A file has no rows, or is too large for a plan.</exception>
+    public RequestFiles(IReadOnlyList<(string Path, string Text)> files)
+    {
+        foreach (var (path, text) in files)
+        {
+            if (_twins.Value.Add(path, text) == 0)
+                throw new BadInputException($"--requests {path} has no rows: add some, as in docs/request-tables.md.");
+            Texts.Add(text);
+            var file = new RaceFile(path, text);
+            if (UserRaces.ListWorkloads(file) is [_, ..] workloads)
+                _races.Add((file, workloads));
+        }
+
+        if (_races.Sum(one => one.File.Text.Length) > MaxRaceText)
+            throw new BadInputException("the --requests files with races exceed 512 KiB: move their other rows out.");
+        UserRaces.Check(_races.ConvertAll(one => one.File));
+    }
+
+    /// <summary>Whether the command line names them, and not the project file.</summary>
+    public bool AreTyped { get; init; }
+
+    public List<string> Texts { get; } = [];
+
+    /// <summary>The shipped tables of the twins, with the user's rows.</summary>
+    public TableReader Twins => _twins.Value;
+
+    /// <summary>The arguments that give a plan its races again; empty if it sends none.</summary>
+    public IEnumerable<string> ListArguments(Plan plan) => ListSentBy(plan).Select(file => $"--requests={file.Name}");
+
+    public bool AreSentBy(Plan plan) => ListSentBy(plan).Any();
+
+    /// <summary>
+    /// Stores the files whose races a plan sends in it. They lose their folders, which differ between the shards of a
+    /// campaign, and replace any of the same name that a scenario file has.
+    /// </summary>
+    public Plan AddTo(Plan plan)
+    {
+        var added = ListSentBy(plan).Select(file => file with { Name = Path.GetFileName(file.Name) }).ToList();
+        var kept = plan.Settings.Races.RemoveAll(file => added.Exists(other => other.Name == file.Name));
+        if (!kept.IsEmpty)
+            UserRaces.Check([.. kept, .. added]);
+        return added.Count == 0 ? plan : plan with { Settings = plan.Settings with { Races = [.. kept, .. added] } };
+    }
+
+    /// <summary>For a command that only runs this plan.</summary>
+    /// <exception cref="BadInputException">The files were typed, and it would send nothing of them.</exception>
+    public void CheckUsedBy(Plan plan, TextWriter output)
+    {
+        if (AreTyped && !AreSentBy(plan))
+        {
+            throw new BadInputException(DescribeUnsent([plan]).FirstOrDefault()
+                ?? "--requests has no race rows, and a run sends no others: add some, or run twins.");
+        }
+
+        WarnOfUnsent([plan], output);
+    }
+
+    /// <summary>Names the races that none of these plans sends, and the signs that mean nothing.</summary>
+    public void WarnOfUnsent(IReadOnlyList<Plan> plans, TextWriter output)
+    {
+        foreach (var line in DescribeUnsent(plans).Concat(Texts.Count == 0 ? [] : Twins.Warnings))
+            output.WriteLine(ErrorLine.Of($"Warning: {line}"));
+    }
+
+    private static bool Sends(Plan plan, string workload) =>
+        plan.Settings.Dense && WorkloadCatalogue.Find(plan.Settings.Workload).Any(kind => kind.Name == workload);
+
+    private IEnumerable<RaceFile> ListSentBy(Plan plan) =>
+        _races.Where(one => one.Workloads.Exists(workload => Sends(plan, workload))).Select(one => one.File);
+
+    private IEnumerable<string> DescribeUnsent(IReadOnlyList<Plan> plans) =>
+        from races in _races
+        let unsent = string.Join(',', races.Workloads.Where(workload => !plans.Any(plan => Sends(plan, workload))))
+        where unsent.Length > 0
+        select $"{races.File.Name} has races that this command does not send: run rollout --dense --workload {unsent}.";
+}

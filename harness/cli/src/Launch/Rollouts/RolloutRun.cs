@@ -1,0 +1,131 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Evidence;
+using Elastickv.Jepsen.Checker.Evidence.Events;
+using Elastickv.Jepsen.Checker.Histories;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters;
+using Elastickv.Jepsen.Harness.Clusters.Admin;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Plans.Files;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs;
+using Elastickv.Jepsen.Harness.Runs.Execution;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Workloads;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>One run from its plan to its verdict.</summary>
+internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
+{
+    public async Task<JudgedRun> RunAsync(RolloutRequest request, Action<RunFolder> created)
+    {
+        var programs = PlanPrograms.Locate(request.Plan, request.Subject);
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"seed {request.Plan.Seed}"));
+        await output.WriteLineAsync($"{request.Driver}");
+        await output.WriteLineAsync(PlanText.Of(request.Plan));
+
+        var display = new ProgressDisplay(output, request.IsVerbose);
+        signals.Answer = again => display.Say(StopText.Of(RunStage.Starting, again));
+        var subject = await Subjects.DescribeAsync(request, signals.Stop);
+        await output.WriteLineAsync(Subjects.Announce(new Provenance([subject], Started: null)));
+        var store = new RunStore(request.Store);
+        var folder = store.Create(request.Name, DateTimeOffset.UtcNow);
+        created(folder);
+        using var inUse = RunLock.Share(folder);
+        var clock = new RunClock(TimeProvider.System);
+        var ending = new RunEnding(folder, faults, request.KnownIssues with { IsCarried = true, Later = null }, output)
+        {
+            Archive = request.Archive,
+            Programs = [.. programs.Values],
+            Purpose = purpose,
+            IsVerbose = request.IsVerbose,
+        };
+        RunVerdict? verdict = null;
+        await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.Say, signals.Stop))
+        {
+            PlanFile.Write(request.Plan, folder.Plan);
+            new RunLists(folder).Write(request.KnownIssues);
+            RunFormats.Write(folder);
+            if (purpose.IsShown)
+                store.MarkLatest(folder);
+            await output.WriteLineAsync($"run  {folder.Root}");
+            if (request.Recorded is { } recorded && SubjectText.Change(recorded, subject) is { } change)
+                await output.WriteLineAsync(change);
+            await RunAsync(request with { Subject = subject }, cluster, clock, folder, display);
+            if (request.Keep)
+            {
+                verdict = await JudgeAsync();
+                await ending.PrintAsync();
+                await KeptCluster.ShowAsync(cluster, folder.Kek, output, signals);
+            }
+        }
+
+        GoCoverage.Collect(folder, GoCoverage.FindTarget(request.Store, subject.Digest, request.IsBase), output);
+        verdict ??= await JudgeAsync();
+        var compacts = request.Compacts && purpose.IsKept;
+        if (compacts && request.Plan.Settings.Dense && request.KnownIssues.Of(verdict) == Verdict.Valid)
+            HistoryCompression.Apply(folder);
+        inUse.Dispose();
+        // A campaign removes the disks of a valid run at once.
+        if (compacts && (purpose.IsShown || verdict.Verdict != Verdict.Valid))
+            await ending.CompactAsync(verdict.Verdict == Verdict.Valid, signals.Abandon);
+        if (!request.Keep)
+            await ending.PrintAsync();
+        return new JudgedRun(folder, verdict);
+
+        // An interrupted run is judged, too; only who gives it up gets no verdict.
+        Task<RunVerdict> JudgeAsync()
+        {
+            signals.Answer = again => display.Say(StopText.WhileJudging(folder.Root, again));
+            return ending.JudgeAsync(signals.Abandon);
+        }
+    }
+
+    private async Task RunAsync(
+        RolloutRequest request, ICluster cluster, RunClock clock, RunFolder folder, ProgressDisplay display)
+    {
+        using var history = HistoryWriter.Create(folder.History);
+        using var timeline = TimelineWriter.Create(folder.Timeline);
+        using var workload = WorkloadCatalogue.Create(request.Plan, TimeProvider.System, request.Client);
+        var early = new EarlyFindings();
+        timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.DriverNote, [], $"{request.Driver}"));
+        timeline.Append(
+            RunEvent.Of(0, RunEventKind.Note, RunNote.Node, [], request.Subject with { CarriesLists = true }));
+        timeline.Append(new RunEvent(0, RunEventKind.Note, RunSection.ClientNote, [], ClientNames.Describe(request.Client)));
+        if (request.Subject.Commit is { } commit)
+            timeline.Append(new RunEvent(0, RunEventKind.Note, RunNote.Commit, [], commit));
+        var runner = new Runner(new RunSetup
+        {
+            Plan = request.Plan,
+            Cluster = cluster,
+            Control = new ClusterControl(cluster, TimeProvider.System),
+            Workload = workload,
+            Clock = clock,
+            StoreFolder = folder.Root,
+            Elections = request.Elections,
+            KeepsNodes = request.Keep,
+            Actions = new ScenarioActions(folder, PlanPrograms.Locate(request.Plan, request.Subject)),
+            WriteHistory = history.Append,
+            WriteTimeline = Write,
+            StageBegan = stage => display.Say(StageText.Of(stage)),
+        });
+        signals.Answer = again => display.Say(StopText.Of(runner.Snapshot().Stage, again));
+        await display.ShowAsync(runner.Snapshot, runner.RunAsync(new Interruption(signals.Stop, signals.Abandon)));
+
+        void Write(RunEvent happened)
+        {
+            timeline.Append(happened);
+            if (happened.Data is ActionEnded)
+                display.Say(TextLayout.Clip($"step {happened.Name} {happened.Detail}"));
+            foreach (var finding in early.Add(happened))
+                display.ShowFinding(finding, mayBeKnown: !request.KnownIssues.Bugs.IsEmpty);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Checker.Formats.Json;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Launch.Archives;
+using Elastickv.Jepsen.Cli.Launch.KnownIssues;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Archives;
+using Elastickv.Jepsen.Harness.Records.Comparisons;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+using Elastickv.Jepsen.Harness.Records.Replay;
+using Elastickv.Jepsen.Harness.Records.Reports;
+using Elastickv.Jepsen.Harness.Records.Store;
+using Elastickv.Jepsen.Harness.Runs.Logs;
+using Elastickv.Jepsen.Workloads;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>What follows a run: it is checked, archived and compacted, and its verdict is printed last.</summary>
+internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, KnownIssueChoice known, TextWriter output)
+{
+    private IReadOnlyList<string> _lastLines = [];
+
+    /// <summary>Where the run is kept besides its folder; null for the archive of the store.</summary>
+    public IArchive? Archive { get; init; }
+
+    /// <summary>Whether the whole summary is printed before the last lines.</summary>
+    public bool IsVerbose { get; init; }
+
+    public RunPurpose Purpose { get; init; } = RunPurpose.Single;
+
+    /// <summary>The programs that the user allowed for this run, which its replay needs too.</summary>
+    public ImmutableArray<string> Programs { get; init; } = [];
+
+    /// <summary>Checks and archives the run.</summary>
+    public async Task<RunVerdict> JudgeAsync(CancellationToken cancellationToken)
+    {
+        var clock = new RunClock(TimeProvider.System);
+        var stored = known.ApplyTo(Load());
+        var subject = known.RecordIn(stored.Subject) with { CarriesLists = known.IsCarried, Programs = Programs };
+        stored = stored with { Subject = subject };
+        if (stored.IsPruned)
+            return ReadKeptVerdict(stored.Tested);
+        var previous = PreviousResult.Read(folder);
+        await output.WriteLineAsync("judging");
+        await using var progress = Purpose.IsShown ? Heartbeat.Start("judging", Console.Error) : null;
+        using var workload = WorkloadCatalogue.Create(stored.Plan, TimeProvider.System);
+        var verdict = await Task.Run(() => RunJudge.Judge(stored, workload, cancellationToken), CancellationToken.None);
+        new RunLists(folder).WriteLater(known);
+        await output.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"judged in {clock.Elapsed.TotalSeconds:0.0} s"));
+        if (IsVerbose)
+            await output.WriteAsync($"\n{PrintableText.OfLines(await File.ReadAllTextAsync(folder.Summary, cancellationToken))}");
+
+        var digest = RunDigest.Format(stored, verdict, known.Of(verdict));
+        var change = previous?.KeepIfChanged(StoredOutcome.Decide(stored, verdict).Verdict) ?? [];
+        _lastLines = ["", .. digest.SkipLast(1), .. change, digest[^1]];
+
+        // A run without output is part of a campaign or a search, which reports for it.
+        if (Purpose.IsShown)
+            await JobSummary.AppendAsync(RunMarkdown.Format(stored, verdict), output);
+        if (Purpose.IsKept)
+            await ArchiveUpload.SendAsync(Archive, stored, verdict, output, cancellationToken);
+        return verdict;
+    }
+
+    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    public async Task CompactAsync(bool hasPassed, CancellationToken cancellationToken)
+    {
+        var target = hasPassed ? RunCompaction.PassedTargetBytes : RunCompaction.TargetBytes;
+        try
+        {
+            await Task.Run(() => RunCompaction.Compact(folder, target, cancellationToken), CancellationToken.None);
+            await output.WriteLineAsync($"stored {FolderSize.Format(FolderSize.Measure(folder.Root))}");
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or StoreException or OperationCanceledException)
+        {
+            await output.WriteLineAsync(TextLayout.Clip($"not compacted (the compact command does it later): {e.Message}"));
+        }
+    }
+
+    public async Task PrintAsync()
+    {
+        foreach (var line in _lastLines)
+            await output.WriteLineAsync(line);
+    }
+
+    /// <summary>Without its disks a run would be judged unknown, so its stored findings stand.</summary>
+    private RunVerdict ReadKeptVerdict(Provenance tested)
+    {
+        using var stream = File.OpenRead(folder.Verdict);
+        var stored = VerdictFile.Read(stream, folder.Verdict);
+        var verdict = known.Narrow(stored);
+        var reason = known.Of(verdict) == known.Of(stored)
+            ? "the run keeps its stored verdict"
+            : "its stored verdict rests on an issue that is no longer listed";
+        _lastLines =
+        [
+            "The disks of this run were removed after it was checked, so it cannot be checked again.",
+            .. stored.Causes.Where((cause, at) => cause.Known != verdict.Causes[at].Known).Select(cause =>
+                PrintableText.Of($"No longer known: {IssueReference.Parse(cause.Known!).Id}: {cause.What}")),
+            $"Replay: {ReplayCommand.Rollout(folder.Plan, folder.ReadSubject())}",
+            PrintableText.Of($"Tested: {tested.Build}"),
+            $"{VerdictName.Of(known.Of(verdict)).ToUpperInvariant()}: {reason}{tested.Mark}",
+        ];
+        return verdict;
+    }
+
+    private StoredRun Load()
+    {
+        try
+        {
+            var stored = StoredRun.Load(folder.Root, faults);
+            return stored.Kek.Length == KeyWrap.KeySize
+                ? stored
+                : throw new BadInputException(
+                    $"{folder.Kek} is not the KEK of {KeyWrap.KeySize} bytes that the run used, so encrypted data cannot be checked: "
+                    + "put it back, or name another run.");
+        }
+        catch (MalformedInputException e)
+        {
+            throw new BadInputException($"{e.Message}: restore the file as the run wrote it, or name another run.", e);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Faults;
+using Elastickv.Jepsen.Harness.Records.Judging;
+using Elastickv.Jepsen.Harness.Records.Store;
+
+namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
+
+/// <summary>The one way from a plan to a checked run.</summary>
+internal sealed class RunLauncher(ImmutableArray<Fault> faults)
+{
+    /// <summary>Runs in the foreground. After the first signal, the run still gets a verdict.</summary>
+    public Task<JudgedRun> ShowAsync(RolloutRequest request, TextWriter output, Signals signals) =>
+        new RolloutRun(RunPurpose.Single, faults, output, signals).RunAsync(request, created: _ => { });
+
+    /// <summary>Runs without output.</summary>
+    /// <param name="end">Abandons the run.</param>
+    /// <param name="created">Gets the run's folder while that is still empty.</param>
+    public async Task<JudgedRun> RunAsync(
+        RolloutRequest request, RunPurpose purpose, CancellationToken end, Action<RunFolder>? created = null)
+    {
+        end.ThrowIfCancellationRequested();
+        using var signals = new Signals(end);
+        RunFolder? folder = null;
+        try
+        {
+            var judged = await new RolloutRun(purpose, faults, TextWriter.Null, signals).RunAsync(request, Remember);
+            end.ThrowIfCancellationRequested();
+            return judged;
+        }
+        catch (Exception) when (!purpose.IsKept && folder is not null && Directory.Exists(folder.Root))
+        {
+            RunStore.Discard(folder);
+            throw;
+        }
+
+        void Remember(RunFolder made)
+        {
+            folder = made;
+            created?.Invoke(made);
+        }
+    }
+
+    /// <summary>Compacts a trial that stays in the store.</summary>
+    public Task KeepAsync(RolloutRequest request, JudgedRun trial, CancellationToken end) => request.Compacts
+        ? new RunEnding(trial.Folder, faults, request.KnownIssues, TextWriter.Null)
+            .CompactAsync(trial.Verdict.Verdict == Verdict.Valid, end)
+        : Task.CompletedTask;
+}

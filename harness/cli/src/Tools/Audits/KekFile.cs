@@ -1,0 +1,33 @@
+using Elastickv.Jepsen.Checker.Formats.Envelopes;
+using Elastickv.Jepsen.Cli.Terminal;
+
+namespace Elastickv.Jepsen.Cli.Tools.Audits;
+
+/// <summary>Reads the file of <c>--kek</c>.</summary>
+internal static class KekFile
+{
+    private const int MostCounted = 1 << 16;
+
+    /// <exception cref="BadInputException">It cannot be read, or is not a key.</exception>
+    public static byte[] Read(string path)
+    {
+        const string Remedy = "pass the nodes' --kekFile, a file of 32 raw bytes.";
+        if (Directory.Exists(path))
+            throw new BadInputException($"--kek {path} is a folder: {Remedy}");
+        try
+        {
+            // Only reading tells the length behind a symbolic link or a pipe.
+            using var file = File.OpenRead(path);
+            var bytes = new byte[MostCounted];
+            var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            var size = length < MostCounted ? $"{length}" : $"at least {length}";
+            return length == KeyWrap.KeySize
+                ? bytes[..length]
+                : throw new BadInputException($"--kek {path} has {size} bytes: {Remedy}");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new BadInputException($"--kek {path} cannot be read: {exception.Message.TrimEnd('.')}: {Remedy}", exception);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using System.Diagnostics;
+using System.Net;
+using Elastickv.Jepsen.Cli.Jobs.Costs;
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Plans.Workloads;
+using Elastickv.Jepsen.Workloads.Redis;
+
+namespace Elastickv.Jepsen.Cli.Tools.Bench;
+
+/// <summary>A closed load through the clients that workloads have, so that what a library costs stands beside what no library costs.</summary>
+/// <param name="server">The node.</param>
+/// <param name="kind">Which client.</param>
+/// <param name="clients">How many, each with one connection.</param>
+/// <param name="lasts">How long they work once all are connected.</param>
+internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients, TimeSpan lasts)
+{
+    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
+
+    /// <exception cref="BadInputException">The node does not answer.</exception>
+    public async Task<LoadResult> RunAsync(Func<int, RespCommand> next, CancellationToken cancellationToken)
+    {
+        var all = Enumerable.Range(0, clients).Select(_ => RedisClients.Create(kind, server, TimeProvider.System)).ToList();
+        try
+        {
+            await Task.WhenAll(all.Select((client, number) => AskAsync(client, next(number), cancellationToken)));
+            var started = Stopwatch.GetTimestamp();
+            var times = await Task.WhenAll(all.Select((client, number) => Task.Run(() => DriveAsync(client, () => next(number), started, cancellationToken), cancellationToken)));
+            var elapsed = Stopwatch.GetElapsedTime(started);
+            return LoadResult.Of(times.SelectMany(taken => taken.Times), elapsed, times.Sum(taken => taken.Refused));
+        }
+        finally
+        {
+            await Task.WhenAll(all.Select(client => client.DisposeAsync().AsTask()));
+        }
+    }
+
+    private async Task<(List<long> Times, int Refused)> DriveAsync(IRedisClient client, Func<RespCommand> next, long started, CancellationToken cancellationToken)
+    {
+        var times = new List<long>(1 << 12);
+        var refused = 0;
+        while (Stopwatch.GetElapsedTime(started) < lasts)
+        {
+            var sent = Stopwatch.GetTimestamp();
+            if ((await AskAsync(client, next(), cancellationToken)).IsError)
+                refused++;
+            else
+                times.Add(Stopwatch.GetTimestamp() - sent);
+        }
+
+        return (times, refused);
+    }
+
+    private async Task<RespReply> AskAsync(IRedisClient client, RespCommand command, CancellationToken cancellationToken) =>
+        await client.ExchangeAsync(command, AnswerLimit, cancellationToken) switch
+        {
+            RespExchange.Answered answered => answered.Reply,
+            RespExchange.NotSent { Reason: var reason } => throw BrokeOff(reason),
+            RespExchange.NoAnswer { Reason: var reason } => throw BrokeOff(reason),
+            _ => throw new UnreachableException(),
+        };
+
+    private BadInputException BrokeOff(string reason) =>
+        new(
+            $"the node at {server} failed under load ({reason}): investigate with elastickv-jepsen rollout --faults "
+            + "none.");
+}

@@ -1,0 +1,31 @@
+using System.Text;
+
+namespace Elastickv.Jepsen.Cli.Tools.Bench;
+
+/// <summary>Writes lines of base64 that stand for random bytes: every letter must be decoded, wherever its group of four may begin.</summary>
+internal static class EncodedDisk
+{
+    private const int Chunk = 1 << 20;
+    private const int BytesOfALine = 57;
+
+    public static void Write(string path, long bytes, Random random)
+    {
+        using var file = new FileStream(path, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        var chunks = Enumerable.Range(0, 8).Select(_ => NewChunk(random)).ToArray();
+        for (var left = bytes; left > 0; left -= Chunk)
+            file.Write(chunks[random.Next(chunks.Length)].AsSpan(0, (int)Math.Min(left, Chunk)));
+    }
+
+    private static byte[] NewChunk(Random random)
+    {
+        var text = new StringBuilder();
+        var line = new byte[BytesOfALine];
+        while (text.Length < Chunk)
+        {
+            random.NextBytes(line);
+            text.Append(Convert.ToBase64String(line)).Append('\n');
+        }
+
+        return Encoding.ASCII.GetBytes(text.ToString(0, Chunk));
+    }
+}

@@ -1,0 +1,79 @@
+using System.Diagnostics;
+using System.Globalization;
+using Elastickv.Jepsen.Checker.Consistency.Models;
+using Elastickv.Jepsen.Checker.Formats.Bytes;
+using Elastickv.Jepsen.Checker.Histories.Formats;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Cli.Tools.Checks;
+
+/// <summary>What <c>check</c> prints: the verdict first, then what it took, then why.</summary>
+internal sealed class CheckReportText(CheckOrder order, string file, HistoryInput input, Judgement judgement)
+{
+    private const int MaxFindings = 10;
+    private const double Megabyte = 1_000_000;
+
+    public async Task WriteAsync(TextWriter output)
+    {
+        var result = judgement.Report.Result;
+        await WriteAsync(output, "verdict", VerdictName.Of(result.Verdict));
+        var consistency = judgement.Report.Consistency ?? order.Request.Consistency;
+        await WriteAsync(output, "model", consistency is null ? order.Model.Name : $"{order.Model.Name}, {consistency}");
+        await WriteAsync(output, "history", History());
+        if (input.IgnoredFields is [_, ..] ignored)
+            await WriteAsync(output, "ignored", $"the fields {string.Join(", ", ignored)}");
+        await WriteAsync(output, "parse", $"{Seconds(judgement.ParseTime)}{ParseRate()}");
+        await WriteAsync(output, "check", Seconds(judgement.CheckTime));
+        await WriteAsync(output, "memory", Text($"{PeakBytes() / (1 << 20)} MiB peak"));
+        if (!result.Looked.IsEmpty)
+            await WriteAsync(
+                output,
+                "examined",
+                string.Join(", ", result.Looked.Select(entry => Text($"{entry.Key} {entry.Value}"))));
+        await WriteReasonsAsync(output, result);
+    }
+
+    private async Task WriteReasonsAsync(TextWriter output, CheckResult result)
+    {
+        if (result.Findings.IsEmpty)
+            return;
+        await output.WriteLineAsync();
+        foreach (var finding in result.Findings.Take(MaxFindings))
+            await output.WriteLineAsync(PrintableText.Of($"{finding.Kind}: {finding.Text}"));
+        if (result.Findings.Length > MaxFindings)
+            await output.WriteLineAsync(Text($"… and {result.Findings.Length - MaxFindings} more."));
+        if (result.Findings.Any(finding => finding.Kind == "not-in-model"))
+            await output.WriteLineAsync("If the model knows that operation under another name, use --rename THEIRS=OURS.");
+        if (judgement.Report.Explanation is not { } explanation)
+            return;
+        await output.WriteLineAsync();
+        await output.WriteAsync(PrintableText.OfLines(explanation.Text));
+    }
+
+    private string History()
+    {
+        var sorted = input.IsSorted ? "; ordered by time or index, not by line" : "";
+        var torn = input.TornTail ? "; its last line is truncated and was skipped" : "";
+        var unknown = input.UnknownReads > 0 ? Text($"; {input.UnknownReads} reads of nil treated as unknown") : "";
+        return Text($"{file}, {FormatNames.NameOf(input.Format)}, {judgement.Events} events{sorted}{torn}{unknown}");
+    }
+
+    private string ParseRate()
+    {
+        var bytes = new FileInfo(file).Length;
+        return bytes >= Megabyte && judgement.ParseTime > TimeSpan.Zero ? Text($" ({bytes / judgement.ParseTime.TotalSeconds / Megabyte:0} MB/s of the file)") : "";
+    }
+
+    private static long PeakBytes()
+    {
+        using var process = Process.GetCurrentProcess();
+        return process.PeakWorkingSet64;
+    }
+
+    private static string Seconds(TimeSpan time) => Text($"{time.TotalSeconds:0.000} s");
+
+    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+
+    private static Task WriteAsync(TextWriter output, string name, string text) =>
+        output.WriteLineAsync($"{name,-9} {PrintableText.Of(text)}");
+}

@@ -1,0 +1,18 @@
+using Elastickv.Jepsen.Checker.Histories.Formats;
+
+namespace Elastickv.Jepsen.Cli.Tools.Checks;
+
+/// <summary>The names of the formats of histories.</summary>
+internal static class FormatNames
+{
+    public static readonly IReadOnlyDictionary<string, HistoryFormat> Formats = new Dictionary<string, HistoryFormat>(StringComparer.Ordinal)
+    {
+        ["auto"] = HistoryFormat.Auto,
+        ["jsonl"] = HistoryFormat.JsonLines,
+        ["edn"] = HistoryFormat.Edn,
+        ["jepsen-log"] = HistoryFormat.JepsenLog,
+    };
+
+    /// <summary>How a format is spelled.</summary>
+    public static string NameOf(HistoryFormat format) => Formats.Single(entry => entry.Value == format).Key;
+}

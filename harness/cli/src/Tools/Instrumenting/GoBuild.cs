@@ -1,0 +1,87 @@
+using Elastickv.Jepsen.Cli.Terminal;
+using Elastickv.Jepsen.Harness.Clusters.Processes;
+
+namespace Elastickv.Jepsen.Cli.Tools.Instrumenting;
+
+/// <summary>
+/// Builds a Go program with points. The instrumenter is Go too, and is compiled by the user's toolchain.
+/// </summary>
+/// <param name="Source">The folder in which <c>go build</c> runs.</param>
+/// <param name="Output">The binary to write.</param>
+/// <param name="Skip">A regular expression for the files that get no points; empty for none.</param>
+/// <param name="Arguments">The flags and the package of <c>go build</c>.</param>
+internal sealed record GoBuild(string Source, string Output, string Skip, IReadOnlyList<string> Arguments)
+{
+    private const string Resources = "instrumenter/";
+    private const string InstallGo = "install Go 1.21 or later, and put it on the PATH";
+
+    private static readonly (string Flag, string Remedy)[] Refused =
+    [
+        ("o", "name the binary with --output"),
+        ("C", "name the folder with --source"),
+        ("overlay", "leave it out, because the points are an overlay"),
+    ];
+
+    /// <summary>The instrumenter runs here, whatever the node is built for.</summary>
+    private static readonly Dictionary<string, string> Host = new(StringComparer.Ordinal)
+    {
+        ["GOOS"] = "",
+        ["GOARCH"] = "",
+        ["GOFLAGS"] = "",
+    };
+
+    /// <exception cref="BadInputException">There is no Go, or the program cannot be built.</exception>
+    public async Task RunAsync(TextWriter output, CancellationToken stop)
+    {
+        Validate();
+        using var work = TemporaryFolder.Create("instrument");
+        var scratch = new Dictionary<string, string>(StringComparer.Ordinal) { ["GOTMPDIR"] = work.Path };
+        var instrumenter = Path.Combine(work.Path, "instrumenter");
+        var sources = await ExtractAsync(work.Path, stop);
+        await output.WriteLineAsync($"instrumenting {ErrorLine.Of(Path.GetFullPath(Source))}");
+        await using var waiting = Heartbeat.Start("building", output, seconds: 15);
+
+        // The checkout's go.mod chooses the toolchain, whose parser knows the syntax of the checkout.
+        var compiled = await new ExternalTool("go", Source, InstallGo) { Variables = [.. Host, .. scratch] }
+            .RunAsync(["build", "-o", instrumenter, .. sources], _ => { }, stop);
+        if (compiled is not null)
+            throw new BadInputException($"go cannot compile the instrumenter ({compiled}): {InstallGo}.");
+        var failure = await new ExternalTool(instrumenter, Source, "set TMPDIR to a folder that allows programs")
+        {
+            Variables = [.. scratch],
+        }.RunAsync(
+            [work.Path, Path.GetFullPath(Output), Skip, .. Arguments],
+            line => output.WriteLine(ErrorLine.Of(line)),
+            stop);
+        if (failure is not null)
+            throw new BadInputException($"{failure}.");
+    }
+
+    /// <summary>Returns the files of the instrumenter itself.</summary>
+    private static async Task<string[]> ExtractAsync(string folder, CancellationToken stop)
+    {
+        var assembly = typeof(GoBuild).Assembly;
+        Directory.CreateDirectory(Path.Combine(folder, "runtime"));
+        foreach (var name in assembly.GetManifestResourceNames())
+        {
+            if (!name.StartsWith(Resources, StringComparison.Ordinal))
+                continue;
+            await using var source = assembly.GetManifestResourceStream(name)!;
+            await using var file = File.Create(Path.Combine(folder, name[Resources.Length..]));
+            await source.CopyToAsync(file, stop);
+        }
+
+        return Directory.GetFiles(folder, "*.go");
+    }
+
+    private void Validate()
+    {
+        if (!Directory.Exists(Source))
+            throw new BadInputException($"--source {Source} is not a folder: name the checkout of the node.");
+        if (Output.Length == 0 || Directory.Exists(Output))
+            throw new BadInputException($"--output {Output} is not a file: name the binary to write.");
+        var flags = Arguments.Where(word => word.StartsWith('-')).Select(word => word.TrimStart('-').Split('=')[0]);
+        foreach (var (flag, remedy) in Refused.Where(refused => flags.Contains(refused.Flag, StringComparer.Ordinal)))
+            throw new BadInputException($"-{flag} cannot be passed to go build: {remedy}.");
+    }
+}

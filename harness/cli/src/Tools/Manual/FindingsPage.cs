@@ -1,0 +1,53 @@
+using Elastickv.Jepsen.Harness.Records.KnownIssues;
+
+namespace Elastickv.Jepsen.Cli.Tools.Manual;
+
+/// <summary>The tables of docs/findings.md.</summary>
+internal static class FindingsPage
+{
+    private const string Marker = "<!-- The rest is generated from the shipped list by `make docs`. Do not edit. -->";
+
+    private static readonly string[] ConfirmedByPatch =
+    [
+        "U-01", "U-02", "U-03", "U-04", "U-05", "U-08", "U-12", "U-15", "U-20", "U-36", "U-38", "U-48", "U-70", "U-71",
+        "U-81", "U-93", "U-97",
+    ];
+
+    /// <summary>Returns the page with its generated part renewed.</summary>
+    public static string Update(string page)
+    {
+        var sections = HarmOrder.GroupByRoot(KnownIssueFile.ShippedIssues)
+            .GroupBy(same => same.First().MainHarm, (harm, roots) => FormatSection(harm, roots.SelectMany(all => all)));
+        return $"{page.Split(Marker)[0]}{Marker}\n\n{string.Join("\n\n", sections)}\n";
+    }
+
+    private static string FormatSection(Harm harm, IEnumerable<KnownIssue> issues) => $"""
+        ## Harm: {HarmOrder.Describe(harm)}
+
+        | id | harm | takes | trigger | effect | look at | `repro` runs | seen |
+        |---|---|---|---|---|---|---|---|
+        {string.Join('\n', issues.Select(FormatRow))}
+        """;
+
+    private static string FormatRow(KnownIssue issue)
+    {
+        string?[] cells =
+        [
+            $"{issue.Id} <a id=\"{issue.Link.Split('#')[^1]}\"></a>",
+            HarmOrder.DescribeHarms(issue),
+            HarmOrder.Describe(issue.Needs),
+            issue.Trigger,
+            issue.Root is null ? issue.Effect : $"{issue.Effect} Root: {issue.Root}.",
+            string.Join(", ", issue.Source.Select(place => $"`{place.Split(' ')[0]}`"))
+                + (ConfirmedByPatch.Contains(issue.Id, StringComparer.Ordinal) ? " (confirmed)" : ""),
+            issue switch
+            {
+                { ReproducedBy: { } name } => $"`{name}`",
+                { Reproduction.ByHand: not null } => "nothing; it prints the steps",
+                _ => "nothing",
+            },
+            issue.Reproduction?.Seen ?? (issue.ReproducedBy is null ? "" : "not tried"),
+        ];
+        return $"| {string.Join(" | ", cells)} |";
+    }
+}

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using Elastickv.Jepsen.Checker.Verdicts;
+
+namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
+
+/// <summary>What all seeds of one defect, or of one scenario on a sound node, came to.</summary>
+/// <param name="Outcomes">At least one, all of the same row.</param>
+/// <param name="Bar">The least share of runs that must go as expected.</param>
+internal sealed record MatrixRow(ImmutableArray<TrialOutcome> Outcomes, double Bar)
+{
+    public Trial Trial => Outcomes[0].Trial;
+
+    public int Expected => Outcomes.Count(outcome => outcome.IsExpected);
+
+    public int Unknown => Outcomes.Count(outcome => outcome.Verdict == Verdict.Unknown);
+
+    public bool Holds => Expected >= Bar * Outcomes.Length;
+
+    /// <summary>The middle run in time; of two, the slower.</summary>
+    public TimeSpan Median => Outcomes.Select(outcome => outcome.Lasted).Order().ElementAt(Outcomes.Length / 2);
+
+    /// <summary>Who spoke up, the most frequent first.</summary>
+    public IEnumerable<string> Alarms => Outcomes.SelectMany(outcome => outcome.Alarms)
+        .CountBy(checker => checker, StringComparer.Ordinal).OrderByDescending(alarm => alarm.Value).Select(alarm => $"{alarm.Key} {alarm.Value}");
+}
