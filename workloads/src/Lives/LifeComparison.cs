@@ -31,13 +31,19 @@ internal sealed class LifeComparison(IReadOnlyList<LifeLane> lanes, LifeBugs bug
 
     public Action<string> Progress { get; init; } = _ => { };
 
+    /// <inheritdoc cref="LifeFindings.Proven"/>
+    public Action<TwinDifference>? Proven { get; init; }
+
     /// <summary>The number of steps that have been checked so far.</summary>
     public int Steps => _steps;
 
     /// <exception cref="ClusterException">A cluster cannot be set up.</exception>
     public async Task<TwinReport> RunAsync(TwinReport empty, CancellationToken stop)
     {
-        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true, Print);
+        var findings = new LifeFindings(bugs, one => empty.Fails(one) && Approved?.Covers(one) != true, Print)
+        {
+            Proven = Proven,
+        };
         var (explorer, listed) = (new LifeExplorer(empty.Seed), new ConcurrentQueue<List<LifeTrial>>());
         await using var ticker = time.CreateTimer(
             _ => Print(_steps == 0 ? $"{listed.Count} lives of listed bugs were run" : $"{_steps} steps, now in tier {_tier}"),

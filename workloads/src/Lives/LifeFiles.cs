@@ -30,12 +30,14 @@ internal static class LifeFiles
         try
         {
             var image = node is ProcessNode local ? local.ReadInPlace() : await node.CaptureAsync(Label, stop);
-            return earlier with { Files = [.. image.Files.Where(IsKept).Select(file => Load(file, earlier))] };
+            var copy = earlier with { Files = [.. image.Files.Where(IsKept).Select(file => Load(file, earlier))] };
+            if (image.Label == Label)
+                await node.DiscardCaptureAsync(Label, stop);
+            return copy;
         }
         finally
         {
             await node.ResumeAsync(CancellationToken.None);
-            await node.DiscardCaptureAsync(Label, CancellationToken.None);
         }
     }
 

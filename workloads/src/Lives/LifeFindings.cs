@@ -26,6 +26,9 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     public IEnumerable<TwinDifference> Differences => _found.Values
         .OrderBy(one => one.Requests.Length).ThenBy(one => one.Cause, StringComparer.Ordinal);
 
+    /// <summary>Receives each failing difference as soon as it is confirmed and shrunk.</summary>
+    public Action<TwinDifference>? Proven { get; init; }
+
     public int Failures => _found.Values.Count(fails);
 
     /// <summary>Whether so many causes fail that looking for more is not worth the time.</summary>
@@ -145,6 +148,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
             _found[failed.Kind] = failed.Describe();
             progress($"FAILED after {trial.Life}: {failed.Describe().Cause[(LifeChange.Protocol.Length + 2)..]}");
             _found[failed.Kind] = (await ShrinkAsync(failed, lane, stop)).Describe();
+            Proven?.Invoke(_found[failed.Kind]);
             return null;
         }
 
