@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 
 /// <summary>
 /// Checks two Raft rules in the WALs, since violating them rarely causes visible data loss: votes are persisted
-/// (dissertation §3.8), and a leader never commits an older term's entry by counting replicas (§3.6.2).
+/// (Ongaro 2014, §3.8), and a leader never commits an older term's entry by counting replicas (§3.6.2).
 /// Requires the member list and enough logs.
 /// </summary>
 internal static class Elections
