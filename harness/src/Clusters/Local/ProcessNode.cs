@@ -253,7 +253,10 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
     {
         if (Living is { Paused: true } life)
             ProcessIdentity.WaitUntilStopped(life.Pid);
-        return FolderImage.Read(Id, "in place", _folder.Root);
+        var image = FolderImage.Read(Id, "in place", _folder.Root);
+        return image with { Files = [.. image.Files.Select(file => file with { Open = () => Open(file) })] };
+
+        Stream Open(DiskFile file) => UnlockedFile.OpenRead(Path.Combine(_folder.Root, file.Path));
     }
 
     public Task DiscardCaptureAsync(string label, CancellationToken cancellationToken)
