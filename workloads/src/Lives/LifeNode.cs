@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Lives;
 /// <summary>A node of a life, with its clients and what is known of its current process.</summary>
 internal sealed class LifeNode(INode node, TimeProvider time)
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30), HeadStart = TimeSpan.FromSeconds(3);
 
     /// <summary>Allows one start for each core, so that starts do not starve the nodes that already run.</summary>
     private static readonly SemaphoreSlim Starting = new(Environment.ProcessorCount);
@@ -50,14 +50,15 @@ internal sealed class LifeNode(INode node, TimeProvider time)
 
     public bool HasFailed => IsHalted || Exit is not null;
 
-    public async Task StartAsync(DiskImage image, StartChange change, CancellationToken stop)
+    /// <param name="precedesLeader">Whether to wait only briefly, since it may need its leader to open its ports.</param>
+    public async Task StartAsync(DiskImage image, StartChange change, bool precedesLeader, CancellationToken stop)
     {
         await Starting.WaitAsync(stop);
         try
         {
             await (image.Files is [] ? node.WipeAsync(stop) : node.RestoreAsync(image, stop));
             await node.ChangeStartAsync(change with { IgnoresEarlier = true }, stop);
-            await node.StartAsync(StartTimeout, stop);
+            await node.StartAsync(precedesLeader ? HeadStart : StartTimeout, stop);
             (Id, IsInUse) = (change.Id ?? node.Id, true);
         }
         finally

@@ -60,9 +60,10 @@ internal sealed class LifeObserver(LifeContext step, DecodedDisk disk)
 
     /// <summary>
     /// Checks whether the registry's rows under a key are settled. Steps wait only for registrations under the keys in
-    /// use, so after a fault or a rotation on startup, one under another key may or may not be committed.
+    /// use, so one under another key races with a fault, a rotation on startup or a follower's backlog.
     /// </summary>
-    private bool IsSettled(uint key) => (step.Life.Fault is null && !step.Life.Has("restart rotating"))
+    private bool IsSettled(uint key) =>
+        (step.Life.Fault is null && !step.Life.Has("restart rotating") && !step.Life.Has("stop-follower"))
         || (disk.Sidecar is { } own && ((key == own.ActiveStorage && own.StorageEnvelopeActive)
             || (key == own.ActiveRaft && own.RaftCutover != 0)));
 

@@ -13,7 +13,8 @@ internal sealed class LifeStarts(LifeContext step)
     public async Task FoundPairAsync()
     {
         var (first, second) = (step.Nodes[0], step.Subject);
-        await Task.WhenAll(step.Nodes.Zip(step.State.Images, (node, image) => node.StartAsync(image, new(), step.Stop)));
+        await Task.WhenAll(step.Nodes.Zip(step.State.Images, (node, image) =>
+            node.StartAsync(image, new(), precedesLeader: false, step.Stop)));
         await step.WaitAsync(async () =>
         {
             await step.SettleAsync(awaitsRegistration: false);
@@ -38,9 +39,10 @@ internal sealed class LifeStarts(LifeContext step)
         }
 
         step.State = step.State with { Flags = flags };
-        await step.Subject.StartAsync(step.State.Subject, flags, step.Stop);
-        if (life.IsPair && step.Subject.IsRunning && !life.Step.Has("alone"))
-            await step.Nodes[0].StartAsync(LifeFiles.RaiseIndex(step.State.Images[0]), new(), step.Stop);
+        var precedesLeader = life.IsPair && !life.Step.Has("alone");
+        await step.Subject.StartAsync(step.State.Subject, flags, precedesLeader, step.Stop);
+        if (precedesLeader && step.Subject.IsRunning)
+            await step.Nodes[0].StartAsync(LifeFiles.RaiseIndex(step.State.Images[0]), new(), false, step.Stop);
         if (!life.IsPair)
             await AwaitRotationAsync();
     }
@@ -54,7 +56,7 @@ internal sealed class LifeStarts(LifeContext step)
         await raft.RemoveServerAsync(node.Id, step.Timeout, step.Stop);
         await step.SettleAsync(awaitsRegistration: false);
         step.State = step.State with { Flags = new() { Joins = true, Id = id } };
-        await node.StartAsync(step.State.Subject with { Files = [] }, step.State.Flags, step.Stop);
+        await node.StartAsync(step.State.Subject with { Files = [] }, step.State.Flags, precedesLeader: false, step.Stop);
         try
         {
             await raft.AddLearnerAsync(node.Id, node.Addresses.Raft, step.Timeout, step.Stop);
