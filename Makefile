@@ -109,7 +109,7 @@ repro-%: build ## Run one scenario or planted defect; make repro-U-70 NODE_BINAR
 campaign = $(call option,--budget,BUDGET) $(call option,--shard,SHARD) $(call option,--allow-skip,ALLOW_SKIP) \
   $(call option,--jobs,JOBS) $(call option,--baseline,BASELINE) $(call each,--cost-budget,$(value COST_BUDGET)) \
   $(call option,--diff,DIFF) $(call switch,--same-answers,SAME_ANSWERS) $(call switch,--fail-fast,FAIL_FAST) $(call switch,--dry-run,DRY_RUN) \
-  $(call option,--approved-changes,APPROVED_CHANGES) $(call option,--scenarios,SCENARIOS) $(call switch,--separate,SEPARATE) \
+  $(call option,--approved-changes,APPROVED_CHANGES) $(call option,--reproductions,REPRODUCTIONS) $(call option,--scenarios,SCENARIOS) $(call switch,--separate,SEPARATE) \
   $(call option,--cost-duration,COST_DURATION) $(call option,--require-promises,REQUIRE_PROMISES) $(subject)
 
 .PHONY: nightly gate pull-request
@@ -204,6 +204,7 @@ bench: build ## Benchmark the node, the checkers, the disk scan, the check of a 
 	  --node-env ELASTICKV_PROFILE=upstream --node-env ELASTICKV_DEFECT=upstream || [ $$? -le 2 ]
 	@$(JEPSEN) bench second-check artifacts/bench/latest
 	@dotnet test workloads/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  history of\|^ *Failed' || true
+	@ELASTICKV_JEPSEN_PROGRAMS="$$PWD/artifacts/lib" dotnet test harness/cli/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~LifeMeasurement | grep '^  lives:\|^ *Failed' || true
 	@dotnet test harness/browser/tests -c $(CONFIGURATION) -nologo -v q --logger "console;verbosity=normal" --filter FullyQualifiedName~Measurement.Measure | grep '^  report of\|^  store of\|^ *Failed\|Chromium' || true
 
 clean: ## Remove build output, all stored runs, and what killed runs left in the Docker Engine

@@ -18,8 +18,9 @@ internal sealed class CampaignStagesTests
     [TestCase($"{PullRequest} --separate --shard 3/3", "fixed bugs, cost")]
     [TestCase("pull-request", "runs")]
     [TestCase("gate", "answers, runs, cost")]
+    [TestCase("gate --against /bin/false", "lives, answers, runs, repeats on the base, cost")]
     [TestCase("gate --no-encryption", "runs")]
-    [TestCase("nightly --generator classic --budget 10m", "answers, runs")]
+    [TestCase("nightly --generator classic --budget 10m", "lives, answers, runs")]
     [TestCase("soak --known-issues elastickv --drop-known U-70", "runs")]
     public async Task Each_kind_and_shard_has_its_stages(string words, string stages) =>
         Assert.That(await PlanAsync(words.Split(' ')), Does.Contain($"\nstages: {stages}\n"));

@@ -133,6 +133,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         var fixes = Differences.Select(one => one.Fixes).OfType<string>().Distinct(StringComparer.Ordinal);
         var found = first switch
         {
+            null when Protocols is [{ Name: "lives" }] => $"{Equal} steps show nothing new",
             null => $"{subject} changes none of {Equal} answers",
             { Fixes: not null } => $"{subject} fixes {string.Join(", ", fixes)}, and changes no other answer",
             { Returns: { } id } => $"{id} is back: {first.Cause}{more}",

@@ -23,12 +23,26 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
         ICampaignStage?[] stages =
         [
             FixedBugsStage.Plan(order),
+            ReadLives(parsed, order),
             ReadAnswers(parsed, order),
             order.RunShard is null ? null : new RunsStage(faults),
             order is { RunShard: not null, Against: { } against } ? new BaseStage(order, against, faults) : null,
             CostStage.Plan(order, _duration.Read(parsed), defaults => _budgets.Read(parsed, defaults)),
         ];
         return [.. stages.OfType<ICampaignStage>()];
+    }
+
+    /// <summary>Returns a stage of lives, unless a comparison of answers with the base already includes them.</summary>
+    private AnswersStage? ReadLives(ParseResult parsed, CampaignOrder order)
+    {
+        if (!order.ComparesAnswers || order.Kind.AnswersBase(order) is not null)
+            return null;
+        var subject = order.Subjects[0];
+        var asked = _answers.Read(
+            parsed, subject.Requests, subject.Node, order.Against?.Node, subject.SetupFor(scenario: null));
+        return !asked.Settings.Unencrypted && AnswersStage.Choose(order, asked with { IsLivesOnly = true }) is { } chosen
+            ? new AnswersStage(chosen)
+            : null;
     }
 
     private AnswersStage? ReadAnswers(ParseResult parsed, CampaignOrder order)

@@ -11,20 +11,20 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Compares answers, in one shard of a campaign.</summary>
+/// <summary>Compares answers or runs lives, in one shard of a campaign.</summary>
 internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
 {
     private readonly Lock _recording = new();
     private readonly HashSet<string> _printed = new(StringComparer.Ordinal);
 
-    public string Name => "answers";
+    public string Name => request.IsLivesOnly ? LivesResult.Name : "answers";
 
-    public TimeSpan Duration => request.Duration;
+    public TimeSpan Duration => request.LivesDuration + (request.IsLivesOnly ? TimeSpan.Zero : request.Duration);
 
     /// <summary>What the campaign compares, in whichever shard; null for nothing.</summary>
     /// <param name="asked">What the options say.</param>
     public static TwinRequest? Choose(CampaignOrder order, TwinRequest asked) =>
-        asked is { Base: null, Settings.Unencrypted: true } ? null : order.Kind.Answers(order, asked with
+        asked is { Base: null, Settings.Unencrypted: true } ? null : Adjust(order, asked with
         {
             Known = order.KnownIssues.Issues,
             Touched = TwinSchedule.FindTouched(order.Change?.Paths ?? []),
@@ -36,7 +36,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
     public async Task RunAsync(StageContext context)
     {
         // A resumed campaign has the same node, but may have another base or other approvals.
-        var report = request.Base is null
+        var report = request is { Base: null, IsLivesOnly: false }
             && TwinReport.Read(context.Folder.Root) is { Baseline: TwinReport.Clear } kept
             && (kept.Verdict != Verdict.Unknown || kept.HasUnconfirmed)
                 ? kept
@@ -45,9 +45,15 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         await context.Output.WriteLineAsync($"{report.Describe()}\n");
     }
 
+    private static TwinRequest? Adjust(CampaignOrder order, TwinRequest usual) =>
+        (usual.IsLivesOnly ? order.Kind.Lives : order.Kind.Answers)(order, usual);
+
     private async Task<TwinReport> CompareAsync(StageContext context)
     {
         var (order, folder) = (context.Order, context.Folder.Root);
+        if (request.IsLivesOnly)
+            folder = Directory.CreateDirectory(Path.Combine(folder, Name)).FullName;
+
         // This stays if the suite is stopped or killed meanwhile, so that a merge cannot pass without the comparison.
         var unfinished = request.BeginReport() with { Doubts = ["it was interrupted"] };
         unfinished.Write(folder);
@@ -55,7 +61,7 @@ internal sealed class AnswersStage(TwinRequest request) : ICampaignStage
         try
         {
             end.Token.ThrowIfCancellationRequested();
-            await using var progress = context.Announce("comparing answers with the base");
+            await using var progress = context.Announce($"comparing {Name} with the base");
             var stored = request.Base is not null && order.Against is { } against
                 ? BuildKey.NameFolder(order.Store, await BuildKey.FindAsync(against, engine: null, end.Token))
                 : null;

@@ -43,6 +43,9 @@ internal sealed record CampaignKind(string Name)
     /// <summary>Adjusts the comparison of answers; null for none.</summary>
     public Func<CampaignOrder, TwinRequest, TwinRequest?> Answers { get; init; } = (_, _) => null;
 
+    /// <summary>Adjusts the lives that run if no answers are compared with a base; null for none.</summary>
+    public Func<CampaignOrder, TwinRequest, TwinRequest?> Lives { get; init; } = (_, _) => null;
+
     /// <summary>Adjusts the measurement of what encryption costs; null for none.</summary>
     public Func<CampaignOrder, CostRequest, CostRequest?> Cost { get; init; } = (_, _) => null;
 

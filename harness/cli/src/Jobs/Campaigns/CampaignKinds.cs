@@ -52,6 +52,12 @@ internal static class CampaignKinds
                 Duration = Clamp(order.Budget / 10, MaxAnswers),
                 SendsAll = true,
             },
+            Lives = (order, usual) => usual.Base is null && order.Budget.TotalMinutes < 10 ? null : usual with
+            {
+                Seed = order.AllRuns.Max(run => run.Plan.Seed),
+                Duration = Clamp(order.Budget / 10, MaxAnswers),
+                SendsAll = true,
+            },
             Cost = (order, usual) => order.Budget.TotalMinutes < 20 ? null : usual,
         },
         new(CampaignCatalogue.Gate)
@@ -60,6 +66,7 @@ internal static class CampaignKinds
             NeedsProbe = true,
             JobsPerCore = _ => FullLoad,
             Answers = (_, usual) => usual with { Derives = false },
+            Lives = (_, usual) => usual.Base is null ? null : usual,
             Cost = (_, usual) => usual,
         },
         new(CampaignCatalogue.Soak) { Define = _ => CampaignCatalogue.SoakAlone, TestsFixedBugs = false },

@@ -6,6 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 using Elastickv.Jepsen.Harness.Records.Campaigns;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 using Elastickv.Jepsen.Harness.Records.Campaigns.Reports;
+using Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 using Elastickv.Jepsen.Harness.Records.Comparisons;
 using Elastickv.Jepsen.Harness.Records.Costs;
 using Elastickv.Jepsen.Harness.Records.Replay;
@@ -58,6 +59,8 @@ internal static class CampaignSession
         File.Delete(Path.Combine(folder.Root, CostReport.FileName));
         if (order.Against is null)
             ComparisonFile.WriteAll(folder.Root, []);
+        if (Path.Combine(folder.Root, LivesResult.Name, TwinReport.FileName) is var lives && File.Exists(lives))
+            File.Delete(lives);
         if (!stages.Exists(stage => stage is AnswersStage))
             File.Delete(Path.Combine(folder.Root, TwinReport.FileName));
 

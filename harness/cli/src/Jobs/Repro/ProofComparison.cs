@@ -29,6 +29,7 @@ internal sealed class ProofComparison(TwinRequest request, KnownIssueChoice know
             EndsWhenSent = true,
             Known = after.Issues,
             Catalogue = after,
+            Proved = gone,
             FindRequests = new ReproFiles(known).FindRequests,
         };
         var folder = OutputFolder.CreateNamed(Path.Combine(store, "proof"));

@@ -19,7 +19,6 @@ internal static class LifeSession
             build, nodes, LifeRunner.Tune(settings.Tuning, groups), settings.Defect, Path.Combine(folder, $"{nodes}-{groups}"), stop),
         TimeProvider.System);
 
-    /// <summary>Runs the lives for two thirds of the request's duration.</summary>
     public static async Task<TwinReport> RunAsync(
         TwinRequest request, TwinReport empty, StoredAnswers? stored, Action<string> print, CancellationToken stop)
     {
@@ -34,15 +33,16 @@ internal static class LifeSession
             stored)).ToList();
         var bugs = new LifeBugs([.. request.Known.Where(issue => issue.IsExpectedOf(request.Node))], request.Catalogue.Fixed)
         {
-            Gone = [],
+            Gone = [.. request.Proved],
         };
         var comparison = new LifeComparison(lanes, bugs, TimeProvider.System)
         {
-            Budget = request.Duration * 2 / 3,
+            Budget = request.LivesDuration,
             LastTier = LifeExplorer.Tiers - (request.SendsAll ? 1 : 2),
             NeedsFirstTier = request.Duration >= TwinRequest.MinFullDuration,
             Approved = request.Approved,
             Progress = print,
+            Proven = request.Proven,
         };
         print($"{LifeChange.Protocol}: sequences of admin calls, restarts and damage, for {(int)comparison.Budget.TotalSeconds} s");
         try

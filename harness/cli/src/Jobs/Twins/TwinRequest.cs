@@ -61,6 +61,17 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <inheritdoc cref="DifferenceJudge.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
+    /// <summary>The bugs whose fix is being proved. The outcomes of their lives may change.</summary>
+    public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
+
+    /// <summary>Whether only lives are run. They need no base.</summary>
+    public bool IsLivesOnly { get; init; }
+
+    /// <summary>The budget of the lives, which come before the requests; zero if there are none.</summary>
+    public TimeSpan LivesDuration => IsLivesOnly ? Duration
+        : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
+        : TimeSpan.Zero;
+
     public bool AllowsSharedExits { get; init; }
 
     public ApprovedChanges? Approved { get; init; }
@@ -78,7 +89,7 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
 
-    public TwinReport BeginReport() => Base is null
+    public TwinReport BeginReport() => Base is null && !IsLivesOnly
         ? new(TwinReport.Clear, "encrypted", Seed)
         : new(Names.Base, Names.Node, Seed)
         {

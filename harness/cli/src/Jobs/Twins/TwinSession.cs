@@ -21,7 +21,10 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         TwinRequest request, string folder, TextWriter output, CancellationToken stop)
     {
         var report = request.BeginReport();
-        await output.WriteLineAsync($"Comparing the answers of {report.Candidate} and {report.Baseline} for about "
+        var subject = request.IsLivesOnly
+            ? "Running the lives of an encrypted node"
+            : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
+        await output.WriteLineAsync($"{subject} for about "
             + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
         TableReader.AddFurther(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
@@ -33,6 +36,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             FindRequests = issue => FindRequests(request, issue),
             Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
             Writer = new ReproductionWriter(request.Settings),
+            Proven = request.Proven,
             AskRedis = redis.AskAsync,
         };
         report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
@@ -61,14 +65,23 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         }
     }
 
-    /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
     private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
     {
-        var (time, file) = (TimeProvider.System, TwinSetup.FindAnswers(request));
+        var file = TwinSetup.FindAnswers(request);
         var stored = file is null ? null : StoredAnswers.Read(file);
-        var lives = request.Base is not null && request.Tables.Any(table => table.Protocol == RequestTable.Admin)
+        var lives = request.LivesDuration > TimeSpan.Zero
             ? await LifeSession.RunAsync(request, empty, stored, Print, stop)
             : empty;
+        var report = request.IsLivesOnly ? lives : (await CompareAnswersAsync(empty, stored, stop)).Merge(lives);
+        if (stored?.TryWrite(file!) == false)
+            Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
+        return report;
+    }
+
+    /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
+    private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
+    {
+        var time = TimeProvider.System;
         await using var baseline = new RoutedTwin(
             request.Base ?? request.Node, TwinSetup.AdmitClients(request.BaselineSettings), Path.Combine(disks, "a"));
         await using var candidate =
@@ -94,9 +107,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         };
         var parts = await Task.WhenAll(
             comparison.RunAsync(empty, request.Duration, stop), CompareAdminAsync(empty, pair.Stored, stop));
-        if (pair.Stored?.TryWrite(file!) == false)
-            Print($"Warning: cannot write {file}, so the next comparison will ask the base again.");
-        return parts[0].Merge(parts[1]).Merge(lives).Merge(empty with
+        return parts[0].Merge(parts[1]).Merge(empty with
         {
             NotCompared = [.. byLack[true].Select(table => $"{table.Protocol}: the base does not have it")],
             Notes = [.. _added.Describe()],

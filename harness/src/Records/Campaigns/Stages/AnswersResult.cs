@@ -51,7 +51,8 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             Meaning = difference.Wrong is { } reason ? $"This is wrong, because {reason}" : null,
             Notes =
             [
-                .. difference.Requests.TakeLast(MaxRequests).Select(request => $"> {ShortText.Of(request)}"),
+                .. difference.Requests.TakeLast(difference.IsOfLife ? int.MaxValue : MaxRequests)
+                    .Select(request => $"> {ShortText.Of(request)}"),
                 $"{Twins.Baseline}: {difference.Baseline}",
                 $"{Twins.Candidate}: {difference.Candidate}",
                 .. Twins.FindRemedy(difference) is var (advice, line) ? [$"{advice}: {line}"] : (string[])[],

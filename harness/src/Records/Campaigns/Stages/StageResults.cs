@@ -11,6 +11,7 @@ internal static class StageResults
     private static readonly Func<string, IStageResult?>[] Readers =
     [
         folder => new FixedBugsResult(FixedBugs.Read(folder)),
+        LivesResult.Read,
         folder => TwinReport.Read(folder) is { } twins ? new AnswersResult(twins) : null,
         folder => PointReport.Read(folder) is { } points ? new PointsResult(points) : null,
         folder => CostReport.Read(folder) is { } cost ? new CostResult(cost) : null,

@@ -43,9 +43,11 @@ internal sealed class StageResultTests
             new AnswersResult(equal with { Differences = [new("GET differs", ["GET k"], "GET", "1", "2")] }),
             new FixedBugsResult([new("U-1", "it passed") { Verdict = Verdict.Valid }]),
             new AnswersResult(equal),
+            new LivesResult(new(equal with { Differences = [new("a nonce is used twice", [], "violations", "", "")] })),
+            new LivesResult(new(equal)),
         ]);
 
-        Assert.That(merged.Select(stage => Finish(stage).Verdict), Is.EqualTo([Verdict.Invalid, Verdict.Invalid]));
+        Assert.That(merged.Select(stage => Finish(stage).Verdict), Is.EqualTo(Enumerable.Repeat(Verdict.Invalid, 3)));
     }
 
     private static CampaignResult Finish(IStageResult stage) =>

@@ -5,16 +5,17 @@ namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 /// <summary>Builds the report sections on the differential test of two clusters' responses.</summary>
 internal static class TwinSections
 {
-    public static IEnumerable<ReportSection> List(TwinReport twins)
+    public static IEnumerable<ReportSection> List(TwinReport twins, string title = "Answers")
     {
-        yield return new("answers", "Answers", [.. twins.Differences.SelectMany(one => Describe(twins, one))])
+        var id = title.ToLowerInvariant();
+        yield return new(id, title, [.. twins.Differences.SelectMany(one => Describe(twins, one))])
         {
             Lead = $"Two clusters got the same requests, of seed {twins.Seed}: {twins.Describe()}.",
         };
         var scope = twins.Protocols.Select(protocol => new ReportItem("compared", protocol.Describe()))
             .Concat(twins.NotCompared.Select(what => new ReportItem("not compared", what)))
             .Concat(twins.Notes.Select(note => new ReportItem("note", note)));
-        yield return new("answers-compared", "What was compared", [.. scope]) { IsFolded = true };
+        yield return new($"{id}-compared", "What was compared", [.. scope]) { IsFolded = true };
     }
 
     private static IEnumerable<ReportItem> Describe(TwinReport twins, TwinDifference difference)
