@@ -16,8 +16,9 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli;
 
 /// <summary>
-/// The executable's one way in: parses, runs one command, and turns every outcome into an exit code. Bad input is one line on standard error and
-/// 254, an error of the suite itself 255. What Ctrl-C does, <see cref="Signals"/> says.
+/// The executable's entry point: parses the arguments, runs one command and maps the outcome to an exit code. Bad input
+/// prints one line to standard error and exits with 254; an internal error exits with 255. <see cref="Signals"/>
+/// handles Ctrl-C.
 /// </summary>
 public static class CommandLine
 {
@@ -25,10 +26,6 @@ public static class CommandLine
 
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter error) => RunAsync(args, output, error, FaultCatalogue.All);
 
-    /// <param name="args">What was typed.</param>
-    /// <param name="output">Standard output.</param>
-    /// <param name="error">Standard error.</param>
-    /// <param name="faults">Everything that can go wrong.</param>
     /// <param name="isLinux">Overrides the operating system, for tests.</param>
     internal static async Task<int> RunAsync(
         string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
@@ -95,7 +92,7 @@ public static class CommandLine
         }
     }
 
-    /// <summary>The command tree: one file a command in <c>Commands</c>.</summary>
+    /// <summary>Builds the command tree. Each command has its own file in <c>Commands</c>.</summary>
     internal static RootCommand CreateRoot(ImmutableArray<Fault> faults, Signals signals)
     {
         var root = new RootCommand(Summary)

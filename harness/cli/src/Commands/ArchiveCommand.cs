@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>archive RUN…</c>: keeps runs that are stored, also those that could not be sent when they ended.</summary>
+/// <summary><c>archive RUN…</c>: adds stored runs to an archive, including runs whose upload failed.</summary>
 internal static class ArchiveCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
@@ -58,7 +58,7 @@ internal static class ArchiveCommand
         return refused > 0 && added + known == 0 ? ExitCode.BadInput : ExitCode.Valid;
     }
 
-    /// <summary>The runs in a folder, each with its store if the folder is one.</summary>
+    /// <summary>Lists the runs in a run or store folder. The store is null for a run folder.</summary>
     private static List<(RunFolder Run, RunStore? Store)> Runs(string folder)
     {
         if (File.Exists(new RunFolder(folder).Plan))

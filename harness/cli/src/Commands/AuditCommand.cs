@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Cli.Tools.Audits;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>audit</c>: judges copied disks.</summary>
+/// <summary><c>audit</c>: checks encryption at rest from copies of the nodes' disks.</summary>
 internal static class AuditCommand
 {
     private const string Summary =

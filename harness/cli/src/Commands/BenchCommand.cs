@@ -6,7 +6,6 @@ using Elastickv.Jepsen.Cli.Tools.Bench;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary>The <c>bench</c> commands: measure, and print ratios within one run.</summary>
 internal static class BenchCommand
 {
     private const int MaxClients = 1_000;

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>campaign NAME</c>: many runs, one verdict.</summary>
+/// <summary><c>campaign NAME</c>: runs many scenarios and random plans and gives one verdict.</summary>
 internal static class CampaignCommand
 {
     private const string Summary = "Run many scenarios and random plans within a budget, and give one verdict for all. "

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Workloads.Canaries;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>canary VALUE --plan FILE</c>: says where a value that was found somewhere comes from.</summary>
+/// <summary><c>canary VALUE --plan FILE</c>: decodes the operation, key and phase that wrote a value.</summary>
 internal static class CanaryCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Cli.Tools.Checks;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>check --model NAME FILE</c>: judges a recorded history, ours or Jepsen's.</summary>
+/// <summary><c>check --model NAME FILE</c>: checks a history recorded by this suite or by Jepsen.</summary>
 internal static class CheckCommand
 {
     private const int ShownChoices = 3;

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>clean</c>: ends and removes what runs left behind that were killed themselves.</summary>
+/// <summary><c>clean</c>: removes the processes, mounts and Docker resources that killed runs left behind.</summary>
 internal static class CleanCommand
 {
     public static Command Create()

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>defects</c>: everything that can be planted in the reference node, one a line, the name first.</summary>
+/// <summary><c>defects</c>: lists the bugs that can be planted in the reference node.</summary>
 internal static class DefectsCommand
 {
     public static Command Create()

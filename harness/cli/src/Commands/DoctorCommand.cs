@@ -8,7 +8,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>doctor</c>: what this machine offers a run. Ends with 0 if a run is possible in one way at least, else with 254.</summary>
+/// <summary>
+/// <c>doctor</c>: checks this machine's prerequisites. Exits with 0 if at least one driver is usable, otherwise 254.
+/// </summary>
 internal static class DoctorCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
@@ -53,7 +55,7 @@ internal static class DoctorCommand
         return (asProcesses && image is null) || (asContainers && binary is null) ? ExitCode.Valid : ExitCode.BadInput;
     }
 
-    /// <summary>Whether nothing that is needed is missing.</summary>
+    /// <summary>Prints preflight results and returns whether all requirements are met.</summary>
     private static bool Report(string title, IReadOnlyList<Examination> examinations, TextWriter output)
     {
         output.WriteLine(title);

@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>explain DIRECTORY</c>: a judged run as a bug report for the database's authors.</summary>
+/// <summary><c>explain DIRECTORY</c>: prints a Markdown bug report for a run, campaign or known issue.</summary>
 internal static class ExplainCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
@@ -33,7 +33,7 @@ internal static class ExplainCommand
         return command;
     }
 
-    /// <summary>Null if the word is not meant as an id.</summary>
+    /// <summary>Formats a known issue's report. Returns null if the argument does not look like an issue id.</summary>
     private static string? ExplainIssue(string id, KnownIssueChoice known)
     {
         var files = new ReproFiles(known with { Sources = [KnownIssueFile.Shipped, .. known.Sources] });
@@ -51,7 +51,7 @@ internal static class ExplainCommand
         return verdict.Causes.IsEmpty ? "There is nothing to explain: the run is valid." : BugReport.Of(run, verdict).TrimEnd();
     }
 
-    /// <summary>Each cause once, from the quickest run that shows it.</summary>
+    /// <summary>Formats each new cause once, from the shortest run that shows it.</summary>
     private static string ExplainCampaign(string directory, KnownIssueChoice known, ImmutableArray<Fault> faults)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);

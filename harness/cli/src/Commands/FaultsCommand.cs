@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>faults</c>: everything that can go wrong, one a line, the name first.</summary>
+/// <summary><c>faults</c>: lists the injectable faults, one per line.</summary>
 internal static class FaultsCommand
 {
     public static Command Create(ImmutableArray<Fault> faults)
@@ -20,7 +20,7 @@ internal static class FaultsCommand
         return command;
     }
 
-    /// <summary>Why <c>--faults all</c> may lack it.</summary>
+    /// <summary>Describes why <c>--faults all</c> may omit a fault.</summary>
     private static string Limits(Fault fault) =>
         (fault.OnlyByName ? " In a classic plan only when named." : "")
         + (

@@ -15,13 +15,17 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>formats DIRECTORY</c>: drafts the lines for what a build wrote and the suite does not know.</summary>
+/// <summary>
+/// <c>formats DIRECTORY</c>: drafts format-inventory entries for unrecognized data that a build wrote.
+/// </summary>
 internal static class FormatsCommand
 {
     private const string Summary = "Print the lines that describe the new log entries, rows, files and refusals of a "
         + "run. Each is a claim about your build, so review it. The exit code is 2 if a format stays unknown.";
 
-    /// <summary>A line can uncover more, as that of an envelope does for the entries inside.</summary>
+    /// <summary>
+    /// The limit on redrafting. One new entry can expose more unknown formats, such as those inside an envelope.
+    /// </summary>
     private const int MostRounds = 5;
 
     public static Command Create(ImmutableArray<Fault> faults)
@@ -66,7 +70,7 @@ internal static class FormatsCommand
         }
     }
 
-    /// <summary>A campaign keeps the disks only of the runs that did not pass.</summary>
+    /// <summary>Returns the run itself, or a campaign's runs that still have their disks.</summary>
     private static IEnumerable<string> FindRuns(string path)
     {
         if (!NewCauses.IsCampaign(path))
@@ -84,7 +88,7 @@ internal static class FormatsCommand
         using var workload = WorkloadCatalogue.Create(run.Plan, TimeProvider.System);
         for (var round = 0; ; round++)
         {
-            // A run that is given no line is judged with its own, so those are the first to add.
+            // Without given entries a run is checked with its stored ones, so add those first.
             var own = known.Apply(() => RunFormats.Choose(run.Folder.Root));
             var results = own.Apply(() => RunJudge.Evaluate(run, workload, cancel)).Results;
             var lines = SuggestedLines.Of(results).Concat(own.Additions)

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Replay;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>init</c>: sets up a checkout, and overwrites nothing.</summary>
+/// <summary><c>init</c>: writes the project files into a checkout without overwriting any.</summary>
 internal sealed partial class InitCommand
 {
     private const string Summary = $"Write {ProjectFile.Name} and the empty lists that it names, so that other "

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Cli.Tools.Instrumenting;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>instrument --output FILE -- ARGUMENTS</c>: builds a Go node with points.</summary>
+/// <summary>
+/// <c>instrument</c>: builds a Go node with a hook before each statement, for coverage, delays and kills.
+/// </summary>
 internal static class InstrumentCommand
 {
     private const string Summary = "Build a Go node with a point before every statement, at which the suite can kill "

@@ -13,7 +13,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>judge DIRECTORY</c>: judges a stored run again, also one that was cut off.</summary>
+/// <summary><c>judge DIRECTORY</c>: rechecks a stored run, even an interrupted one.</summary>
 internal static class JudgeCommand
 {
     private const string Summary = "Check a stored run again, including one that was interrupted. Without "
@@ -63,7 +63,9 @@ internal static class JudgeCommand
         return command;
     }
 
-    /// <summary>A campaign has removed the disks of its valid runs, so it cannot be checked again.</summary>
+    /// <summary>
+    /// Prints a campaign's stored result. It cannot be rechecked, because its valid runs' disks were removed.
+    /// </summary>
     private static int ShowCampaign(RunFolder folder, TextWriter output)
     {
         var name = TopLevel.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();

@@ -95,7 +95,10 @@ internal static class KnownIssueCommand
             : $"Added {string.Join(", ", added)} to {file}.{next}") + "\n";
     }
 
-    /// <summary>A race does not show on every seed, so runs without a bug are passed over if another has one.</summary>
+    /// <summary>
+    /// Adds the invalid runs to the draft. Others are skipped, since a race does not show on every seed; throws if all
+    /// are.
+    /// </summary>
     private static void AddRuns(DraftSession session, string[] paths, ImmutableArray<Fault> faults)
     {
         var passed = 0;

@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>merge PATH... --out DIR</c>: one verdict for all shards of a campaign.</summary>
+/// <summary><c>merge PATH... --out DIR</c>: combines a campaign's shards into one verdict.</summary>
 internal static class MergeCommand
 {
     private const string Summary = "Merge the shards of a campaign into one verdict, JUnit file and summary.";

@@ -16,7 +16,7 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>repro ID</c>: is this known bug in this build?</summary>
+/// <summary><c>repro ID</c>: tests whether a build still has a known bug.</summary>
 internal sealed class ReproCommand
 {
     private const string Summary = "Provoke a known bug alone, stop at the first proof, and name the Go function to "

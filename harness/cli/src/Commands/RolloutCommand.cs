@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>rollout</c>: the main job.</summary>
+/// <summary>
+/// <c>rollout</c>: runs a cluster through the encryption rollout under load and faults, then checks it.
+/// </summary>
 internal static class RolloutCommand
 {
     private const string Summary = "Run a cluster through the whole encryption rollout under client load and injected faults, then check the client history "

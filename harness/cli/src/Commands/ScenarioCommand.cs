@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>scenario NAME</c>: one kind of mistake, as fast as it can be shown.</summary>
+/// <summary><c>scenario NAME</c>: runs a short, scripted test that targets one kind of bug.</summary>
 internal static class ScenarioCommand
 {
     private const string Summary = "Run one scenario: a short, fixed sequence of faults and rollout steps that targets one kind of bug. "

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>scenarios</c>: every scenario, one a line, the name first; or a scenario file, or their schema.</summary>
+/// <summary><c>scenarios</c>: lists the built-in scenarios, exports one, or prints the file schema.</summary>
 internal static class ScenariosCommand
 {
     private const string Summary = "List the built-in scenarios, each with the duration of its steps (starting and checking the "
@@ -50,7 +50,7 @@ internal static class ScenariosCommand
     private static string Line(Scenario scenario) =>
         $"{scenario.Name,-28} {scenario.Summary} {About(scenario)} {string.Join(' ', scenario.Ids)}\n";
 
-    /// <summary>How long clients work in it on an idle machine; start and verdict take a few seconds more.</summary>
+    /// <summary>Formats a scenario's estimated duration on an idle machine, excluding startup and checking.</summary>
     private static string About(Scenario scenario) =>
         string.Create(CultureInfo.InvariantCulture, $"About {Math.Ceiling(PlanTimes.Estimate(scenario.PlanOf(0, ScenarioSetup.Usual)).TotalSeconds)} s.");
 }

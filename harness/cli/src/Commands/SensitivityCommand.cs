@@ -11,7 +11,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>sensitivity</c>: shows that every planted defect is found by the checker that must find it, and that a sound node is not blamed.</summary>
+/// <summary>
+/// <c>sensitivity</c>: verifies that the expected checker detects each planted defect, with no false positives on a
+/// correct node.
+/// </summary>
 internal static class SensitivityCommand
 {
     private const string Summary =

@@ -20,7 +20,6 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
 {
     private readonly TextWriter _output = parsed.InvocationConfiguration.Output;
 
-    /// <param name="options">The options of the series.</param>
     /// <param name="plan">Makes one request for each repeat.</param>
     public async Task<int> RunAsync(SeriesOptions options, Func<Task<IReadOnlyList<RolloutRequest>>> plan)
     {
@@ -41,7 +40,10 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         }
     }
 
-    /// <summary>Each step of a bisection may overwrite the binary or the image's tag.</summary>
+    /// <summary>
+    /// Returns a replay request for the originally failing build, or null if it is gone or a bisection step overwrote
+    /// it.
+    /// </summary>
     private async Task<RolloutRequest?> FindBadBuildAsync(RolloutRequest step)
     {
         try

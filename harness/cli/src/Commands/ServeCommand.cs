@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>serve</c>: the store in a browser.</summary>
+/// <summary><c>serve</c>: serves the stored runs to a local browser.</summary>
 internal static class ServeCommand
 {
     private const int DefaultPort = 8080;
@@ -37,7 +37,7 @@ internal static class ServeCommand
         }
         catch (OperationCanceledException)
         {
-            // That is how it ends.
+            // Ctrl-C is the normal exit.
         }
 
         return ExitCode.Valid;

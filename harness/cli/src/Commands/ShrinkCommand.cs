@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>shrink DIRECTORY</c>: the smallest plan that shows the same.</summary>
+/// <summary><c>shrink DIRECTORY</c>: minimizes the plan of an invalid run while preserving its failure.</summary>
 internal static class ShrinkCommand
 {
     private const string Summary = "Find the smallest plan that reproduces the cause of an invalid run: fewer faults and clients, less time. "

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary>Reads the verdict of a run for a command that works with its causes.</summary>
+/// <summary>Reads a run's saved verdict, rejecting old files that lack failure causes.</summary>
 internal static class StoredVerdict
 {
-    /// <exception cref="BadInputException">The run has no verdict, or one from before causes were named.</exception>
+    /// <exception cref="BadInputException">The verdict is missing or too old.</exception>
     public static RunVerdict Read(RunFolder folder, string directory)
     {
         if (!File.Exists(folder.Verdict))

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>trends</c>: what the runs of an archive show over time.</summary>
+/// <summary><c>trends</c>: reports failures, flakiness and performance across archived runs.</summary>
 internal static class TrendsCommand
 {
     private const int DefaultLast = 1_000;

@@ -14,7 +14,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>twins</c>: the same requests to two clusters.</summary>
+/// <summary><c>twins</c>: sends the same requests to two clusters and compares the responses.</summary>
 internal sealed class TwinsCommand
 {
     private const string Summary = "Send the same Redis, DynamoDB, SQS and S3 requests to an encrypted and a clear "

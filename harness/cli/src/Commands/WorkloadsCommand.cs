@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Commands;
 
-/// <summary><c>workloads</c>: everything that clients can do, one a line, the name first.</summary>
+/// <summary><c>workloads</c>: lists the client workloads, one per line.</summary>
 internal static class WorkloadsCommand
 {
     public static Command Create()

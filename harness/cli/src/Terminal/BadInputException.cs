@@ -1,6 +1,8 @@
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>What the user gave cannot be used. The message is one line that names the cause and the remedy; exit code 254.</summary>
+/// <summary>
+/// The exception for invalid user input (exit code 254). Its message is one line with the cause and remedy.
+/// </summary>
 public sealed class BadInputException : Exception
 {
     public BadInputException()

@@ -2,12 +2,14 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Rows of text under each other: every column as wide as its widest entry, those that are numbers to the right.</summary>
+/// <summary>Formats text tables with aligned columns; numbers are right-aligned.</summary>
 internal static class ColumnText
 {
     private const string Gap = "  ";
 
-    /// <summary>A table whose last column is prose. In a terminal, what does not fit goes below its row.</summary>
+    /// <summary>
+    /// Formats a table whose last column is prose, moving that column below each row if the terminal is too narrow.
+    /// </summary>
     public static IEnumerable<string> Fit(string[] head, IEnumerable<string[]> rows)
     {
         const string Indent = "    ";
@@ -19,8 +21,7 @@ internal static class ColumnText
                 .Where(part => part.Length > 0).Select(part => Indent + part).Prepend(pair.First));
     }
 
-    /// <param name="head">The names of the columns; a name that begins with a space is that of a column of numbers.</param>
-    /// <param name="rows">The entries.</param>
+    /// <param name="head">The headings. A leading space right-aligns the column.</param>
     public static IEnumerable<string> Lines(string[] head, IEnumerable<string[]> rows)
     {
         string[][] all = [[.. head.Select(name => name.TrimStart())], .. rows];

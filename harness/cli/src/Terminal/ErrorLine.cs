@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Checker.Formats.Bytes;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>What goes to standard error: one line, whatever an exception says.</summary>
+/// <summary>Flattens a message into one printable line.</summary>
 internal static class ErrorLine
 {
     public static string Of(string message) =>

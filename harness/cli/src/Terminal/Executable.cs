@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>This program, as users type it.</summary>
+/// <summary>The command name by which users invoke this program.</summary>
 internal static class Executable
 {
     public static string Name => OwnCommand.Name;

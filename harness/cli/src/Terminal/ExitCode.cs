@@ -2,14 +2,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Exit codes, as Jepsen has them.</summary>
+/// <summary>The process exit codes, which match Jepsen's.</summary>
 public static class ExitCode
 {
     public const int Valid = 0;
     public const int Invalid = 1;
     public const int Unknown = 2;
 
-    /// <summary>The input is wrong; one line on standard error says what and how to mend it.</summary>
+    /// <summary>The input is invalid; one line on standard error gives the cause and remedy.</summary>
     public const int BadInput = 254;
 
     /// <summary>The suite itself failed.</summary>

@@ -3,13 +3,13 @@ using System.Diagnostics;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>A program of the user's, such as go or git.</summary>
+/// <summary>Runs an external program such as go or git.</summary>
 /// <param name="remedy">What to do if it cannot be started.</param>
 internal sealed class ExternalTool(string program, string folder, string remedy)
 {
     public List<KeyValuePair<string, string>> Variables { get; init; } = [];
 
-    /// <summary>Returns what it wrote to standard error if it fails, and otherwise null.</summary>
+    /// <summary>Runs the program. Returns its standard error on failure, or null on success.</summary>
     /// <param name="read">Gets each line of its standard output.</param>
     /// <param name="stop">Kills it, with its children.</param>
     /// <exception cref="BadInputException">It cannot be started.</exception>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Shows that work goes on which has nothing else to report.</summary>
+/// <summary>Prints periodic "still running" lines during otherwise silent work.</summary>
 internal static class Heartbeat
 {
     /// <summary>Prints a line at each interval, until the result is disposed.</summary>

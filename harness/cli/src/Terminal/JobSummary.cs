@@ -5,7 +5,7 @@ internal static class JobSummary
 {
     private const string Variable = "GITHUB_STEP_SUMMARY";
 
-    /// <summary>Does nothing outside a job. A failure is reported, and does not change the exit code.</summary>
+    /// <summary>Appends to the GitHub Actions job summary, if any. A write failure is only reported.</summary>
     public static async Task AppendAsync(string markdown, TextWriter output)
     {
         if (Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 } page)

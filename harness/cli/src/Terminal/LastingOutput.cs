@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Output that outlives its terminal: once that is closed, what nobody can read is dropped, and the command still cleans up and stores its results.</summary>
+/// <summary>
+/// A writer that discards output once the terminal is closed, so the command can still clean up and store its results.
+/// </summary>
 internal sealed class LastingOutput(TextWriter terminal) : TextWriter
 {
     private bool _isGone;

@@ -4,7 +4,9 @@ using Spectre.Console;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Shows how a run stands: in place on a terminal, in a few lines elsewhere, or in one a second if verbose.</summary>
+/// <summary>
+/// Displays run progress: a live status line on a terminal, otherwise occasional lines, or one per second if verbose.
+/// </summary>
 internal sealed class ProgressDisplay
 {
     private const int MaxFindings = 3;
@@ -27,7 +29,7 @@ internal sealed class ProgressDisplay
         _isTerminal = !Console.IsOutputRedirected && ReferenceEquals(output, Console.Out) && _console.Profile.Capabilities is { Ansi: true, Interactive: true };
     }
 
-    /// <summary>Says something at once, above what is shown in place. May be called from any thread.</summary>
+    /// <summary>Prints a line above the live status. Thread-safe.</summary>
     public void Say(string line)
     {
         lock (_lock)
@@ -39,7 +41,10 @@ internal sealed class ProgressDisplay
         }
     }
 
-    /// <summary>Shows a violation that is proven while the run goes on. A crash loop proves many, so only the first are shown.</summary>
+    /// <summary>
+    /// Prints a violation found during the run. Unless verbose, only the first few are shown, since a crash loop
+    /// produces many.
+    /// </summary>
     public void ShowFinding(string message, bool mayBeKnown)
     {
         if (Interlocked.Increment(ref _findings) <= MaxFindings || _isVerbose)
@@ -50,7 +55,7 @@ internal sealed class ProgressDisplay
         }
     }
 
-    /// <summary>Until <paramref name="work"/> is over, whose exception is passed on.</summary>
+    /// <summary>Displays progress until <paramref name="work"/> completes, and propagates its exception.</summary>
     public async Task ShowAsync(Func<RunSnapshot> snapshot, Task work)
     {
         var log = new ProgressLog(snapshot());

@@ -3,10 +3,7 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>
-/// One line about how a run stands: time, phase, operations ok/fail/info per second, the faults that go on, and what
-/// the run waits for.
-/// </summary>
+/// <summary>Formats a run's status line: time, phase, ok/fail/info rates, active faults and pending waits.</summary>
 internal static class ProgressLine
 {
     public static string Of(RunSnapshot before, RunSnapshot now)

@@ -2,8 +2,9 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Terminal;
 
-/// <summary>Chooses the progress lines of a log: one for each new phase and kind of fault, and one now and then.</summary>
-/// <param name="first">How the run stood at first.</param>
+/// <summary>
+/// Throttles logged progress to one line per new phase or fault kind, or after 15 seconds of silence.
+/// </summary>
 internal sealed class ProgressLog(RunSnapshot first)
 {
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(15);

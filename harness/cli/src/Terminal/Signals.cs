@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Elastickv.Jepsen.Cli.Terminal;
 
 /// <summary>
-/// Ctrl-C, SIGTERM and a terminal that is closed (SIGHUP), as one row of requests. The first asks a command to end. One that says how it ends (<see cref="Answer"/>)
-/// needs time for that: the second request abandons it, and only the third ends the process, which the second does to every other command.
+/// Turns SIGINT, SIGTERM and SIGHUP into staged cancellation. The first signal requests a graceful stop. If
+/// <see cref="Answer"/> is set, the second aborts and the third terminates the process; otherwise the second terminates
+/// it.
 /// </summary>
 internal sealed class Signals : IDisposable
 {
@@ -20,7 +21,10 @@ internal sealed class Signals : IDisposable
         _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = Take()))];
     }
 
-    /// <summary>Those of a part of something larger: once that ends, the part is abandoned at once, and says nothing itself.</summary>
+    /// <summary>
+    /// Creates an instance for a nested run, which <c>end</c> aborts immediately and silently. It handles no OS
+    /// signals.
+    /// </summary>
     public Signals(CancellationToken end)
     {
         _registrations = [];
@@ -31,16 +35,18 @@ internal sealed class Signals : IDisposable
         });
     }
 
-    /// <summary>Cancelled by the first request.</summary>
+    /// <summary>A token cancelled by the first signal, to stop gracefully.</summary>
     public CancellationToken Stop => _stop.Token;
 
-    /// <summary>Cancelled by the second request.</summary>
+    /// <summary>A token cancelled by the second signal, to abort.</summary>
     public CancellationToken Abandon => _abandon.Token;
 
-    /// <summary>Says what a request begins, given whether it is the second; null for a command that ends at once.</summary>
+    /// <summary>
+    /// The callback that acknowledges a signal, passed true for the second; null for commands that stop immediately.
+    /// </summary>
     public Action<bool>? Answer { get; set; }
 
-    /// <summary>Takes one request; false if the process is to end with it.</summary>
+    /// <summary>Handles one signal. Returns false if the process should terminate.</summary>
     internal bool Take()
     {
         lock (_lock)

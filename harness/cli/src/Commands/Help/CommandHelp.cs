@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Commands.Help;
 /// <summary>The help of a command with many options: in groups, the common ones first, and wrapped.</summary>
 internal static class CommandHelp
 {
-    /// <summary>A shorter list needs no groups.</summary>
+    /// <summary>The option count from which help is grouped.</summary>
     public const int ManyOptions = 20;
 
     private const int Width = 100;
@@ -46,7 +46,7 @@ internal static class CommandHelp
         }
     }
 
-    /// <summary>Only the named options, and the first paragraph of the details.</summary>
+    /// <summary>Formats short help: the named options and the first paragraph of the details.</summary>
     public static IEnumerable<string> FormatEveryday(Command command, string[] names)
     {
         var lines = FormatUsage(command);

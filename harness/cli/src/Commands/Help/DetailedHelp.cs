@@ -4,10 +4,13 @@ using System.CommandLine.Invocation;
 
 namespace Elastickv.Jepsen.Cli.Commands.Help;
 
-/// <summary>The usual help, and below it the details of a <see cref="DetailedCommand"/>.</summary>
+/// <summary>
+/// The help action: prints short help for everyday commands, and otherwise full help with any
+/// <see cref="DetailedCommand"/> text.
+/// </summary>
 internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : SynchronousCommandLineAction
 {
-    /// <summary>Lets <c>--help</c> of every command below a root show its details.</summary>
+    /// <summary>Replaces the root's help action and adds <c>--help-all</c>.</summary>
     public static void Install(RootCommand root)
     {
         foreach (var help in root.Options.OfType<HelpOption>())
@@ -17,7 +20,6 @@ internal sealed class DetailedHelp(SynchronousCommandLineAction usual) : Synchro
         }
     }
 
-    /// <summary>Help is given whatever else is missing.</summary>
     public override bool ClearsParseErrors => usual.ClearsParseErrors;
 
     public override int Invoke(ParseResult parseResult)

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Commands.Help;
 
-/// <summary>What <c>--help</c> shows. <c>--help-all</c> has the rest.</summary>
+/// <summary>The commands and options that <c>--help</c> lists; <c>--help-all</c> lists all.</summary>
 internal static class EverydayHelp
 {
     public const string AllOption = "--help-all";

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Commands.Help;
 
-/// <summary>Says in one line why a command line cannot be read and what to write instead; the parser's own words name types of the runtime.</summary>
+/// <summary>Formats command-line errors as one line with a remedy, avoiding the parser's .NET type names.</summary>
 internal static class ParseErrorText
 {
     /// <param name="parsed">A command line with at least one error.</param>
@@ -31,7 +31,9 @@ internal static class ParseErrorText
                     ErrorLine.Of($"{token.Value} is not an option of {parsed.CommandResult.Command.Name}."))
                 .FirstOrDefault();
 
-    /// <summary>The parser may have taken it for an argument, and then complains of the next word.</summary>
+    /// <summary>
+    /// Describes a misspelled option, or returns null. The parser may take it for an argument and blame the next word.
+    /// </summary>
     private static string? FindMisspeltOption(ParseResult parsed)
     {
         var command = parsed.CommandResult.Command;
@@ -61,7 +63,7 @@ internal static class ParseErrorText
             ? $"{option.Name} {token.Value} is not {kind}."
             : ErrorLine.Of(error.Message);
 
-    /// <summary>What an option takes, in words; null for texts, which are never misread.</summary>
+    /// <summary>Describes an option's expected value, such as "a whole number"; null for strings.</summary>
     private static string? KindOf(Option option) =>
         option.HelpName == SecondsOption.HelpName ? "a time such as 90, 90s or 2m" : KindOf(option.ValueType);
 

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--against</c> and its budget.</summary>
+/// <summary>
+/// The <c>--against</c> and <c>--against-budget</c> options, which compare the tested build with a base build.
+/// </summary>
 internal sealed class AgainstOptions
 {
     private static readonly TimeSpan DefaultBudget = TimeSpan.FromMinutes(30);
@@ -32,7 +34,7 @@ internal sealed class AgainstOptions
 
     public IEnumerable<Option> All => [_base, _budget, _commit];
 
-    /// <summary>Null if no base is given.</summary>
+    /// <summary>Returns the base build, or null without <c>--against</c>.</summary>
     /// <exception cref="BadInputException">The base does not fit a driver, or the budget is no duration.</exception>
     public BaseBuild? Read(ParseResult parsed, IReadOnlyList<Driver> drivers, bool repeats)
     {

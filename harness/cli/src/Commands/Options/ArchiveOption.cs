@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The option that names an archive.</summary>
+/// <summary>The command-line option for the address of a PostgreSQL archive of runs.</summary>
 internal sealed class ArchiveOption : Option<string?>
 {
     public ArchiveOption()
@@ -16,8 +16,8 @@ internal sealed class ArchiveOption : Option<string?>
     public ArchiveOption(string name, string description)
         : base(name) => Description = description;
 
-    /// <summary>The archive that was named; null if none was.</summary>
-    /// <exception cref="BadInputException">What was given names none.</exception>
+    /// <summary>Returns the specified archive, or null if the option is absent.</summary>
+    /// <exception cref="BadInputException">The address is invalid.</exception>
     public IArchive? Read(ParseResult parsed)
     {
         if (parsed.GetValue(this) is not { } address)
@@ -32,8 +32,8 @@ internal sealed class ArchiveOption : Option<string?>
         }
     }
 
-    /// <summary>The archive that was named, or that of a store.</summary>
-    /// <exception cref="BadInputException">What was given names none, or the store has none yet.</exception>
+    /// <summary>Returns the specified archive, or else the store's SQLite archive.</summary>
+    /// <exception cref="BadInputException">The address is invalid, or the store has no archive yet.</exception>
     public IArchive ReadOrStore(ParseResult parsed, string store)
     {
         if (Read(parsed) is { } named)

@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Merging;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--baseline</c> of <c>campaign</c> and <c>merge</c>.</summary>
+/// <summary>The <c>--baseline</c> option, which names an earlier campaign to compare results with.</summary>
 internal sealed class BaselineOption : Option<string?>
 {
     public BaselineOption()

@@ -14,8 +14,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>campaign</c>, and how they become an order.</summary>
-/// <param name="faults">Everything that can go wrong.</param>
+/// <summary>Defines the options of <c>campaign</c> and parses them into a <see cref="CampaignOrder"/>.</summary>
 internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
 {
     private readonly Argument<string> _campaign = new("campaign") { Description = $"{CampaignCatalogue.Names}, or a JSON file." };
@@ -194,7 +193,7 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         return errors.FirstOrDefault() is { } error ? throw new BadInputException(error) : kind;
     }
 
-    /// <summary>The base of a pull request decides on the known issues, unless the user has.</summary>
+    /// <summary>Chooses a pull request's known issues from its base build, unless the user specified them.</summary>
     private async Task<KnownIssueChoice> ChooseListAsync(
         ParseResult parsed, CampaignOrder order, CancellationToken stop) =>
         order is { Against: { } against, KnownIssues.Sources.IsEmpty: true }
@@ -235,7 +234,10 @@ internal sealed class CampaignOptions(ImmutableArray<Fault> faults)
         ? Budget.Parse(text)
         : kind.Budget + (parsed.GetValue(_diff) is null ? TimeSpan.Zero : CampaignCatalogue.ChangeBudget);
 
-    /// <summary>The same for every shard of a night, and with room for the rounds until the next.</summary>
+    /// <summary>
+    /// Returns the default nightly seed: the UTC date times 1,000, which all shards share and which leaves a seed for
+    /// each round.
+    /// </summary>
     private static ulong Today() => ulong.Parse(DateTime.UtcNow.ToString("yyyyMMdd000", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     private static Shard ReadShard(string text) =>

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>check</c>, and how they become an order.</summary>
+/// <summary>Defines the options of <c>check</c> and parses them into a <see cref="CheckOrder"/>.</summary>
 internal sealed class CheckOptions
 {
     private readonly Option<string?> _model = new("--model")

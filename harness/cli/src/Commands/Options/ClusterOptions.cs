@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options that say what is under test, how it is started, and where its runs are stored: those of every command that makes a cluster.</summary>
+/// <summary>The shared options that select the node under test, its driver and the run store.</summary>
 internal sealed class ClusterOptions
 {
     private readonly Option<string?> _driver = new("--driver")
@@ -60,7 +60,7 @@ internal sealed class ClusterOptions
         .. _known.All, _verbose, _noCompact, _store, _programs,
     ];
 
-    /// <summary>The option of every command that removes what dead runs left in an Engine.</summary>
+    /// <summary>Creates <c>--discard-disks</c>, for commands that clean up killed runs' Docker resources.</summary>
     public static Option<bool> DiscardDisks() => new("--discard-disks")
     {
         Description = "Removes the disks of killed runs from the Docker Engine without saving them to the folders of those runs, where judge looks for them.",
@@ -71,16 +71,15 @@ internal sealed class ClusterOptions
         Description = "Commit of the node under test; trends groups runs by it. [default: read from the node's binary, or this build's for the reference node]",
     };
 
-    /// <summary>How many Engines are named: each has one node; 0 for one Engine or none.</summary>
+    /// <summary>Returns the number of <c>--engine</c> values, one per node; 0 for a single-host cluster.</summary>
     public int EngineCount(ParseResult parsed) => parsed.GetRequiredValue(_engines).Length;
 
-    /// <summary>Whether the user names the node under test: it need not be the reference node then.</summary>
+    /// <summary>Checks whether <c>--node-binary</c> or <c>--image</c> is set.</summary>
     public bool NamesNode(ParseResult parsed) => parsed.GetValue(_nodeBinary) is not null || parsed.GetValue(_image) is not null;
 
     public bool Upgrades(ParseResult parsed) => _upgrade.IsGiven(parsed);
 
-    /// <summary>Decides how nodes are started.</summary>
-    /// <exception cref="BadInputException">What was said contradicts itself.</exception>
+    /// <exception cref="BadInputException">The options conflict.</exception>
     public Task<DriverChoice> FindDriverAsync(ParseResult parsed, CancellationToken stop) =>
         DriverFinder.FindAsync(
             new DriverRequest(
@@ -94,12 +93,14 @@ internal sealed class ClusterOptions
             },
             stop);
 
-    /// <summary>What a new plan leaves out because of known issues. A scenario does not avoid the issues that it shows.</summary>
+    /// <summary>
+    /// Returns the known-issue workarounds for a new plan, except those for issues that the scenario reproduces.
+    /// </summary>
     public ImmutableArray<Avoidance> Avoidances(ParseResult parsed, DriverChoice driver, string? scenario) =>
         _known.Read(parsed).FindAvoidances(Name(parsed, driver), scenario);
 
-    /// <summary>A run of a plan, stored under a name.</summary>
-    /// <exception cref="BadInputException">The plan has more or fewer nodes than Engines are named.</exception>
+    /// <summary>Builds the run request for a plan from the parsed options.</summary>
+    /// <exception cref="BadInputException">The options do not fit the plan.</exception>
     public RolloutRequest Read(
         ParseResult parsed, DriverChoice driver, Plan plan, string name, RunFolder? replayed = null)
     {

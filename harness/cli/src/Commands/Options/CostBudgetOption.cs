@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The option that replaces default budgets of a cost measurement.</summary>
+/// <summary>The option that overrides the allowed regression of a performance metric, in percent.</summary>
 internal sealed class CostBudgetOption : Option<string[]>
 {
     private static readonly string Names = string.Join(", ", CostMeasure.Defaults.Select(measure => measure.Name));

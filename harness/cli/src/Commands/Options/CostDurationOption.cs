@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The option that sets the length of a cost measurement.</summary>
+/// <summary>The option that sets the duration of a performance measurement.</summary>
 internal sealed class CostDurationOption : Option<string?>
 {
     public CostDurationOption(string name)

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Runs.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--formats</c>: the project's additions to what the suite knows of elastickv.</summary>
+/// <summary>
+/// The <c>--formats</c> option: a file that describes a build's new log entries, rows, files, flags and calls.
+/// </summary>
 internal static class FormatsOption
 {
     public const string Name = "--formats";
@@ -27,7 +29,9 @@ internal static class FormatsOption
         }
     }
 
-    /// <summary>The inventory for a command; null for the shipped one. A replay takes that of its run.</summary>
+    /// <summary>
+    /// Returns the format inventory from <c>--formats</c> or from the replayed run; null for the shipped one.
+    /// </summary>
     public static Inventory? Read(ParseResult parsed) => Find(parsed, Name) is { } path ? Read(path)
         : Find(parsed, "--plan") is [_, ..] plan && Path.GetFileName(plan) == "plan.json"
             ? RunFormats.Choose(Path.GetDirectoryName(plan)!)

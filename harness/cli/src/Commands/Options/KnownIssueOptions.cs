@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of every command that judges runs: what is known already, and whether that is accepted.</summary>
+/// <summary>The <c>--known-issues</c>, <c>--drop-known</c> and <c>--accept-known</c> options.</summary>
 internal sealed class KnownIssueOptions
 {
     private readonly Option<string[]> _lists = new("--known-issues")
@@ -87,13 +87,17 @@ internal sealed class KnownIssueOptions
     private static string Resolve(string source) =>
         source == KnownIssueFile.Shipped ? source : Path.GetFullPath(source);
 
-    /// <summary>The lists that were typed, or the project's, or the one in the working directory.</summary>
+    /// <summary>
+    /// Returns the known-issue lists from the command line, the project file, or else the working directory.
+    /// </summary>
     private string[] FindCurrent(ParseResult parsed) =>
         parsed.GetValue(_lists) is [_, ..] named ? KnownIssueLists.RemoveNone(named)
         : File.Exists(KnownIssueFile.Name) ? [KnownIssueFile.Name]
         : [];
 
-    /// <summary>A run's own lists, followed by those of the project that have changed since.</summary>
+    /// <summary>
+    /// Returns a stored run's known-issue lists, followed by the project's lists that differ from them.
+    /// </summary>
     private static (string[] Sources, ImmutableArray<string>? Later) Inherit(
         RunLists stored, ImmutableArray<string> recorded, string[] current, TextWriter error)
     {

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--timeout</c> and <c>--memory</c>, as <c>check</c> and <c>audit</c> have them.</summary>
+/// <summary>The <c>--timeout</c> and <c>--memory</c> options shared by <c>check</c> and <c>audit</c>.</summary>
 /// <param name="defaultSeconds">The timeout without the option; null for none.</param>
 /// <param name="defaultMegabytes">The memory limit without the option; null for none.</param>
 internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes)
@@ -12,7 +12,7 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
     private const int MaxSeconds = 86_400;
     private const int MaxMegabytes = 1 << 20;
 
-    /// <summary>With less the runtime itself has no room.</summary>
+    /// <summary>The smallest limit that leaves room for the .NET runtime.</summary>
     private const int LeastMegabytes = 64;
 
     public Option<double?> Timeout { get; } = new("--timeout")
@@ -32,7 +32,7 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
     /// <exception cref="BadInputException">It is out of range.</exception>
     public TimeSpan? ReadTimeout(ParseResult parsed) => parsed.GetValue(Timeout) is { } seconds ? ReadTimeout(seconds) : null;
 
-    /// <summary>The limit in bytes.</summary>
+    /// <summary>Returns the limit in bytes, or null for none.</summary>
     /// <exception cref="BadInputException">It is out of range.</exception>
     public long? ReadMemory(ParseResult parsed) => parsed.GetValue(Memory) is { } megabytes ? ReadMemory(megabytes) : null;
 

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options with which <c>bench node</c> gives a verdict.</summary>
+/// <summary>The options that make <c>bench node</c> check performance against budgets and return a verdict.</summary>
 internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOption, Option secondsOption)
 {
     private readonly NodeSetupOptions _setup = new();

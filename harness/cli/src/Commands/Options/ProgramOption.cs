@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--allow-program</c>: the only way in which a plan gets to start a program.</summary>
+/// <summary>The <c>--allow-program</c> option: the allowlist of executables that a plan may start.</summary>
 internal sealed class ProgramOption : Option<string[]>
 {
     public ProgramOption()

@@ -8,18 +8,18 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
 /// <summary>
-/// Adds the project file's keys to a command line as options, so that no command reads the file itself. It stays with
-/// the parsed line, to tell which options were typed.
+/// Appends the project file's keys to the command line as options. Stays attached to the parse result, to distinguish
+/// them from options that the user typed.
 /// </summary>
 internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntry> supplied) : ParserConfiguration
 {
     public const string OptionName = "--project";
     private const string StoreOption = "--store";
 
-    /// <summary>The commands whose first line names the file.</summary>
+    /// <summary>The commands that print the project file's path first.</summary>
     private static readonly string[] Testing = ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge"];
 
-    /// <summary>The other commands that read it. Their output may be a document, and stays as it is.</summary>
+    /// <summary>The commands that read the project file silently, because their output may be a document.</summary>
     private static readonly string[] Reading =
         ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
 
@@ -49,7 +49,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     public static string[] ListTyped(ParseResult parsed, Option<string[]> option) =>
         [.. (parsed.GetValue(option) ?? []).SkipLast(CountSupplied(parsed, option))];
 
-    /// <summary>The file that a command has read; null for none.</summary>
+    /// <summary>Returns the project file in use, or null.</summary>
     public static ProjectFile? FindSource(ParseResult parsed) => (parsed.Configuration as ProjectOptions)?.Source;
 
     /// <summary>Parses a correct command line again, with what the project file adds to it.</summary>
@@ -74,13 +74,13 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
             : throw new BadInputException($"{path}: {ParseErrorText.Of(completed)}");
     }
 
-    /// <summary>The first line of a run; null without a project file.</summary>
+    /// <summary>Returns the output line that names the project file, or null if none is printed.</summary>
     public static string? Announce(ParseResult parsed) =>
         parsed.Configuration is ProjectOptions project && Testing.Contains(parsed.CommandResult.Command.Name)
             ? ErrorLine.Of($"project {Path.GetRelativePath(".", project.Source.FullName)}")
             : null;
 
-    /// <summary>Adds the line of the file to an error that is about something which the user never typed.</summary>
+    /// <summary>Appends the project file's path and line to an error about one of its values.</summary>
     public static string Locate(ParseResult parsed, string error)
     {
         var words = error.Split([' ', '\'', '"', ',', ';']).Select(word => word.TrimEnd(':', '.'))
@@ -123,7 +123,10 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
             && !key.YieldsTo.Any(one => IsGiven(parsed, one));
     }
 
-    /// <summary>The store is beside the file, so that every folder of a checkout has the same latest run.</summary>
+    /// <summary>
+    /// Returns arguments that select the project's store or its latest run, so that all folders of a checkout share
+    /// them.
+    /// </summary>
     private static string[] NameStore(ProjectFile project, ParseResult parsed)
     {
         var store = project.Entries.FirstOrDefault(entry => entry.Key.Option == StoreOption)?.Values[0]

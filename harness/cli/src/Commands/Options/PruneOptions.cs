@@ -7,7 +7,6 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>prune</c>.</summary>
 internal sealed partial class PruneOptions
 {
     private readonly Option<string?> _olderThan = new("--older-than")

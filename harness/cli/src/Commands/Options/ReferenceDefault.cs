@@ -10,7 +10,9 @@ internal static class ReferenceDefault
 {
     private static readonly string[] Commands = ["rollout", "scenario", "campaign", "repro", "twins", "node"];
 
-    /// <summary>These name a build, start no node, or make sense only for the reference node.</summary>
+    /// <summary>
+    /// Options that skip the guard, because they name a build, start no node, or apply only to the reference node.
+    /// </summary>
     private static readonly string[] Exempting = ["--node-binary", "--image", "--dry-run", "--list", "--defect"];
 
     /// <exception cref="BadInputException">The folder is in a Go module, and no build is named.</exception>
@@ -36,7 +38,7 @@ internal static class ReferenceDefault
         }
     }
 
-    /// <summary>A repository inside a module, such as a clone of the suite, is not a part of it.</summary>
+    /// <summary>Finds the enclosing Go module, stopping at the nearest git root.</summary>
     private static string? FindModule(string start)
     {
         for (var folder = new DirectoryInfo(start); folder is not null; folder = folder.Parent)

@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--repeat</c>.</summary>
 /// <param name="runs">The first sentence of its help.</param>
 internal sealed class RepeatOption(string runs)
 {
@@ -14,7 +13,6 @@ internal sealed class RepeatOption(string runs)
         DefaultValueFactory = _ => 1,
     };
 
-    /// <exception cref="BadInputException">It is out of range.</exception>
     public int Read(ParseResult parsed) => parsed.GetValue(Option) is var count
         && count is >= 1 and <= Statistics.MaxRepeats
         ? count

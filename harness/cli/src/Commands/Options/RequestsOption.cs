@@ -4,7 +4,6 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--requests</c>: the user's request tables.</summary>
 internal sealed class RequestsOption : Option<string[]>
 {
     public RequestsOption()

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary><c>--require-promises</c> of <c>campaign</c> and <c>merge</c>.</summary>
+/// <summary>
+/// The <c>--require-promises</c> option, which lists the guarantees that must be tested and hold for a valid verdict.
+/// </summary>
 internal sealed class RequiredPromisesOption : Option<string[]>
 {
     public RequiredPromisesOption()

@@ -11,11 +11,13 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>rollout</c>, and how they become a request.</summary>
-/// <param name="faults">Everything that can go wrong.</param>
+/// <summary>Defines the options of <c>rollout</c> and parses them into a <see cref="RolloutRequest"/>.</summary>
 internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
 {
-    /// <summary>Disks and clocks of other hosts are out of reach. Their links are probed when the run begins.</summary>
+    /// <summary>
+    /// The fault capabilities of a multi-host cluster: no power or clock faults. Network faults are probed when the run
+    /// starts.
+    /// </summary>
     private static readonly MachineAbilities SeveralHosts =
         MachineAbilities.OfContainers with { PowerObstacle = "the nodes run on other hosts", ClockObstacle = "the nodes run on other hosts" };
 

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>scenario</c>, and how they become requests.</summary>
+/// <summary>Defines the options of <c>scenario</c> and parses them into run requests.</summary>
 internal sealed class ScenarioOptions
 {
     private readonly Argument<string> _scenario = new("name") { Description = $"A built-in scenario ({Executable.Name} scenarios lists them), a scenario file (FILE.json), or a planted defect, which runs its scenario." };
@@ -31,7 +31,7 @@ internal sealed class ScenarioOptions
 
     public IEnumerable<Option> All => [_seed, _timeLimit, Repeat.Option, .. _setup.All, _requests, .. _cluster.All];
 
-    /// <summary>One request for each time that it is to run.</summary>
+    /// <summary>Returns one run request per <c>--repeat</c>, with consecutive seeds.</summary>
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>
     public async Task<IReadOnlyList<RolloutRequest>> ReadAsync(ParseResult parsed, CancellationToken stop)
     {
@@ -51,7 +51,9 @@ internal sealed class ScenarioOptions
         return plans.ConvertAll(plan => _cluster.Read(parsed, driver, plan, scenario.Name));
     }
 
-    /// <summary>The scenario of this name, or that of a defect of this name with the defect. A node that the user names has it, or has it not, by itself.</summary>
+    /// <summary>
+    /// Resolves a file path, built-in scenario or defect name. A defect is returned with its scenario.
+    /// </summary>
     private static async Task<(Source Scenario, PlantedDefect? Defect)> FindAsync(string name, CancellationToken stop)
     {
         if (ScenarioFile.IsPath(name))

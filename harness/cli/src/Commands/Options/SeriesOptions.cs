@@ -6,8 +6,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>rollout</c> and <c>scenario</c> that make a series of one run.</summary>
-/// <param name="repeat">The command's <c>--repeat</c>.</param>
+/// <summary>The options of <c>rollout</c> and <c>scenario</c> for comparing builds and bisecting.</summary>
 internal sealed class SeriesOptions(RepeatOption repeat)
 {
     private readonly AgainstOptions _against = new();

@@ -14,8 +14,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>shrink</c>, and how they become an order.</summary>
-/// <param name="faults">Everything that can go wrong.</param>
+/// <summary>Defines the options of <c>shrink</c> and parses them into a <see cref="ShrinkOrder"/>.</summary>
 internal sealed class ShrinkOptions(ImmutableArray<Fault> faults)
 {
     private readonly RunArgument _directory = new("Folder of an invalid run, or of a campaign for its first new cause.");

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options that name the node under test, for commands that make one cluster after the other.</summary>
+/// <summary>The options that select the node under test, for commands that start several clusters.</summary>
 internal sealed class SubjectOptions
 {
     private readonly Option<string?> _driver = new("--driver")
@@ -27,11 +27,9 @@ internal sealed class SubjectOptions
 
     public IEnumerable<Option> All => [_driver, _nodeBinary, _image, _upgrade.Option, _commit, _programs];
 
-    /// <summary>One for each driver.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="recorded">What is tested if the options name no node; null for this build's node.</param>
-    /// <param name="stop">Ends the search for an Engine.</param>
-    /// <exception cref="BadInputException">What was said contradicts itself, or there is no such program.</exception>
+    /// <summary>Resolves the node under test for each selected driver.</summary>
+    /// <param name="recorded">The fallback if the options name no node; null for the reference node.</param>
+    /// <exception cref="BadInputException">The options conflict, or a program is missing.</exception>
     public async Task<ImmutableArray<CampaignSubject>> ReadAsync(ParseResult parsed, RunSubject? recorded, CancellationToken stop)
     {
         var (drivers, binary, image) = (parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image));

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of <c>check</c> that only mean something to transactions, named as Elle's.</summary>
+/// <summary>The options of <c>check</c> for transactional models, named as in Elle.</summary>
 internal sealed class TransactionFlags
 {
     private static readonly string[] Orders = ["none", "process", "realtime"];
@@ -56,7 +56,7 @@ internal sealed class TransactionFlags
         };
     }
 
-    /// <summary>Elle leaves out that an anti-dependency is one of single keys.</summary>
+    /// <summary>Validates an anomaly name, accepting Elle's short forms without <c>-item</c>.</summary>
     private static string ReadAnomaly(string name)
     {
         var names = ConsistencyModels.AnomalyNames.ToList();

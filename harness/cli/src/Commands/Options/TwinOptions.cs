@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options that <c>twins</c> and <c>campaign</c> share.</summary>
+/// <summary>The response-comparison options shared by <c>twins</c> and <c>campaign</c>.</summary>
 internal sealed class TwinOptions
 {
     private readonly Option<bool> _same = new("--same-answers")

@@ -17,7 +17,7 @@ internal sealed class UpgradeOption
 
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(Option) is not null;
 
-    /// <summary>The subject with its previous build, if one is given.</summary>
+    /// <summary>Adds the <c>--upgrade-from</c> build to the subject, if given.</summary>
     /// <exception cref="BadInputException">It does not fit the driver.</exception>
     public RunSubject AddTo(RunSubject subject, ParseResult parsed) => (parsed.GetValue(Option), subject.Driver) switch
     {
@@ -32,7 +32,7 @@ internal sealed class UpgradeOption
                 $"--upgrade-from {image} is not an image: name one, or use --driver process for a binary."),
     };
 
-    /// <summary>The driver that a previous build implies: a file can only be run as a process.</summary>
+    /// <summary>Returns the process driver if <c>--upgrade-from</c> names a file, otherwise null.</summary>
     public string? ImpliedDriver(ParseResult parsed) =>
         File.Exists(parsed.GetValue(Option)) ? DriverRequest.Process : null;
 }

@@ -16,7 +16,8 @@ internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
     public string? NamedCommit { get; init; }
 
     /// <summary>
-    /// The same run on this build. A planted defect stands for the candidate's change, and is left out.
+    /// Retargets a run request at the base build. Any planted defect is removed, because it represents the candidate's
+    /// change.
     /// </summary>
     public RolloutRequest Repeat(RolloutRequest request) => request with
     {

@@ -9,10 +9,15 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Gives a pull request of elastickv the shipped list, whose workarounds keep its nodes alive.</summary>
 internal static class BaseRecognition
 {
-    /// <summary>Flags of elastickv for features that the suite does not need, so that no other node has them.</summary>
+    /// <summary>
+    /// Flags that identify elastickv. The suite does not use these features, so other implementations lack them.
+    /// </summary>
     private static readonly string[] OwnFlags = ["keyvizEnabled", "filesystemMount", "leaderBalance"];
 
-    /// <summary>Reads the base's <c>--help</c>, and starts no cluster. Null if it cannot be run.</summary>
+    /// <summary>
+    /// Reads the base build's capabilities from <c>--help</c> without starting a cluster. Returns null if it cannot be
+    /// run.
+    /// </summary>
     public static async Task<NodeSupport?> InspectAsync(
         BaseBuild against, CampaignSubject subject, string store, CancellationToken stop)
     {

@@ -2,12 +2,12 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Reads how much time something may take: <c>90s</c>, <c>30m</c>, <c>1h30m</c>.</summary>
+/// <summary>Parses a time budget such as <c>90s</c>, <c>30m</c> or <c>1h30m</c>.</summary>
 internal static class Budget
 {
     private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
 
-    /// <exception cref="BadInputException">It is no such time.</exception>
+    /// <exception cref="BadInputException">The duration is malformed or out of range.</exception>
     public static TimeSpan Parse(string text, string option = "--budget") =>
         Duration.TryParse(text) is { } time && time > TimeSpan.Zero && time <= Longest
             ? time

@@ -13,7 +13,9 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// </summary>
 internal static class BuildKey
 {
-    /// <summary>The usual label of the revision will not do: an image inherits it from its base image.</summary>
+    /// <summary>
+    /// The image label that identifies the build. The standard revision label may be inherited from the base image.
+    /// </summary>
     private const string Label = "elastickv-jepsen.build";
 
     private const int HeaderSize = 32;
@@ -35,7 +37,8 @@ internal static class BuildKey
     }
 
     /// <summary>
-    /// What <c>go version -m</c> prints. Null if local changes or a local module may be in the build.
+    /// Reads a Go binary's build info, as <c>go version -m</c> does. Returns null if it is absent or the build may
+    /// include local changes or modules.
     /// </summary>
     private static string? ReadGoBuild(string path)
     {

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>The campaigns that need no file.</summary>
+/// <summary>The built-in campaigns.</summary>
 internal static class CampaignCatalogue
 {
     public const string Nightly = "nightly";
@@ -18,34 +18,44 @@ internal static class CampaignCatalogue
     public const string CrashSweep = "crash-sweep";
     public const string Names = $"{PullRequest}, {Nightly}, {Gate}, {Soak}, {CrashSweep}";
 
-    /// <summary>More rounds than any night has time for.</summary>
+    /// <summary>An upper bound on nightly rounds, more than any night can run.</summary>
     private const int MaxRounds = 50;
 
-    /// <summary>So many kinds of faults fit into a plan of the usual length, each at its full length.</summary>
+    /// <summary>The number of fault kinds that fit unshortened into a default-length plan.</summary>
     private const int FaultsOfAPlan = 12;
 
-    /// <summary>The rate of such a plan in the gate. The default rollout covers the full rate.</summary>
+    /// <summary>
+    /// The operations per second of the gate's fault-coverage plans. The default rollout covers the full rate.
+    /// </summary>
     private const int FaultPlanRate = 80;
 
     /// <summary>The faults under which the gate runs a workload that is not in the usual mix.</summary>
     private const string WorkloadFaults = "kill,pause,partition-leader";
 
-    /// <summary>More workloads in such a run would dilute each other's conflicts.</summary>
+    /// <summary>
+    /// The maximum number of workloads per workload-coverage plan. More would reduce contention in each.
+    /// </summary>
     private const int WorkloadsOfAPlan = 2;
 
-    /// <summary>The seconds of such a run.</summary>
+    /// <summary>The duration of a workload-coverage plan, in seconds.</summary>
     private const int WorkloadTimeLimit = 30;
 
-    /// <summary>A run that is late may overrun a budget by a tenth, and must then be removed: 12 minutes in all.</summary>
+    /// <summary>The default pull-request budget. With a 10 % overrun and cleanup, it totals 12 minutes.</summary>
     public static readonly TimeSpan PullRequestBudget = TimeSpan.FromSeconds(630);
 
-    /// <summary>What a pull request with a diff gets in addition, for delays and kills at points.</summary>
+    /// <summary>
+    /// The extra pull-request budget with <c>--diff</c>, for delays and kills at instrumentation points.
+    /// </summary>
     public static readonly TimeSpan ChangeBudget = TimeSpan.FromMinutes(5);
 
-    /// <summary>A nightly with this budget, over all its shards and jobs, has time for a large store.</summary>
+    /// <summary>
+    /// The minimum nightly budget, summed over shards and jobs, that includes the large-store scenario.
+    /// </summary>
     private static readonly TimeSpan LargeStoreBudget = TimeSpan.FromMinutes(45);
 
-    /// <summary>These only leave data on the disks, so a scenario that has them is enough.</summary>
+    /// <summary>
+    /// Workloads that only leave data on disk, and need no separate gate run if a scenario includes them.
+    /// </summary>
     private static readonly ImmutableArray<string> UncontendedWorkloads = ["cold-values", "key-parts"];
 
     /// <summary>The swarm plans of the gate: one with three nodes and one with five.</summary>
@@ -68,12 +78,12 @@ internal static class CampaignCatalogue
     ];
 
     /// <summary>
-    /// Part of a pull request unless a known issue names them. A bug there keeps a node down, and the rest of the run
-    /// only waits for it.
+    /// Scenarios that a pull request runs unless they reproduce a known issue, which would keep a node down for the
+    /// rest of the run.
     /// </summary>
     private static readonly string[] RecoveryScenarios = ["compaction-then-restart", "follower-misses-rotation"];
 
-    /// <summary>The protocols that the default rollout does not speak, in one short plan.</summary>
+    /// <summary>One short plan for the protocols that the default rollout does not use.</summary>
     private static readonly CampaignPart OtherProtocols = new()
     {
         Scenarios = [CampaignPart.Random],
@@ -82,13 +92,18 @@ internal static class CampaignCatalogue
         TimeLimit = WorkloadTimeLimit,
     };
 
-    /// <summary>All its runs follow from what its first one finds.</summary>
+    /// <summary>
+    /// The <c>crash-sweep</c> campaign. It has no parts, because its runs are derived from its first run.
+    /// </summary>
     public static CampaignDefinition SweepAlone { get; } = new([]) { AddsReproductions = false, NeedsEveryRun = true };
 
     public static CampaignDefinition SoakAlone { get; } =
         new([new CampaignPart { Scenarios = [Soak] }]) { AddsReproductions = false, NeedsEveryRun = true };
 
-    /// <summary>Two rollouts and a few scenarios. Known issues add no runs to it.</summary>
+    /// <summary>
+    /// Defines the <c>pull-request</c> campaign: two rollouts and a few scenarios, with no added known-issue
+    /// reproductions.
+    /// </summary>
     public static CampaignDefinition PullRequestOf(CampaignPlanner planner)
     {
         var scenarios = PullRequestScenarios.Concat(RecoveryScenarios.Where(name => !planner.ShowsKnownIssue(name)))
@@ -100,18 +115,19 @@ internal static class CampaignCatalogue
         };
     }
 
-    /// <summary>New plans every night, round after round, as many as the budget has room for: every scenario, and random plans of different lengths with every workload.</summary>
-    /// <param name="seed">The first seed: all shards of a night must have the same.</param>
-    /// <param name="planner">Knows what can be run.</param>
-    /// <param name="budget">What all machines together have time for.</param>
-    /// <param name="swarms">The swarm plans that take the place of those random plans; null for none.</param>
-    /// <param name="hasScenarios">Whether scenarios are run, too.</param>
+    /// <summary>
+    /// Defines the <c>nightly</c> campaign: enough rounds to fill the budget, each with a new seed, every scenario, and
+    /// random plans for every workload.
+    /// </summary>
+    /// <param name="seed">The first seed, which all shards must share.</param>
+    /// <param name="budget">The time summed over all shards and jobs.</param>
+    /// <param name="swarms">Swarm plans that replace the random plans; null for none.</param>
     public static CampaignDefinition NightlyOf(
         ulong seed, CampaignPlanner planner, TimeSpan budget, SwarmChoice? swarms = null, bool hasScenarios = true)
     {
         var definition = new CampaignDefinition([]) { OffersChoice = true, Swarms = swarms, AddsReproductions = hasScenarios };
         var round = Parts(seed).SelectMany(planner.Plan).Aggregate(TimeSpan.Zero, (sum, run) => sum + CampaignTimes.Usual(run.Plan));
-        // The last one is more than there is time for, even if the plans of other seeds are shorter.
+        // An extra round fills the budget even if other seeds give shorter plans.
         var rounds = (int)Math.Ceiling(Math.Min(budget / round, MaxRounds)) + 1;
         var parts = Enumerable.Range(0, rounds).SelectMany(number => Parts(unchecked(seed + (ulong)number)));
         if (hasScenarios)
@@ -131,8 +147,8 @@ internal static class CampaignCatalogue
     }
 
     /// <summary>
-    /// The same every time, and complete: every scenario, the default rollout, swarm plans, random plans that share the remaining
-    /// faults among them, and short plans that share the remaining workloads.
+    /// Defines the deterministic <c>gate</c> campaign: every scenario, the default rollout, swarm plans, and random
+    /// plans that cover the remaining faults and workloads.
     /// </summary>
     public static CampaignDefinition GateOf(CampaignPlanner planner)
     {
@@ -167,7 +183,9 @@ internal static class CampaignCatalogue
         { Complete = true };
     }
 
-    /// <summary>Deals names in turn, because neighbours are alike and the slow ones stand together.</summary>
+    /// <summary>
+    /// Splits names into comma-separated groups, round-robin because similar and slow ones are adjacent.
+    /// </summary>
     private static IEnumerable<string> Deal(List<string> names, int most) => names.Index()
         .GroupBy(name => name.Index % ((names.Count + most - 1) / most), name => name.Item)
         .Select(share => string.Join(',', share));

@@ -3,8 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What a campaign is made of, before it is known what it runs on.</summary>
-/// <param name="Parts">Everything that is run.</param>
+/// <summary>A campaign's contents, independent of the node and driver that it runs on.</summary>
 internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
 {
     [JsonPropertyName("$schema")]
@@ -12,19 +11,21 @@ internal sealed record CampaignDefinition(ImmutableArray<CampaignPart> Parts)
 
     public string? Description { get; init; }
 
-    /// <summary>Whether its verdict speaks for all of it: if the budget did not suffice, it is unknown.</summary>
+    /// <summary>
+    /// Whether a valid verdict requires the whole campaign. If the budget runs out first, the verdict is unknown.
+    /// </summary>
     public bool Complete { get; init; }
 
-    /// <summary>The names of what may stay untested, as <c>--allow-skip</c> takes them.</summary>
+    /// <summary>The faults, workloads and steps that may stay untested, in <c>--allow-skip</c> syntax.</summary>
     public ImmutableArray<string> AllowSkip { get; init; } = [];
 
-    /// <summary>Whether there is more than can be done, so that it goes on until its budget is spent.</summary>
+    /// <summary>Whether the campaign lists more runs than fit, and continues until its budget is spent.</summary>
     public bool OffersChoice { get; init; }
 
     /// <summary>Whether a file also runs the scenarios of known bugs. By default, only a complete one does.</summary>
     public bool? KnownScenarios { get; init; }
 
-    /// <summary>Whether it is unknown if the budget leaves out a run.</summary>
+    /// <summary>Whether the verdict is unknown if any run does not fit the budget.</summary>
     internal bool NeedsEveryRun { get; init; }
 
     /// <summary>The swarm plans that take most of a nightly budget; null if it has none.</summary>

@@ -2,17 +2,17 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>How long the remaining runs of a campaign should take on this machine and node.</summary>
+/// <summary>Estimates a campaign's remaining time on this machine and node.</summary>
 /// <param name="expected">The seconds of each run, by its id.</param>
 internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expected, int jobs)
 {
-    /// <summary>What the nodes, the clients and the check of one run keep busy, on average.</summary>
+    /// <summary>The average CPU use of one run, including nodes, clients and checking.</summary>
     private const double CoresPerRun = 0.67;
 
-    /// <summary>How much longer runs wait for a node that ignores the short election timeout of scenarios.</summary>
+    /// <summary>The slowdown factor for a node that ignores the scenarios' short election timeout.</summary>
     private const double SlowElections = 1.5;
 
-    /// <summary>The first guess counts as much as finished runs of so many seconds.</summary>
+    /// <summary>The weight of the initial estimate, in seconds of finished runs.</summary>
     private const double PriorSeconds = 150;
 
     private static readonly TimeSpan SlowElectionTime = TimeSpan.FromSeconds(2.5);
@@ -26,7 +26,9 @@ internal sealed class CampaignEstimate(IReadOnlyDictionary<string, double> expec
             jobs, cores, order.FindSubject(run).Support?.Profile.ElectionTime);
     }
 
-    /// <summary>A run waits for its plan and for a core. The longer of the two dominates.</summary>
+    /// <summary>
+    /// Returns the factor by which slow elections and CPU contention lengthen a run. The larger effect dominates.
+    /// </summary>
     internal static double Slowdown(int jobs, int cores, TimeSpan? electionTime) =>
         double.Hypot(electionTime > SlowElectionTime ? SlowElections : 1, CoresPerRun * jobs / cores);
 

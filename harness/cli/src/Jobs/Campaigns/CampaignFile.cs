@@ -6,14 +6,14 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>A campaign of one's own, as JSON: <c>{"complete":true,"parts":[{"scenarios":["all","-power-loss-each-step"],"seeds":[1,2]},{"scenarios":["random"],"time-limit":120,"faults":"kill,pause"}]}</c>.</summary>
+/// <summary>Reads a user-defined campaign from JSON. See <c>Example</c>.</summary>
 internal static class CampaignFile
 {
     public const string Example = """{"complete": true, "parts": [{"scenarios": ["all", "-kek-matrix"], "seeds": [1, 2]}, {"scenarios": ["random"], "workloads": ["all"], "seeds": [7], "time-limit": 120, "faults": "kill,pause"}]}""";
 
     /// <summary>
-    /// Built-in scenarios whose names a released version let a scenario file have. Such a file keeps its name, and
-    /// <c>all</c> then leaves the built-in scenario out.
+    /// Built-in scenario names that earlier releases allowed scenario files to use. Such a file replaces the built-in
+    /// scenario in <c>all</c>.
     /// </summary>
     private static readonly string[] FormerlyFreeNames =
     [
@@ -22,7 +22,7 @@ internal static class CampaignFile
         "concurrent-operators", "concurrent-operators-groups", "stalled-disk", "stalled-group", "key-service-states",
     ];
 
-    /// <exception cref="BadInputException">It cannot be read, or is no campaign.</exception>
+    /// <exception cref="BadInputException">The file is unreadable or invalid.</exception>
     public static CampaignDefinition Read(string path)
     {
         try
@@ -47,7 +47,7 @@ internal static class CampaignFile
     }
 
     /// <summary>Makes the paths of scenario files absolute, and checks those files.</summary>
-    /// <exception cref="BadInputException">Two scenarios have one name, so that their runs could not be told apart.</exception>
+    /// <exception cref="BadInputException">Two scenarios have the same name.</exception>
     public static CampaignDefinition ResolveFiles(CampaignDefinition definition, string folder)
     {
         var parts = definition.Parts

@@ -11,8 +11,8 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// Everything that decides what a run is worth: what is run, on which node, judged by which suite. A campaign that was
-/// cut off goes on only where all of it is the same; the budget and the waivers may differ.
+/// Fingerprints a campaign's runs, node builds and suite build. An interrupted campaign resumes only if the fingerprint
+/// matches; budget and waivers may differ.
 /// </summary>
 internal static class CampaignIdentity
 {
@@ -28,7 +28,7 @@ internal static class CampaignIdentity
             ["suite"] = string.Join(' ', new[] { typeof(CampaignIdentity), typeof(Campaign), typeof(Verdict), typeof(FaultCatalogue), typeof(WorkloadCatalogue) }.Select(type => type.Module.ModuleVersionId)),
         };
 
-        // The runs that points add are not planned yet.
+        // Runs at instrumentation points are not planned yet.
         if (order.Points is { } points)
         {
             var aimed =
@@ -48,8 +48,8 @@ internal static class CampaignIdentity
     }
 
     /// <summary>
-    /// What all shards of a campaign have in common. It holds no paths, and nothing that differs where each machine
-    /// builds the same commit of the suite and its reference node.
+    /// Returns the fingerprint that all shards must share. It excludes paths and anything that varies between builds of
+    /// the same commit.
     /// </summary>
     public static IReadOnlyDictionary<string, string> SharedByShards(CampaignOrder order, IReadOnlyDictionary<string, string> identity)
     {
@@ -67,7 +67,10 @@ internal static class CampaignIdentity
         return shared;
     }
 
-    /// <summary>Says what has changed if the last campaign of this name and shard is unfinished; otherwise null.</summary>
+    /// <summary>
+    /// Explains why the latest campaign with this name and shard cannot be resumed. Returns null if it finished or none
+    /// exists.
+    /// </summary>
     public static string? WhyNotResumed(string store, IReadOnlyDictionary<string, string> identity)
     {
         foreach (var folder in CampaignFolder.All(store))
@@ -110,7 +113,7 @@ internal static class CampaignIdentity
         }
     }
 
-    /// <summary>The plans are part of it, so that a changed scenario file is noticed.</summary>
+    /// <summary>Hashes the runs' names and plans, so that a changed scenario file is detected.</summary>
     private static string Digest(IEnumerable<CampaignRun> runs, Func<CampaignRun, string> name) =>
         Digest(JsonSerializer.SerializeToUtf8Bytes(runs.Select(run => $"{name(run)} {Digest(PlanFile.Bytes(run.Plan))}")));
 

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What <c>--jobs</c> needs besides the runner.</summary>
+/// <summary>Chooses, validates and records <c>--jobs</c>, the number of concurrent clusters.</summary>
 internal static class CampaignJobs
 {
-    /// <summary>All clusters sync their logs to one disk, however many cores there are.</summary>
+    /// <summary>The cap on the default job count, since all clusters fsync to one disk.</summary>
     public const int MaxByDefault = 4;
 
     private const int Max = 64;
@@ -18,8 +18,8 @@ internal static class CampaignJobs
         : throw new BadInputException($"--jobs {jobs} is out of range: use a number from 1 to {Max}.");
 
     /// <summary>
-    /// The number of jobs for which the campaign in this folder chose its runs. It is recorded at the first start, so
-    /// that a nightly campaign keeps its runs when it is resumed with another number.
+    /// Returns the job count recorded at the campaign's first start, recording it if absent. A nightly thus keeps its
+    /// runs when resumed with another <c>--jobs</c>.
     /// </summary>
     public static int Planned(CampaignFolder folder, int jobs)
     {
@@ -31,8 +31,8 @@ internal static class CampaignJobs
     }
 
     /// <summary>
-    /// Checking a run keeps a pool thread busy on every core. The clients and links of the other clusters must not
-    /// wait until the pool grows.
+    /// Raises the thread pool's minimum, so that checking one run on every core does not starve other clusters' clients
+    /// and links.
     /// </summary>
     public static void ReserveThreads(int jobs)
     {

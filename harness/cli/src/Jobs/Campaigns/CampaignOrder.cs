@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Campaigns;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What the user asked for.</summary>
+/// <summary>The parsed options and planned runs of a <c>campaign</c> command.</summary>
 internal sealed record CampaignOrder
 {
     public required CampaignKind Kind { get; init; }
@@ -26,15 +26,15 @@ internal sealed record CampaignOrder
     /// <summary>The runs of all shards together.</summary>
     public required ImmutableArray<CampaignRun> AllRuns { get; init; }
 
-    /// <summary>How long it may take; <see cref="Timeout.InfiniteTimeSpan"/> for until all is done.</summary>
+    /// <summary>The time limit; <see cref="Timeout.InfiniteTimeSpan"/> for none.</summary>
     public required TimeSpan Budget { get; init; }
 
     public required Shard Shard { get; init; }
 
-    /// <summary>Whether the last two shards do nothing but compare answers and measure cost.</summary>
+    /// <summary>Whether the last two shards are reserved for response comparison and performance measurement.</summary>
     public bool IsSeparate { get; init; }
 
-    /// <summary>Its place among the shards that have runs; null if it has none.</summary>
+    /// <summary>This shard's position among the shards that execute runs; null if it executes none.</summary>
     public Shard? RunShard => Shard.Number > CountRunShards(Shard, IsSeparate)
         ? null
         : Shard with { Count = CountRunShards(Shard, IsSeparate) };
@@ -44,28 +44,27 @@ internal sealed record CampaignOrder
     /// <summary>How many clusters run at the same time.</summary>
     public int Jobs { get; init; } = 1;
 
-    /// <summary>The same order with the runs that so many jobs have time for; null if the runs are fixed.</summary>
+    /// <summary>Replans the campaign for a given job count; null if the runs are fixed.</summary>
     public Func<int, CampaignOrder>? ChooseFor { get; init; }
 
-    /// <summary>One for each driver.</summary>
+    /// <summary>The systems under test, one per driver.</summary>
     public required ImmutableArray<CampaignSubject> Subjects { get; init; }
 
-    /// <summary>What is known to be wrong with the nodes.</summary>
     public required KnownIssueChoice KnownIssues { get; init; }
 
-    /// <summary>Where the runs are kept besides the store; null for the archive of the store.</summary>
+    /// <summary>The archive to upload runs to; null for the store's own.</summary>
     public IArchive? Archive { get; init; }
 
-    /// <summary>The earlier campaign that the reports compare it with; null for none.</summary>
+    /// <summary>The earlier campaign that reports compare against; null for none.</summary>
     public Baseline? Baseline { get; init; }
 
-    /// <summary>The build that its violations are compared with; null for none.</summary>
+    /// <summary>The base build on which violating plans are rerun; null for none.</summary>
     public BaseBuild? Against { get; init; }
 
-    /// <summary>The change whose statements are reported and aimed at; null for none.</summary>
+    /// <summary>The source diff whose statements get coverage reports and targeted faults; null for none.</summary>
     public SourceChange? Change { get; init; }
 
-    /// <summary>Null for a node without points.</summary>
+    /// <summary>The instrumentation points to target; null for an uninstrumented node.</summary>
     public PointTargets? Points { get; init; }
 
     public required string Store { get; init; }

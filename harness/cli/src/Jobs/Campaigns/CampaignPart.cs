@@ -3,16 +3,21 @@ using System.Text.Json.Serialization;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>A part of a campaign: each of its scenarios with each of its seeds, and random plans with each of its workloads, too.</summary>
+/// <summary>
+/// A group of campaign runs: every combination of its scenarios and seeds and, for random plans, workloads.
+/// </summary>
 internal sealed record CampaignPart
 {
-    /// <summary>What stands for random plans, where a scenario is named.</summary>
+    /// <summary>The scenario name that selects random plans.</summary>
     public const string Random = "random";
 
     /// <summary>Names, paths of scenario files, <c>all</c>, or <c>random</c> and <c>swarm</c> for generated plans; a dash before a name leaves it out.</summary>
     public ImmutableArray<string> Scenarios { get; init; } = [NameChoice.All];
 
-    /// <summary>What clients do in random plans, each alone: names, or <c>all</c>; nothing for the usual mix. Scenarios have a workload of their own.</summary>
+    /// <summary>
+    /// The workloads that each get their own random plan: names or <c>all</c>. Empty means the default mix. Scenarios
+    /// ignore this.
+    /// </summary>
     public ImmutableArray<string> Workloads { get; init; } = [];
 
     public ImmutableArray<ulong> Seeds
@@ -24,10 +29,10 @@ internal sealed record CampaignPart
     /// <summary>Whether seeds were given. If not, a scenario file that has a seed uses its own.</summary>
     internal bool HasSeeds { get; private init; }
 
-    /// <summary>Seconds that things go wrong for in a random plan; null for the usual time.</summary>
+    /// <summary>The duration of fault injection in a random plan, in seconds; null for the default.</summary>
     public int? TimeLimit { get; init; }
 
-    /// <summary>What goes wrong in a random plan, as <c>--faults</c> takes it or as a list; null for everything.</summary>
+    /// <summary>The faults of a random plan, in <c>--faults</c> syntax or as a JSON list; null for all.</summary>
     [JsonConverter(typeof(FaultListConverter))]
     public string? Faults { get; init; }
 
@@ -43,6 +48,8 @@ internal sealed record CampaignPart
     /// <summary>Whether its random plans begin on the previous build.</summary>
     internal bool Upgrades { get; init; }
 
-    /// <summary>Whether the suite chose its faults. Any run of the campaign may then witness them, not only its own.</summary>
+    /// <summary>
+    /// Whether the suite chose this part's faults, so that any run of the campaign can provide their coverage.
+    /// </summary>
     internal bool SharesFaults { get; init; }
 }

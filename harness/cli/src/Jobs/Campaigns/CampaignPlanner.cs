@@ -17,7 +17,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Turns the parts of a campaign into runs on one subject.</summary>
+/// <summary>Expands a campaign's parts into runs for one node build and driver.</summary>
 internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fault> faults)
 {
     /// <summary>The name under which a missing key service is listed, and can be waived.</summary>
@@ -29,7 +29,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private readonly RandomPlanOptions _options = new(faults);
     private readonly PlanSettings _usual = subject.SetupFor(scenario: null).ApplyTo(RandomPlans.Defaults);
 
-    /// <summary>Everything that can go wrong here, and does so unless it is left out.</summary>
+    /// <summary>The faults injected by default with this driver and node setup.</summary>
     public ImmutableArray<string> Faults =>
     [
         .. FaultNames.Parse(FaultNames.Everything, subject.Driver.Driver, faults)
@@ -37,10 +37,11 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Where(name => faults.Named(name).ObstacleWith(subject.Setup.ApplyTo(RandomPlans.Defaults)) is null)
     ];
 
-    /// <summary>Whether a previous build was given.</summary>
     public bool HasPreviousBuild => subject.Node.Previous is not null;
 
-    /// <summary>The scenarios that make sense on this subject: without encryption, those that do not test it.</summary>
+    /// <summary>
+    /// The default scenarios that fit the node setup. Encryption scenarios are excluded if encryption is off.
+    /// </summary>
     public ImmutableArray<string> Scenarios => !field.IsDefault ? field : field =
     [
         .. ScenarioCatalogue.Usual
@@ -49,39 +50,41 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Select(scenario => scenario.Name)
     ];
 
-    /// <summary>Whether a scenario reproduces a known issue of this subject.</summary>
+    /// <summary>Checks whether a scenario is expected to trigger an open known issue on this build.</summary>
     public bool ShowsKnownIssue(string scenario) =>
         subject.Known.Issues.Any(issue => issue.Scenario == scenario && issue.IsExpectedOf(subject.Node))
         || subject.Known.Fixed.Any(issue => issue.Scenario == scenario
             && subject.Known.Issues.Any(open => issue.Despite.Contains(open.Id)));
 
-    /// <summary>The runs of a part that can be attempted on this subject.</summary>
+    /// <summary>Returns the runs of a part that this machine and node can attempt.</summary>
     /// <exception cref="BadInputException">A name is unknown.</exception>
     /// <exception cref="PlanException">A random plan cannot be made.</exception>
     public IEnumerable<CampaignRun> Plan(CampaignPart part) => Runs(part).Where(run => FindObstacle(run) is null);
 
-    /// <summary>The run of the swarm plan with this seed. Every third begins on the previous build, if any.</summary>
+    /// <summary>Plans the swarm run for a seed. Every third seed starts on the previous build, if any.</summary>
     public CampaignRun PlanSwarm(ulong seed) => Rollout(
         SwarmGenerator.Name,
         ["--generator", SwarmGenerator.Name, "--seed", $"{seed}"],
         upgrades: HasPreviousBuild && seed % 3 == 0);
 
-    /// <summary>The scenarios of a part that need a fault which this machine cannot inject.</summary>
+    /// <summary>Returns the runs of a part that need an unavailable fault or key service.</summary>
     public IEnumerable<SkippedRun> Skipped(CampaignPart part) =>
         from run in Runs(part)
         let obstacle = FindObstacle(run)
         where obstacle is not null
         select new SkippedRun(run, obstacle);
 
-    /// <summary>The first thing that a scenario needs and the node lacks; null if there is none, or no probe.</summary>
+    /// <summary>
+    /// Returns the first feature that a scenario needs and the node lacks; null if none, or if the node was not probed.
+    /// </summary>
     public Untested? FindUnsupported(CampaignRun run) => run.Plan.Scenario is not null && subject.Support is { } support
         ? PlanCoverage.FindSkipped(run.Plan, subject.Machine, support.Abilities, support.Profile)
             .FirstOrDefault()
         : null;
 
     /// <summary>
-    /// One run of the scenario of each known issue that is avoided, to learn whether it is fixed. A scenario never
-    /// avoids its own issues, so these take the place of all other runs of the same scenarios.
+    /// Plans one run of the scenario of each known issue with a workaround, to detect a fix. A scenario never works
+    /// around its own issue, so this run replaces its other runs.
     /// </summary>
     /// <param name="runs">The runs that are planned anyway; the first of a scenario gives the seed.</param>
     public ImmutableArray<CampaignRun> Reproductions(ImmutableArray<CampaignRun> runs) =>
@@ -95,7 +98,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
             .Where(run => FindObstacle(run) is null),
     ];
 
-    /// <summary>A run of each scenario that reproduces a fixed bug, unless it is among the planned runs.</summary>
+    /// <summary>Plans a regression run for each fixed bug whose scenario is not already planned.</summary>
     public IEnumerable<CampaignRun> PlanFixedBugs(ImmutableArray<CampaignRun> planned)
     {
         var (files, seed) = (new ReproFiles(subject.Known), planned.FirstOrDefault()?.Plan.Seed ?? 1);
@@ -214,7 +217,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         return Rollout(part.Upgrades ? $"{name}-upgrade" : name, arguments, part.Upgrades);
     }
 
-    /// <summary>The plan is made by parsing the arguments that are printed, so the two cannot differ.</summary>
+    /// <summary>Plans a rollout by parsing the arguments of its replay command, so the two cannot differ.</summary>
     private CampaignRun Rollout(string name, List<string> arguments, bool upgrades)
     {
         var plan = _options.Parse(arguments, _usual with { Upgrades = upgrades })

@@ -8,10 +8,10 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Finds out before the first run what each subject supports, by starting it once.</summary>
+/// <summary>Probes each node build's capabilities by starting it once before the first run.</summary>
 internal static class CampaignPreflight
 {
-    /// <summary>The subject with what it supports, or as it was if it cannot be started.</summary>
+    /// <summary>Returns the subject with its probed capabilities, or unchanged if it fails to start.</summary>
     public static async Task<CampaignSubject> ProbeAsync(CampaignSubject subject, string store, TextWriter output, CancellationToken stop)
     {
         var settings = RandomPlans.Defaults with { ElectionTimeout = ScenarioSetup.Usual.ElectionTimeout };
@@ -30,7 +30,7 @@ internal static class CampaignPreflight
         }
     }
 
-    /// <summary>What the runs of a campaign will not be able to test.</summary>
+    /// <summary>Returns the planned items that the node or machine cannot test.</summary>
     public static ImmutableArray<Untested> FindSkipped(CampaignOrder order) =>
     [
         .. from subject in order.Subjects

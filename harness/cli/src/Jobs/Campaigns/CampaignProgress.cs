@@ -60,7 +60,7 @@ internal sealed class CampaignProgress(
 
     public void Steers(string reason) => Write("steer", ErrorLine.Of(reason));
 
-    /// <summary>Names the new causes, and counts the known ones. The report has the rest.</summary>
+    /// <summary>Summarizes a run's outcome, naming new causes and counting known ones.</summary>
     private static string Describe(CampaignOutcome outcome)
     {
         var decided = outcome.Outcome;

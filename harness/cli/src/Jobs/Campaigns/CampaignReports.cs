@@ -30,7 +30,7 @@ internal static class CampaignReports
             await WritePointsAsync(points, folder, result.Campaign.Shard == Shard.Whole, output);
         await output.WriteAsync(CampaignConclusion.Of(result, folder.Root));
 
-        // A merge also lacks the verdict of a run whose files were lost, although that was carried out.
+        // In a merge, a run that executed but lost its files also has no verdict.
         return result.IsFailure && result.Final.All(outcome => outcome.Entry.Folder is null)
             ? ExitCode.Failure
             : ExitCode.Of(result.Verdict);

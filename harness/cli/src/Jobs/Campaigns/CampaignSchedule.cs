@@ -7,12 +7,11 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Selects the runs of all shards together from the definitions of a campaign.</summary>
 internal static class CampaignSchedule
 {
-    /// <summary>A fast machine needs less than the usual time for a swarm plan, and must not run out.</summary>
+    /// <summary>The over-planning factor for swarm plans, so that a fast machine does not run out of them.</summary>
     private const double Surplus = 1.4;
 
     private static readonly TimeSpan LeastForSwarm = TimeSpan.FromSeconds(90);
 
-    /// <param name="subjects">The definition for each subject, with the planner of that subject.</param>
     /// <param name="budget">The time of each shard.</param>
     /// <exception cref="BadInputException">The budget is too short for any run.</exception>
     public static (ImmutableArray<CampaignRun> Runs, ImmutableArray<SkippedRun> Skipped) Plan(
@@ -26,7 +25,7 @@ internal static class CampaignSchedule
                 planned = planned.AddRange(planner.PlanFixedBugs(planned));
             var reproductions = definition.AddsReproductions ? planner.Reproductions(planned) : [];
 
-            // A gate runs what it can of such a scenario. A night has better uses for its time, and asks for no waiver.
+            // A gate runs the supported part of a scenario. A nightly skips it, and needs no waiver.
             var unsupported = (
                 from run in planned
                 let reason = definition.OffersChoice ? planner.FindUnsupported(run) : null
@@ -58,7 +57,9 @@ internal static class CampaignSchedule
             $"--budget {budget.TotalSeconds:0}s has no room for any run: give at least {least.TotalSeconds:0}s.");
     }
 
-    /// <summary>The runs of one shard. A queue is dealt out in turn, so that all shards begin at its head.</summary>
+    /// <summary>
+    /// Returns one shard's runs. A budget-filling queue is split round-robin, so every shard starts near its head.
+    /// </summary>
     public static ImmutableArray<CampaignRun> ShareOf(
         Shard shard, ImmutableArray<CampaignRun> runs, CampaignDefinition definition) =>
         definition.OffersChoice

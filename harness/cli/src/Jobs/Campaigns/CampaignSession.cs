@@ -15,7 +15,12 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>A campaign from its order to its exit code.</summary>
+/// <summary>Runs or resumes a campaign and writes its reports.</summary>
+/// <remarks>
+/// <see cref="CampaignIdentity"/> selects the folder to resume. <c>CampaignRunner</c> executes the runs missing from
+/// its journal, and <see cref="DirectedRuns"/> adds runs for an instrumented node. Comparisons and coverage follow,
+/// then <see cref="CampaignReports"/>.
+/// </remarks>
 internal static class CampaignSession
 {
     private const string Stopping = "\nStopping: the running clusters are removed, which takes a few seconds. "
@@ -74,7 +79,7 @@ internal static class CampaignSession
             Baseline = order.Baseline,
         };
 
-        // A campaign that lacks runs which it needs goes on where it ended; any other begins anew.
+        // The folder stays open for resuming after an interruption or while required runs remain.
         if (!signals.Stop.IsCancellationRequested && (!result.LacksRuns || (context.HasFailed && order.FailsFast)))
         {
             folder.Close();
@@ -85,7 +90,7 @@ internal static class CampaignSession
         return await CampaignReports.WriteAsync(result, folder, output);
     }
 
-    /// <summary>Puts the runs in order, and records what they test.</summary>
+    /// <summary>Orders the runs and records which builds they test.</summary>
     private static async Task<Campaign> BeginAsync(
         CampaignOrder order, CampaignFolder folder, TextWriter output, CancellationToken stop)
     {
@@ -109,7 +114,7 @@ internal static class CampaignSession
             [.. subjects.Select(subject => subject with { Defect = defect })], new RunFolder(folder.Root).TimeInName);
     }
 
-    /// <summary>Finds out what the campaign will not be able to test, and says so.</summary>
+    /// <summary>Determines and prints the campaign's expected coverage gaps.</summary>
     private static async Task<Campaign> PrepareAsync(CampaignOrder order, TextWriter output)
     {
         var skipped = CampaignPreflight.FindSkipped(order);
@@ -125,7 +130,7 @@ internal static class CampaignSession
         return campaign;
     }
 
-    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    /// <summary>Compresses the runs that passed. A failure loses no data and does not affect the verdict.</summary>
     private static void Reduce(CampaignResult result, TextWriter output, CancellationToken stop)
     {
         using var progress = Heartbeat.Start("compressing the runs that passed", Console.Error);

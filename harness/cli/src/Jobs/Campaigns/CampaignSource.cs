@@ -1,10 +1,11 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Where a campaign comes from.</summary>
-/// <param name="Name">For people.</param>
-/// <param name="For">What it is made of on one subject, with so much time for it on all machines together.</param>
+/// <summary>A named factory of campaign definitions, either built in or read from a file.</summary>
+/// <param name="For">Creates the definition from a planner and the total budget of all machines.</param>
 internal sealed record CampaignSource(string Name, Func<CampaignPlanner, TimeSpan, CampaignDefinition> For)
 {
-    /// <summary>Whether its runs or its verdict depend on what the node supports.</summary>
+    /// <summary>
+    /// Whether the node's capabilities must be probed, because the runs or the verdict depend on them.
+    /// </summary>
     public bool NeedsProbe { get; init; }
 }

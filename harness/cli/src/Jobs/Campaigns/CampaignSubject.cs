@@ -10,9 +10,8 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What a campaign is about: the node under test and how it is started.</summary>
-/// <param name="Driver">Processes or containers.</param>
-/// <param name="Machine">What can be done to the nodes.</param>
+/// <summary>The node build under test and how it is started.</summary>
+/// <param name="Machine">The machine's fault-injection capabilities.</param>
 /// <param name="Node">The binary or image.</param>
 internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Machine, RunSubject Node)
 {
@@ -26,15 +25,15 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     /// <summary>What the node supports; null if it was not probed.</summary>
     public NodeSupport? Support { get; init; }
 
-    /// <summary>Shared by the runs of a long campaign; null where each run measures for itself.</summary>
+    /// <summary>Election timings shared by a campaign's runs; null if each run measures its own.</summary>
     public ElectionTimes? Elections { get; init; }
 
     public string DriverName => Node.Driver;
 
-    /// <summary>The node with the known issues that its runs are given.</summary>
+    /// <summary>The node build as runs record it, including its known-issue lists.</summary>
     public RunSubject Recorded => Known.RecordIn(Node);
 
-    /// <summary>The options with which <c>rollout</c> and <c>scenario</c> test the same.</summary>
+    /// <summary>Returns the <c>rollout</c> or <c>scenario</c> arguments that select this build and setup.</summary>
     /// <param name="upgrades">Whether the run begins on the previous build.</param>
     public IEnumerable<string> WordsFor(bool upgrades) =>
     [

@@ -16,20 +16,20 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// Adds the runs that need points to a campaign. They come in rounds, each planned from the outcomes of those before
-/// it, so a resumed campaign plans the same again.
+/// Adds runs that delay or kill nodes at instrumentation points. Each round is planned from earlier outcomes, so a
+/// resumed campaign gets the same plans.
 /// </summary>
 internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, CampaignFolder folder)
 {
     private const string ProfileName = "points.cover";
 
-    /// <summary>The part of a nightly's budget that they get, before its other runs.</summary>
+    /// <summary>The fraction of a nightly's budget for directed runs, which go first.</summary>
     private const double NightlyShare = 0.25;
 
     private readonly CampaignSubject _subject = order.Subjects[0];
     private readonly Dictionary<string, ImmutableArray<RunEvent>> _timelines = new(StringComparer.Ordinal);
 
-    /// <param name="run">Carries out what the journal lacks of a campaign, within a budget.</param>
+    /// <param name="run">Executes the runs missing from the journal, within a budget.</param>
     public async Task<CampaignResult> RunAsync(Campaign campaign, Func<Campaign, TimeSpan, Task<CampaignResult>> run)
     {
         if (!campaign.FillsBudget)
@@ -86,7 +86,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         }
         while (result.Left.All(one => own.Contains(one.Id)));
 
-        // Only a sweep that was asked for needs all its runs. Elsewhere the report says what had no time.
+        // Only an explicit crash sweep needs all its runs. Other campaigns report those that did not fit.
         var dropped = result.Left.RemoveAll(one => targets.IsSweep || own.Contains(one.Id));
         return new CampaignResult(campaign with { Runs = campaign.Runs.RemoveRange(dropped) }, result.Outcomes);
     }
@@ -107,7 +107,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
         SurveySeed = (ulong)order.Shard.Number,
     };
 
-    /// <summary>No option of a command gives such a plan, so its replay needs a file.</summary>
+    /// <summary>Creates a run and saves its plan for replay, since no command-line option can generate it.</summary>
     private CampaignRun CreateRun((string Name, Plan Plan) planned)
     {
         var run = new CampaignRun(planned.Name, _subject.DriverName, planned.Plan, Command: "");

@@ -9,12 +9,12 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>What a nightly campaign learns from the archive.</summary>
+/// <summary>Uses archived runs to order a nightly campaign and guide its swarm plans.</summary>
 internal static class EarlierNights
 {
     private const int MaxRuns = 5_000;
 
-    /// <summary>The runs of this shard: first those of fixed bugs, then those that have waited longest.</summary>
+    /// <summary>Orders this shard's runs: regression runs of fixed bugs first, then the least recently run.</summary>
     public static async Task<ImmutableArray<CampaignRun>> SortAsync(
         CampaignOrder order, TextWriter output, CancellationToken stop)
     {
@@ -37,15 +37,12 @@ internal static class EarlierNights
     }
 
     /// <summary>
-    /// Reads what the swarm plans of earlier nights reached. The runs of this night do not count, so that all its
-    /// shards, and a campaign that is resumed, choose the same plans.
+    /// Counts the situations that earlier nights' swarm plans covered. Tonight's runs are excluded, so all shards and a
+    /// resumed campaign choose the same plans.
     /// </summary>
     /// <param name="named">The archive that the user named; null for that of the store.</param>
-    /// <param name="store">The folder of all runs.</param>
-    /// <param name="shard">Shards have stores of their own, so they learn only from a named archive.</param>
+    /// <param name="shard">Shards have separate stores, so they use only a named archive.</param>
     /// <param name="night">The seed of this night.</param>
-    /// <param name="output">Told what was learnt.</param>
-    /// <param name="stop">Gives up.</param>
     public static async Task<IReadOnlyDictionary<Situation, int>> ReadAsync(
         IArchive? named, string store, Shard shard, ulong night, TextWriter output, CancellationToken stop)
     {

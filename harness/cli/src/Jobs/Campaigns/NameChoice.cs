@@ -10,9 +10,7 @@ internal static class NameChoice
     public const string All = "all";
     private const char Without = '-';
 
-    /// <param name="what">What the names are of, for the error.</param>
-    /// <param name="asked">The list.</param>
-    /// <param name="known">Every name.</param>
+    /// <param name="what">The kind of name, for the error message.</param>
     /// <exception cref="BadInputException">A name is unknown.</exception>
     public static ImmutableArray<string> Read(string what, ImmutableArray<string> asked, ImmutableArray<string> known)
     {

@@ -10,29 +10,31 @@ using Elastickv.Jepsen.Harness.Records.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>The points of an instrumented node that one shard of a campaign aims at.</summary>
+/// <summary>The instrumentation points at which one shard injects delays and kills.</summary>
 internal sealed record PointTargets(PointTable Table)
 {
     private const int DelayedRunsOfANight = 2, DelayedRunSeconds = 45;
 
-    /// <summary>Whether the campaign is nothing but the crash sweep.</summary>
+    /// <summary>Whether this is the <c>crash-sweep</c> campaign.</summary>
     public bool IsSweep { get; private init; }
 
     public SourceChange? Change { get; private init; }
 
-    /// <summary>The places of the crash sweep, in order.</summary>
+    /// <summary>The disk calls at which the crash sweep kills nodes, in order.</summary>
     public ImmutableArray<Point> DiskCalls { get; private init; } = [];
 
-    /// <summary>The points that get delays in a repeat of the runs that executed them.</summary>
+    /// <summary>The instrumentation points to delay when rerunning the plans that reached them.</summary>
     public ImmutableArray<Point> Delayed { get; private init; } = [];
 
-    /// <summary>Runs whose delays are known from the start.</summary>
+    /// <summary>Runs with injected delays that are planned up front rather than from coverage.</summary>
     public ImmutableArray<(string Name, Plan Plan)> DelayedRuns { get; private init; } = [];
 
     /// <inheritdoc cref="PointReport.Swept"/>
     public ImmutableDictionary<string, DateTimeOffset> Swept { get; private init; } = [];
 
-    /// <summary>Null for a node without points.</summary>
+    /// <summary>
+    /// Selects this shard's target points. Returns null if the node is uninstrumented or the shard has no runs.
+    /// </summary>
     /// <exception cref="BadInputException">The campaign needs points, and the node has none, or stale ones.</exception>
     public static async Task<PointTargets?> ChooseAsync(
         CampaignOrder order, ImmutableArray<Fault> faults, TextWriter output, CancellationToken stop)
@@ -68,12 +70,16 @@ internal sealed record PointTargets(PointTable Table)
         return targets with { Delayed = changed, DiskCalls = nearby };
     }
 
-    /// <summary>Without the same delays, the base would look better than it is.</summary>
+    /// <summary>
+    /// Checks whether the base build is instrumented. Delaying only the candidate would bias the comparison.
+    /// </summary>
     private static async Task<bool> HasPointsAsync(BaseBuild against, CampaignOrder order, CancellationToken stop) =>
         await BaseRecognition.InspectAsync(against, order.Subjects[0], order.Store, stop)
             is { Abilities.Points: not null };
 
-    /// <summary>What the finished campaigns of the store and the baseline have swept.</summary>
+    /// <summary>
+    /// Reads when each disk call was last crash-tested, from the store's finished campaigns and the baseline.
+    /// </summary>
     private static ImmutableDictionary<string, DateTimeOffset> ReadSwept(CampaignOrder order)
     {
         var baseline = order.Baseline?.Path is { } path && File.Exists(path)
@@ -92,13 +98,15 @@ internal sealed record PointTargets(PointTable Table)
             }
             catch (Exception damage) when (ShardSearch.IsDamage(damage))
             {
-                // Its places are swept again.
+                // Its disk calls are swept again.
                 return null;
             }
         }
     }
 
-    /// <summary>The disk calls that have waited longest come first, and each day delays the next parts.</summary>
+    /// <summary>
+    /// Selects nightly targets: the least recently tested disk calls first, and a daily rotation of points to delay.
+    /// </summary>
     private PointTargets ForNight(CampaignOrder order, ImmutableArray<Point> calls, ImmutableArray<Fault> faults)
     {
         var swept = ReadSwept(order);

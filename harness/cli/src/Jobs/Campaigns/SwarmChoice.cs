@@ -5,21 +5,21 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Chooses the swarm plans of a night. The choice is the same on every shard.</summary>
-/// <param name="Seed">The seed of the night.</param>
+/// <summary>Chooses a nightly campaign's swarm-testing plans, identically on every shard.</summary>
 /// <param name="Reached">How often earlier nights reached each situation; null to take the plans as they come.</param>
 internal sealed record SwarmChoice(ulong Seed, IReadOnlyDictionary<Situation, int>? Reached)
 {
-    /// <summary>Each run is the best of so many plans. With many more, only the densest plans would be left.</summary>
+    /// <summary>
+    /// The number of plans generated to pick each run from. Many more would select only the densest plans.
+    /// </summary>
     private const int Candidates = 32;
 
-    /// <summary>More runs than any night has time for.</summary>
+    /// <summary>An upper bound on swarm runs, more than any night can execute.</summary>
     private const int MaxRuns = 5_000;
 
     /// <summary>The seed of the first swarm plan of a night. Those of earlier nights are smaller.</summary>
     public static ulong FirstSeed(ulong night) => unchecked(night * 10_000);
 
-    /// <param name="planner">Makes the plans.</param>
     /// <param name="total">The time of all machines together.</param>
     /// <param name="longest">The time of one machine.</param>
     public List<CampaignRun> Choose(CampaignPlanner planner, TimeSpan total, TimeSpan longest)
@@ -40,7 +40,7 @@ internal sealed record SwarmChoice(ulong Seed, IReadOnlyDictionary<Situation, in
             if (fitting.Count == 0)
                 break;
 
-            // More nodes take more of the machine, and longer to judge.
+            // More nodes use more CPU and take longer to check.
             var plan = guidance?.Choose(fitting.Select(run => run.Plan), plan => CampaignTimes.Usual(plan) * plan.Settings.Nodes) ?? fitting[0].Plan;
             runs.Add(fitting.First(run => run.Plan.Seed == plan.Seed));
             total -= CampaignTimes.Usual(plan);

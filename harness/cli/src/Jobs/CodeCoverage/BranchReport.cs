@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
 
-/// <summary>Which branches of a node's code were not executed, by area and function.</summary>
+/// <summary>A report of a node's unexecuted branches, by code area and function.</summary>
 internal sealed class BranchReport
 {
     private readonly ILookup<string?, CoveredLine> _areas;
@@ -14,13 +14,13 @@ internal sealed class BranchReport
             .ToLookup(line => CodeAreas.Find(line.File), StringComparer.Ordinal);
     }
 
-    /// <summary>The executed share of each area.</summary>
+    /// <summary>One line of branch coverage per code area.</summary>
     public IEnumerable<string> Totals => CodeAreas.All.Select(area => (Name: area, Lines: _areas[area]))
         .Append((Name: "encryption and Raft", Lines: _areas[CodeAreas.Encryption].Concat(_areas[CodeAreas.Raft])))
         .Where(area => area.Lines.Any())
         .Select(area => FormatTotal(area.Name, area.Lines));
 
-    /// <summary>The functions, those that lack most first, and then the totals.</summary>
+    /// <summary>Lists each area's functions, most missed branches first, then the totals.</summary>
     public IEnumerable<string> Format() => CodeAreas.All
         .SelectMany(area => ListFunctions(_areas[area]) is { Count: > 0 } functions
             ? [$"Not executed: {area}", .. functions, ""]
@@ -28,7 +28,9 @@ internal sealed class BranchReport
         .Append("Executed")
         .Concat(Totals.Select(total => $"  {total}"));
 
-    /// <summary>The folder above all files, whose name must not decide their areas.</summary>
+    /// <summary>
+    /// Returns the files' common folder, which is stripped so that its name cannot affect their code area.
+    /// </summary>
     private static string FindRoot(IReadOnlyList<CoveredLine> lines)
     {
         var common = lines.Select(line => line.File).DefaultIfEmpty("")

@@ -12,13 +12,13 @@ internal static partial class CoberturaFile
     [GeneratedRegex(@"\((?<executed>[0-9]{1,6})/(?<all>[0-9]{1,6})\)", RegexOptions.None, 1000)]
     private static partial Regex Counts { get; }
 
-    /// <summary>The compiler's names for lambdas and state machines hold the name of their method.</summary>
+    /// <summary>Extracts the source method from the compiler-generated name of a lambda or state machine.</summary>
     [GeneratedRegex(@"<(?<method>[\w.]+)>[a-z]__", RegexOptions.None, 1000)]
     private static partial Regex Generated { get; }
 
     /// <summary>
-    /// A report says how many branches of a line were executed, not which. The sum of several is therefore a lower
-    /// bound: the best count of each line.
+    /// Merges reports by taking each line's highest count. This is a lower bound, because Cobertura does not record
+    /// which branches ran.
     /// </summary>
     /// <exception cref="BadInputException">A file is no such report.</exception>
     public static List<CoveredLine> Read(IEnumerable<string> paths) =>
@@ -49,7 +49,9 @@ internal static partial class CoberturaFile
         }
     }
 
-    /// <summary>After a snapshot of its session, dotnet-coverage reports every branch as executed.</summary>
+    /// <summary>
+    /// Detects a line with no hits but full branch coverage, which dotnet-coverage reports after a session snapshot.
+    /// </summary>
     private static bool IsContradictory(XElement line) => (string?)line.Attribute("hits") == "0"
         && line.Attribute("condition-coverage")?.Value.StartsWith("100%", StringComparison.Ordinal) == true;
 

@@ -2,13 +2,15 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
 
-/// <summary>Sorts source files by the words in their paths.</summary>
+/// <summary>Classifies source files into areas such as encryption or Raft by keywords in their paths.</summary>
 internal static class CodeAreas
 {
     public const string Encryption = "encryption", Raft = "Raft";
     private const string Snapshots = "snapshots", Transactions = "transactions", Adapters = "adapters", Other = "other";
 
-    /// <summary>The first that matches decides. Planted defects and generated code are in no area.</summary>
+    /// <summary>
+    /// The path keywords of each area; the first match wins. Planted defects and generated code have no area.
+    /// </summary>
     private static readonly (string? Area, string[] Words)[] Rules =
     [
         (null, ["/defects/", "/obj/", ".pb.go"]),

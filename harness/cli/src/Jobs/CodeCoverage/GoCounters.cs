@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.CodeCoverage;
 /// <summary>Reads the counters of a <c>-cover</c> build with <c>go tool covdata</c>. Each block is a branch.</summary>
 internal static partial class GoCounters
 {
-    /// <summary>Go may have to compile the tool first.</summary>
+    /// <summary>The timeout of <c>go tool covdata</c>, which Go may have to compile first.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
 
     [GeneratedRegex(@"^(?<file>.+):(?<line>[0-9]+):\s+(?<name>\S+)", RegexOptions.Multiline, 1000)]
@@ -21,7 +21,7 @@ internal static partial class GoCounters
     public static bool AreIn(string folder) =>
         Directory.Exists(folder) && Directory.EnumerateFiles(folder, "covmeta.*").Any();
 
-    /// <exception cref="BadInputException">There are not the counters of one build, or Go cannot read them.</exception>
+    /// <exception cref="BadInputException">The counters are missing, unreadable or from several builds.</exception>
     public static async Task<List<CoveredLine>> ReadAsync(IReadOnlyList<string> folders, CancellationToken stop)
     {
         if (folders.FirstOrDefault(folder => !Directory.EnumerateFiles(folder, "covcounters.*").Any()) is { } empty)
@@ -36,7 +36,7 @@ internal static partial class GoCounters
         return Parse(await RunAsync(["func", input], stop), await RunAsync(["textfmt", input, "-o=/dev/stdout"], stop));
     }
 
-    /// <summary>A block belongs to the last function that begins before it.</summary>
+    /// <summary>Parses <c>covdata</c> output, assigning each block to the nearest preceding function.</summary>
     internal static List<CoveredLine> Parse(string functions, string blocks)
     {
         var starts = Function.Matches(functions).OrderBy(LineOf).ToLookup(
@@ -55,7 +55,7 @@ internal static partial class GoCounters
         static int LineOf(Match match) => int.Parse(match.Groups["line"].ValueSpan, CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Go would count a block once for each build in which its lines differ.</summary>
+    /// <summary>Rejects counters from several builds, for which Go would count moved blocks repeatedly.</summary>
     private static void RequireOneBuild(IReadOnlyList<string> folders)
     {
         var builds = folders.SelectMany(folder => Directory.EnumerateFiles(folder, "covmeta.*"))

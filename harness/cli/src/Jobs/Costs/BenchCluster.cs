@@ -14,15 +14,15 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>A cluster without faults and without links, to be loaded at its leader.</summary>
+/// <summary>A cluster for benchmarks, without faults or proxied links.</summary>
 internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 {
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(20);
 
     /// <summary>
-    /// The reference node puts off optimizing its code, to start quickly. Here it must do that during the warm-up, and
-    /// not while it is measured. Other nodes ignore these variables.
+    /// Environment variables that make the reference node JIT-optimize during warm-up rather than during measurement.
+    /// Other nodes ignore them.
     /// </summary>
     private static readonly ImmutableSortedDictionary<string, string> EarlyOptimization =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal)
@@ -120,7 +120,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
         (await _control.FindLeaderAsync(LeaderLimit, cancellationToken))?.Redis ?? throw new ClusterException(
             "the cluster has no leader: investigate with elastickv-jepsen rollout --faults none.");
 
-    /// <summary>The CPU seconds of all nodes so far; NaN if they cannot be read.</summary>
+    /// <summary>Returns the nodes' total CPU seconds, or NaN if unavailable.</summary>
     /// <exception cref="ClusterException">A node has exited, which would make the others look faster.</exception>
     public async Task<double> ReadCpuAsync(CancellationToken cancellationToken)
     {

@@ -7,8 +7,8 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
 /// <summary>
-/// A closed load: every client has one connection and sends its next command when the last one is answered. One thread serves all of them as the
-/// sockets become ready, so that the load takes as little as it can of the processors that it shares with the nodes.
+/// A closed-loop load generator with one connection per client. One thread multiplexes all sockets, to take minimal CPU
+/// from the nodes.
 /// </summary>
 internal sealed class ClosedLoad(IPEndPoint server, int clients, TimeSpan lasts)
 {

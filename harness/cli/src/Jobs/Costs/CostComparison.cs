@@ -6,14 +6,22 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>Measures a candidate against its baseline, and confirms an exceeded budget on new clusters.</summary>
+/// <summary>
+/// Compares a candidate's performance with a baseline, and confirms an exceeded budget on fresh clusters.
+/// </summary>
+/// <remarks>
+/// <see cref="CostSeries"/> loads both clusters alternately, and <see cref="CostEstimator"/> bootstraps a confidence
+/// interval for the ratio of each <see cref="CostMeasure"/>.
+/// </remarks>
 internal sealed class CostComparison(CostRequest request, TextWriter output)
 {
     private readonly List<List<LoadPair>> _series = [];
     private CostReport _report = request.BeginReport();
     private CostSeries? _latest;
 
-    /// <summary>If the measurement failed: whether what it saw until then speaks against the candidate.</summary>
+    /// <summary>
+    /// Whether a failed measurement implicates the candidate: it had exceeded a budget, or only its cluster failed.
+    /// </summary>
     public bool IsSuspect => _report.Status == BudgetStatus.Exceeded || _latest?.HasOnlyCandidateFailed == true;
 
     /// <summary>Prints the table, and writes <c>cost.json</c>, <c>cost.svg</c> and <c>cost.bench</c>.</summary>

@@ -5,7 +5,7 @@ using MathNet.Numerics.Statistics;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>Turns rounds into ratios with confidence intervals.</summary>
+/// <summary>Estimates candidate-to-baseline ratios and their confidence intervals from benchmark rounds.</summary>
 internal static class CostEstimator
 {
     public const int MinRounds = 5;
@@ -13,8 +13,8 @@ internal static class CostEstimator
     private const double Tail = 0.025;
 
     /// <summary>
-    /// Each pair of clusters has an interval of its own, and the result spans them all, because equal clusters may
-    /// differ for as long as they live. Null if the measure could not be read.
+    /// Estimates a metric's ratio, or returns null if it is unreadable. The interval spans those of all cluster pairs,
+    /// because identical clusters can differ persistently.
     /// </summary>
     /// <param name="series">The rounds of each pair of clusters.</param>
     /// <param name="duration">How long one series took.</param>
@@ -37,8 +37,8 @@ internal static class CostEstimator
     }
 
     /// <summary>
-    /// Whether every ratio is within its budget. If that holds after half the rounds, the other half will hardly put a
-    /// whole interval beyond it.
+    /// Checks whether every point estimate is within budget. If so at half time, further rounds are unlikely to show a
+    /// violation.
     /// </summary>
     public static bool SeemsKept(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
     {
@@ -48,8 +48,8 @@ internal static class CostEstimator
     });
 
     /// <summary>
-    /// A bootstrap over whole rounds, so that what slows both clusters cancels out. The percentile interval is too
-    /// narrow for few rounds, and Student's for rare stalls, so the wider end of the two is taken.
+    /// Computes a 95 % interval by bootstrapping whole rounds, so shared noise cancels. Takes the wider of the
+    /// percentile interval (too narrow for few rounds) and Student's (too narrow for rare stalls).
     /// </summary>
     private static (double Low, double High) FindInterval(CostMeasure measure, List<LoadPair> rounds)
     {
@@ -77,7 +77,10 @@ internal static class CostEstimator
         measure.Read(LoadTotals.Sum(pairs.ConvertAll(pair => pair.Baseline))),
         measure.Read(LoadTotals.Sum(pairs.ConvertAll(pair => pair.Candidate))));
 
-    /// <summary>An interval narrows with the square root of time. Doubling that time gives 80% power.</summary>
+    /// <summary>
+    /// Estimates the seconds needed for a decision at 80 % power, as intervals narrow with the square root of time.
+    /// Null if above the maximum duration.
+    /// </summary>
     private static double? Predict(CostRatio ratio, TimeSpan duration)
     {
         var limit = ratio.Limit!.Value;

@@ -2,15 +2,15 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>One figure that is compared.</summary>
-/// <param name="Budget">By how many percent it may be worse; null for no limit.</param>
+/// <summary>A performance metric that is compared between two clusters.</summary>
+/// <param name="Budget">The allowed regression in percent; null for no limit.</param>
 internal sealed record CostMeasure(
     string Name, CostLoad Load, string Unit, Func<LoadTotals, double> Read, double? Budget = null)
 {
     private const string Rate = "ops/s";
     private const string Cpu = "cpu-us/op";
 
-    /// <summary>With the budgets of elastickv's encryption design, which are all about writes.</summary>
+    /// <summary>All metrics, with the budgets of elastickv's encryption design, which cover only writes.</summary>
     public static ImmutableArray<CostMeasure> Defaults { get; } =
     [
         new("write-throughput", CostLoad.Write, Rate, PerSecond, 10),
@@ -24,8 +24,8 @@ internal sealed record CostMeasure(
     ];
 
     /// <summary>
-    /// A change may not slow down reads either. Nor may it burn CPU, which on a shared machine slows both clusters and
-    /// leaves the other ratios alone.
+    /// The metrics for comparing two builds, with added budgets for reads and CPU. On a shared machine, wasted CPU
+    /// slows both clusters and shows in no other ratio.
     /// </summary>
     public static ImmutableArray<CostMeasure> ForChanges { get; } =
     [

@@ -6,10 +6,8 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>What is compared, and how.</summary>
-/// <param name="Node">The build under test.</param>
+/// <summary>The builds and settings of a performance comparison.</summary>
 /// <param name="Base">The build to compare it with; null to compare it with itself without encryption.</param>
-/// <param name="Setup">How the nodes are started.</param>
 internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
 {
     public const int DefaultClients = 8;
@@ -18,7 +16,7 @@ internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides 
 
     public TimeSpan Duration { get; init; } = DefaultDuration;
 
-    /// <summary>Whether it ends after half its time if nothing then looks too costly.</summary>
+    /// <summary>Whether the measurement may stop at half time if all metrics are within budget.</summary>
     public bool MayEndEarly { get; init; }
 
     public int Clients { get; init; } = DefaultClients;
@@ -28,10 +26,15 @@ internal sealed record CostRequest(RunSubject Node, RunSubject? Base, Overrides 
     public ImmutableArray<CostMeasure> Measures { get; init; } =
         Base is null ? CostMeasure.Defaults : CostMeasure.ForChanges;
 
-    /// <summary>Snapshots are rare, because one cluster would write them during the other's turn.</summary>
+    /// <summary>
+    /// The candidate's settings. Snapshots are rare, because they would disturb the other cluster's measurement.
+    /// </summary>
     public PlanSettings Settings => Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 });
 
-    /// <summary>A planted defect stands for the change, so the base does not get it.</summary>
+    /// <summary>
+    /// The baseline's settings: encryption off or, for a base build, no planted defect, since that represents the
+    /// change.
+    /// </summary>
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
 

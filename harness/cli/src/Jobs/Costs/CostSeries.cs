@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Seeds;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>Two clusters that stay up and take short turns in mirrored order: ABBA, then BAAB.</summary>
+/// <summary>Benchmarks two running clusters in short alternating bursts, ordered ABBA, then BAAB.</summary>
 internal sealed class CostSeries(CostRequest request, BenchCluster baseline, BenchCluster candidate, TextWriter output)
 {
     private const int WarmUpRounds = 2;
@@ -17,7 +17,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     /// <summary>Scheduled writes use this share of the slower cluster's throughput, so no queue builds up.</summary>
     private const double Utilization = 0.4;
 
-    /// <summary>The schedule is kept to the millisecond.</summary>
+    /// <summary>The maximum scheduled writes per second, limited by millisecond timer resolution.</summary>
     private const double MaxRate = 1_000;
 
     private static readonly TimeSpan TurnTime = TimeSpan.FromSeconds(0.2);
@@ -27,7 +27,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
     private readonly HashSet<BenchCluster> _failed = [];
     private double _rate;
 
-    /// <summary>The time that it was asked for, or half of that if it ended early.</summary>
+    /// <summary>The requested duration, or half of it if the series ended early.</summary>
     public TimeSpan Duration { get; private set; } = request.MayEndEarly ? request.Duration / 2 : request.Duration;
 
     public int FailedRounds { get; private set; }
@@ -63,7 +63,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         }
     }
 
-    /// <summary>A busy machine may cause an election, in which requests fail.</summary>
+    /// <summary>Runs a round, retrying if requests fail, as they do when a busy machine causes an election.</summary>
     private async Task<List<LoadPair>> RepeatRoundAsync(int round, CancellationToken stop)
     {
         while (true)

@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Harness.Records.Costs;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>Cost reports as tables, and in Go's benchmark format.</summary>
+/// <summary>Formats performance comparisons as tables or in Go's benchmark format.</summary>
 internal static class CostText
 {
     public static IEnumerable<string> FormatTable(CostReport report)

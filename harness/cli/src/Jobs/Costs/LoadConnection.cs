@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>One client of a load: sends a command, and the next when that one is answered. Its socket never blocks the load's thread.</summary>
+/// <summary>
+/// A load generator's connection, with one command in flight. Its socket never blocks the generator's thread.
+/// </summary>
 internal sealed class LoadConnection : IDisposable
 {
     private readonly Func<RespCommand> _next;
@@ -41,8 +43,7 @@ internal sealed class LoadConnection : IDisposable
         Socket.Send(_request.WrittenSpan);
     }
 
-    /// <summary>Takes what has arrived.</summary>
-    /// <returns>Whether the answer is complete.</returns>
+    /// <summary>Reads the available bytes and returns whether the reply is complete.</summary>
     /// <exception cref="IOException">The node closed the connection.</exception>
     public bool Receive()
     {

@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>What both clusters did under one load in one round.</summary>
+/// <summary>The measurements of both clusters for one load in one round.</summary>
 internal sealed record LoadPair(CostLoad Load, LoadTotals Baseline, LoadTotals Candidate);

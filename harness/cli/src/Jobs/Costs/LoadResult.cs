@@ -4,19 +4,16 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>What a load of one kind of command did.</summary>
+/// <summary>The latencies and throughput measured for one command type.</summary>
 /// <param name="Times">How long each acknowledged command took, ascending, in ticks of the <see cref="Stopwatch"/>.</param>
-/// <param name="Elapsed">How long the load lasted.</param>
 /// <param name="Refused">Commands that were not acknowledged.</param>
 internal sealed record LoadResult(ImmutableArray<long> Times, TimeSpan Elapsed, int Refused)
 {
     /// <summary>Acknowledged commands per second.</summary>
     public double PerSecond => Times.Length / Elapsed.TotalSeconds;
 
-    /// <summary>Half of the commands were answered within this time.</summary>
     public TimeSpan Median => At(0.5);
 
-    /// <summary>99 of 100 commands were answered within this time.</summary>
     public TimeSpan P99 => At(0.99);
 
     /// <exception cref="BadInputException">Nothing was acknowledged.</exception>
@@ -29,7 +26,6 @@ internal sealed record LoadResult(ImmutableArray<long> Times, TimeSpan Elapsed, 
             : new LoadResult(ordered, elapsed, refused);
     }
 
-    /// <summary>Several loads as one.</summary>
     public static LoadResult Sum(IReadOnlyCollection<LoadResult> parts) => Of(
         parts.SelectMany(part => part.Times), parts.Aggregate(TimeSpan.Zero, (sum, part) => sum + part.Elapsed), parts.Sum(part => part.Refused));
 

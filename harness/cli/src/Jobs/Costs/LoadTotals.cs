@@ -2,8 +2,8 @@ using HdrHistogram;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 
-/// <summary>What one cluster did under one load, in one turn or in several.</summary>
-/// <param name="CpuSeconds">Of all its nodes; NaN if that could not be read.</param>
+/// <summary>One cluster's accumulated measurements under one load.</summary>
+/// <param name="CpuSeconds">The sum over all nodes; NaN if unavailable.</param>
 /// <param name="Latencies">In microseconds; null where they are not measured.</param>
 internal sealed record LoadTotals(long Operations, double Seconds, double CpuSeconds, LongHistogram? Latencies = null)
 {

@@ -50,7 +50,7 @@ internal sealed class ScheduledLoad(IPEndPoint server, int clients, double perSe
             var wait = canSend ? untilDue : ReplyTimeout;
             if (wait <= TimeSpan.Zero)
             {
-                // That this thread woke up late is not the node's doing.
+                // Do not charge the node for this thread's late wake-up.
                 var (connection, since) = idle.Dequeue();
                 busy[connection.Socket] = (connection, since > due ? due : clock.Elapsed);
                 connection.Send();

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// <summary>The workflow commands that mark lines of a pull request on GitHub.</summary>
 internal static class Annotations
 {
-    /// <summary>GitHub shows no more warnings of a step.</summary>
+    /// <summary>GitHub's limit on warnings shown per step.</summary>
     private const int Max = 10;
 
     public static bool AreRead => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";

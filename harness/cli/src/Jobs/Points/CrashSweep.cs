@@ -11,12 +11,13 @@ using Elastickv.Jepsen.Nemesis.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>
-/// Decides from the finished runs of a crash sweep what is known and what comes next. A survey finds the triggers of
-/// each disk call. Kills then share runs. One that is missed is tried once more. Where a run does not show which
-/// of its kills caused a violation, each is repeated alone. Where a node survives the kill, a power loss and a
-/// second kill follow, and a kill under each other trigger, since a shared helper writes another file there.
-/// </summary>
+/// <summary>Plans and evaluates a crash sweep, which kills a node at each of its disk calls.</summary>
+/// <remarks>
+/// A survey run finds the triggers that reach each call. Kills are then batched into runs, and one that does not fire
+/// is retried once. If a violation cannot be attributed to one kill, each is repeated alone. A survived kill is
+/// followed by a power loss, a second kill during recovery, and kills under other triggers, where a shared helper may
+/// write a different file.
+/// </remarks>
 /// <param name="places">The disk calls to sweep, in order.</param>
 /// <param name="finished">In the order in which they ended.</param>
 internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places, IReadOnlyList<SweepRun> finished)
@@ -30,30 +31,32 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         .SelectMany(run => run.Kills, (run, kill) => (Run: run, Key: (kill.At, SweepRun.ModeOf(kill), run.Trigger)))
         .ToLookup(attempt => attempt.Key, attempt => attempt.Run);
 
-    /// <summary>Why this machine cannot cut the power; null if it can.</summary>
+    /// <summary>The reason that power loss cannot be simulated here; null if it can.</summary>
     public string? PowerObstacle { get; init; }
 
-    /// <summary>How many places may be unfinished at a time, so that a short budget finishes some.</summary>
+    /// <summary>The maximum number of disk calls in progress, so that a short budget completes some.</summary>
     public int MaxOpen { get; init; } = int.MaxValue;
 
-    /// <summary>Whether a second survey, with snapshots as Pebble tables, looks for the calls that the first missed.</summary>
+    /// <summary>
+    /// Whether a second discovery run, with Pebble SST snapshots, looks for disk calls that the first missed.
+    /// </summary>
     public bool TriesSstSnapshots { get; init; }
 
     /// <summary>
-    /// Whether a call that has survived is also killed under the triggers that need a run for each kill.
+    /// Whether to also repeat survived kills under the expensive triggers, which need one run per kill.
     /// </summary>
     public bool TriesEveryTrigger { get; init; }
 
-    /// <summary>Tells the surveys of shards apart.</summary>
+    /// <summary>The seed of the run that discovers disk calls, distinct for each shard.</summary>
     public ulong SurveySeed { get; init; } = 1;
 
-    /// <summary>A number below a billion that is the same on every machine.</summary>
+    /// <summary>Returns a machine-independent hash below one billion.</summary>
     public static ulong Hash(string text) =>
         BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text))) % 1_000_000_000;
 
     public IEnumerable<CrashResult> ListResults() => places.SelectMany(Assess).Select(state => state.Result);
 
-    /// <summary>Empty when the sweep is over.</summary>
+    /// <summary>Plans the next runs; none once the sweep is complete.</summary>
     public IEnumerable<(string Name, Plan Plan)> PlanNext()
     {
         if (_survey is null)
@@ -111,7 +114,10 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
             new(new CrashResult(place.Site, mode, CrashStatus.NotReached, first.Name, reason));
     }
 
-    /// <summary>At a call that every write makes, the node would die before the other trigger begins.</summary>
+    /// <summary>
+    /// Checks whether a kill is worth repeating under another trigger. At a call that every write makes, the node would
+    /// die before the trigger starts.
+    /// </summary>
     private bool MayHaveOtherCaller(string call, CrashTrigger first, CrashTrigger other) =>
         other.NeedsSstSnapshots == first.NeedsSstSnapshots && (other.PerRun > 1 || TriesEveryTrigger)
         && (other == CrashTrigger.FirstStart
@@ -155,7 +161,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
             Detail = string.Join("; ", found.Select(Describe)),
         };
 
-        // The last kill before a violation is broken until a run of its own clears it.
+        // Blame the last kill before a violation until it passes in a run of its own.
         CrashResult? Suspect() => (
             from attempt in attempts
             let after = ListCauses(attempt).FindAll(cause => cause.Points.FirstOrDefault() == name)
@@ -166,7 +172,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     private static string Describe(Cause cause) =>
         cause.Known is { } known ? $"known issue {IssueReference.Parse(known, []).Id}" : cause.What;
 
-    /// <summary>A known issue that needs no kill at a point says nothing about one.</summary>
+    /// <summary>
+    /// Returns a run's failure causes, except known issues that also occurred in the survey without targeted kills.
+    /// </summary>
     private List<Cause> ListCauses(SweepRun run) =>
         [.. run.Causes.Where(cause => cause.Known is null || !_survey!.Causes.Any(other => other.Known == cause.Known))];
 
@@ -181,7 +189,10 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
     private ImmutableArray<CrashTrigger> FindTriggers(Point place) =>
         plans.Triggers.RemoveAll(one => SurveyOf(one)?.ListDiskCalls(one.Name).Contains(place.Site.Name) != true);
 
-    /// <summary>Prefers a call that only a recovery makes, and then one that does not depend on clients.</summary>
+    /// <summary>
+    /// Picks the disk call for a kill during recovery, preferring recovery-only calls, then calls independent of client
+    /// writes.
+    /// </summary>
     private string? ChooseSecondKill(string first, CrashTrigger under) =>
         _attempts[(first, CrashMode.Kill, under.Name)].Last().ListRecoveryCalls(first)
         .OrderBy(call => _survey!.ListDiskCalls(CrashTrigger.Writes.Name).Contains(call))

@@ -8,14 +8,14 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>What makes a node execute some of its disk calls.</summary>
-/// <param name="Provoke">Writes its steps, given the node whose calls are wanted.</param>
+/// <summary>An activity, such as a restart or key rotation, that makes a node execute certain disk calls.</summary>
+/// <param name="Provoke">Adds the activity's steps for the target node.</param>
 internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
 {
-    /// <summary>More than a node keeps in its log after a snapshot.</summary>
+    /// <summary>The entries to write so that a lagging node needs a snapshot: more than compaction retains.</summary>
     private const int CompactedEntries = 250;
 
-    /// <summary>Enough for a node to take a snapshot of its own.</summary>
+    /// <summary>The entries to write so that a node takes a snapshot.</summary>
     private const int SnapshotEntries = 70;
 
     public static CrashTrigger FirstStart { get; } = new(DiskCallsExecuted.FirstStart, (_, _) => { }) { PerRun = 1 };
@@ -23,11 +23,11 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     public static CrashTrigger Rollout { get; } =
         new("rollout", (script, _) => script.RollOut()) { PerRun = 1, SurveyEntries = 2 * SnapshotEntries };
 
-    /// <summary>With the snapshots that they cause.</summary>
+    /// <summary>Ordinary client writes and the snapshots that they cause.</summary>
     public static CrashTrigger Writes { get; } =
         new("writes", (_, _) => { }) { SurveyEntries = 3 * SnapshotEntries };
 
-    /// <summary>The cheapest first. A disk call is swept under each one that reaches it.</summary>
+    /// <summary>All triggers, cheapest first.</summary>
     public static ImmutableArray<CrashTrigger> All { get; } =
     [
         Writes,
@@ -62,7 +62,7 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
     /// <summary>How many kills share a run.</summary>
     public int PerRun { get; init; } = 8;
 
-    /// <summary>For how many more log entries the survey watches the node.</summary>
+    /// <summary>The number of further log entries during which the survey run records the node's disk calls.</summary>
     public int SurveyEntries { get; init; } = 10;
 
     /// <summary>Whether the nodes must write their snapshots as Pebble tables, which is off by default.</summary>
@@ -76,6 +76,6 @@ internal sealed record CrashTrigger(string Name, Action<Script, string> Provoke)
         script.Grow(CompactedEntries).End(cut);
     }
 
-    /// <summary>Above every id that the rollout or an earlier step has used.</summary>
+    /// <summary>Returns a key id above all that earlier steps have used.</summary>
     private static uint NextKey(Script script) => (uint)script.Steps.Length;
 }

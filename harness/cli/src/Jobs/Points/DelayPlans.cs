@@ -9,13 +9,13 @@ using Elastickv.Jepsen.Nemesis.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>Chooses the points and the runs that get delays.</summary>
+/// <summary>Creates plans that inject delays at instrumentation points.</summary>
 internal static class DelayPlans
 {
     private const string Step = "delays";
     private const int RepeatedRuns = 4;
 
-    /// <summary>The same plan with delays on all nodes, from its first step to its last.</summary>
+    /// <summary>Returns the run's plan with delays on all nodes for its whole duration.</summary>
     public static (string Name, Plan Plan) AddDelays(CampaignRun run, IReadOnlyList<Point> points)
     {
         var stride = (points.Count + DelayAtPoints.MaxPoints - 1) / DelayAtPoints.MaxPoints;
@@ -33,8 +33,7 @@ internal static class DelayPlans
         return ($"{run.Name}-delayed", run.Plan with { Steps = steps.Steps });
     }
 
-    /// <summary>Repeats the runs that executed most of a change: first what no chosen run has, then the rest.</summary>
-    /// <param name="runs">Each with the points that it executed.</param>
+    /// <summary>Plans delayed reruns, greedily choosing the runs that cover the most changed statements.</summary>
     public static IEnumerable<(string Name, Plan Plan)> DelayChange(
         IEnumerable<(CampaignRun Run, BitArray Executed)> runs, ImmutableArray<Point> changed)
     {
@@ -54,7 +53,9 @@ internal static class DelayPlans
         }
     }
 
-    /// <summary>Consecutive turns take consecutive parts of the node, and then begin again.</summary>
+    /// <summary>
+    /// Selects a chunk of the instrumentation points, rotating through all chunks as <c>turn</c> increases.
+    /// </summary>
     public static Point[] SelectPart(PointTable table, ulong turn)
     {
         var parts = table.Points.Chunk(DelayAtPoints.MaxPoints).ToList();

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>What a diff does to one file. Lines are numbered as they are after the change.</summary>
+/// <summary>One file's changes in a diff, with post-change line numbers.</summary>
 internal sealed class FileChange(string path)
 {
     public string Path => path;
@@ -10,7 +10,9 @@ internal sealed class FileChange(string path)
 
     public List<int> Added { get; } = [];
 
-    /// <summary>Code that is gone without a replacement: the line after it, and its own first line.</summary>
+    /// <summary>
+    /// The first line of each block that was deleted without replacement, keyed by the following line's number.
+    /// </summary>
     public Dictionary<int, string> Removed { get; } = [];
 
     /// <summary>Whether a line is more than space or a comment.</summary>

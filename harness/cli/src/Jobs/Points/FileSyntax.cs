@@ -2,12 +2,14 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>The functions and statements of one source file, as its points show them.</summary>
+/// <summary>The functions and statements of a source file, reconstructed from its instrumentation points.</summary>
 internal sealed class FileSyntax
 {
     private readonly List<Point> _points;
 
-    /// <summary>The shortest first, so that a function literal comes before the function around it.</summary>
+    /// <summary>
+    /// The functions' line ranges, shortest first so that a function literal precedes its enclosing function.
+    /// </summary>
     private readonly List<(string Name, int First, int Last)> _functions;
 
     public FileSyntax(IEnumerable<Point> points)
@@ -23,7 +25,7 @@ internal sealed class FileSyntax
         _functions.Sort((one, other) => (one.Last - one.First).CompareTo(other.Last - other.First));
     }
 
-    /// <summary>Each changed line of code with its statements. One outside all functions has none.</summary>
+    /// <summary>Maps each changed line of code to its statements. Lines outside functions have none.</summary>
     public IEnumerable<(int Line, List<Point> Points)> Place(FileChange change) => change.Added
         .Select(line => (Line: line, Points: PlaceAdded(line, change.Shown[line])))
         .Where(one => one.Points.Count > 0 || FileChange.IsCode(change.Shown[one.Line]))
@@ -56,7 +58,9 @@ internal sealed class FileSyntax
         return found.Count > 0 ? found : FindAbove(FindFunction(line, line), line, text);
     }
 
-    /// <summary>The statement that lost the lines, the next one of their block, or else the one above.</summary>
+    /// <summary>
+    /// Attributes deleted lines to their containing statement, the next one in the block, or else the preceding one.
+    /// </summary>
     private List<Point> PlaceRemoved(int next, string text)
     {
         var function = FindFunction(next - 1, next);

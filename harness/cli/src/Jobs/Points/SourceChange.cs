@@ -4,22 +4,24 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>A change of the node's source. Each part of it is placed at a statement, or is named.</summary>
+/// <summary>
+/// A diff of the node's source. Maps changes to instrumented statements and lists those that cannot be mapped.
+/// </summary>
 /// <param name="diff">The lines of a unified diff.</param>
 internal sealed class SourceChange(IReadOnlyList<string> diff)
 {
-    /// <summary>What a build is made from besides files in the node's language.</summary>
+    /// <summary>The extensions of build inputs other than the node's source language.</summary>
     private static readonly string[] BuildInputs = [".mod", ".work", ".s", ".c", ".h", ".proto"];
 
     private readonly List<FileChange> _files = UnifiedDiff.Parse(diff);
 
     public IEnumerable<string> Paths => _files.Select(file => file.Path);
 
-    /// <summary>The current folder within the repository, which is probably that of the module.</summary>
+    /// <summary>The working directory relative to the repository root; probably the Go module's folder.</summary>
     private string Folder { get; init; } = "";
 
-    /// <summary>Reads a file, or else asks git for the changes since a revision, with the untracked files.</summary>
-    /// <exception cref="BadInputException">It is neither.</exception>
+    /// <summary>Reads a diff file, or gets the changes since a git revision, including untracked Go files.</summary>
+    /// <exception cref="BadInputException">The source is neither a file nor a revision.</exception>
     public static async Task<SourceChange> ReadAsync(string source, CancellationToken stop, string checkout = ".")
     {
         if (File.Exists(source))
@@ -51,7 +53,7 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
     }
 
     /// <summary>The changed statements.</summary>
-    /// <exception cref="BadInputException">The node was built from other source than the diff leads to.</exception>
+    /// <exception cref="BadInputException">The node's source does not match the diff.</exception>
     public ImmutableArray<Point> FindPoints(PointTable table)
     {
         var files = Match(table);
@@ -66,7 +68,7 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
         return [.. lines.SelectMany(line => line.Points).Distinct().OrderBy(point => point.Id)];
     }
 
-    /// <summary>The changed source files that have no points, without tests.</summary>
+    /// <summary>Returns the changed, uninstrumented source files, excluding tests.</summary>
     public ImmutableArray<string> FindOtherFiles(PointTable table) =>
     [
         .. Match(table).Where(one => !one.Points.Any()).Select(one => one.File.Path)
@@ -76,7 +78,10 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
             .Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Where files with points changed outside functions; the bare name if the diff shows no lines.</summary>
+    /// <summary>
+    /// Returns <c>path:lines</c> for changes outside functions in instrumented files, or just the path if the diff
+    /// shows no lines.
+    /// </summary>
     public IEnumerable<string> FindUnplaced(PointTable table)
     {
         foreach (var (file, points) in Match(table).Where(one => one.Points.Any()))
@@ -90,14 +95,14 @@ internal sealed class SourceChange(IReadOnlyList<string> diff)
         }
     }
 
-    /// <summary>1 if the diff shows a point's line as the node has it, -1 if otherwise, and 0 if not at all.</summary>
+    /// <summary>Compares a point's source line with the diff: 1 if equal, -1 if different, 0 if absent.</summary>
     private static int Compare(FileChange file, Point point) => !file.Shown.TryGetValue(point.Site.Line, out var text)
         ? 0
         : PointTable.HashLine(text) == point.LineHash ? 1 : -1;
 
     /// <summary>
-    /// The table's paths begin at the module, and the diff's may have a prefix. It is the first under which most lines
-    /// are as the node has them: the current folder, or else the shortest.
+    /// Pairs changed files with their instrumentation points. Diff paths are made module-relative with the first prefix
+    /// under which most lines match: the current folder, then shortest first.
     /// </summary>
     private List<(FileChange File, IEnumerable<Point> Points)> Match(PointTable table)
     {

@@ -14,20 +14,24 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// </summary>
 internal sealed class SweepPlans(PlanSettings usual)
 {
-    /// <summary>The labels of two short records. A disk call that is in both is part of every write.</summary>
+    /// <summary>
+    /// The labels of two brief disk-call recordings. A call in both is assumed to occur on every write.
+    /// </summary>
     public static readonly ImmutableArray<string> FewWrites = ["few-writes-1", "few-writes-2"];
 
     private const int FewEntries = 3;
     private const int Clients = 6;
     private const int EntriesAfterKill = 10;
 
-    /// <summary>Enough for the kills of one run on a node that elects and restarts slowly.</summary>
+    /// <summary>The time limit per run, sized for a node that elects and restarts slowly.</summary>
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(180);
 
     public ImmutableArray<CrashTrigger> Triggers { get; } = CrashTrigger.All.RemoveAll(trigger =>
         !trigger.Fits(usual) || (trigger.NeedsSstSnapshots && usual.NodeEnv.ContainsKey(ClusterShape.SstSnapshots)));
 
-    /// <summary>Records the disk calls of each trigger. Those of the first start are recorded in any run.</summary>
+    /// <summary>
+    /// Creates the plan that records each trigger's disk calls. First-start calls are recorded in every run.
+    /// </summary>
     public Plan CreateSurvey(ulong seed) => Create(seed, hasSstSnapshots: false, script =>
     {
         var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
@@ -75,7 +79,8 @@ internal sealed class SweepPlans(PlanSettings usual)
     }
 
     /// <summary>
-    /// Not a scenario, which would be unknown if a kill is not reached: the sweep reports that itself.
+    /// Builds a plan that is not marked as a scenario, so an unreached kill does not make it unknown. The sweep reports
+    /// such kills itself.
     /// </summary>
     private Plan Create(ulong seed, bool hasSstSnapshots, Action<Script> write)
     {

@@ -10,7 +10,7 @@ using Elastickv.Jepsen.Nemesis.Points;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>A finished run of the crash sweep, with what its timeline says about points.</summary>
+/// <summary>A finished crash-sweep run, with the kills and disk calls recorded in its timeline.</summary>
 internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent> timeline)
 {
     public const string Prefix = "crash-";
@@ -22,7 +22,7 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
     public ImmutableArray<KillAtPoint> Kills { get; } =
         [.. outcome.Run.Plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault).OfType<KillAtPoint>()];
 
-    /// <summary>Its violations, known or not.</summary>
+    /// <summary>The causes of the run's violations, including known issues.</summary>
     public IEnumerable<Cause> Causes => outcome.HasViolations ? outcome.Judgement!.Causes : [];
 
     public static CrashMode ModeOf(KillAtPoint kill) =>
@@ -34,12 +34,12 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
         .Where(calls => calls.During == during)
         .SelectMany(calls => calls.Points);
 
-    /// <summary>The disk calls of the start after the kill at a point.</summary>
+    /// <summary>Returns the disk calls made during recovery from the kill at a point.</summary>
     public ImmutableArray<string> ListRecoveryCalls(string point) =>
         FindFrom(point).OfType<DiskCallsExecuted>().FirstOrDefault(calls => calls.During == DiskCallsExecuted.Recovery)
             ?.Points ?? [];
 
-    /// <summary>Whether a node died there in the planned way.</summary>
+    /// <summary>Checks whether a node was killed at the point in the given mode.</summary>
     public bool HasFired(string point, CrashMode mode) => FindFrom(point).OfType<KilledAtPoint>().ToList() switch
     {
         [] => false,
@@ -48,8 +48,8 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
     };
 
     /// <summary>
-    /// The kills that a cause proves broken: after each, its node stopped or kept a temporary copy. Other findings may
-    /// come from any earlier kill.
+    /// Returns the kill points responsible for a cause: those after which the node stopped or left a temporary copy.
+    /// Other findings cannot be attributed to one kill.
     /// </summary>
     public IEnumerable<string> Blame(Cause cause) =>
         from finding in outcome.Judgement!.Results.SelectMany(result => result.Violations)
@@ -62,7 +62,7 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
         where kill is not null
         select ((KilledAtPoint)kill.Data!).Point.Name;
 
-    /// <summary>Names the small temporary files that stayed on its disks; null if none did.</summary>
+    /// <summary>Describes the small temporary files that the run left on disk; null if none.</summary>
     public string? DescribeScratch()
     {
         var names = outcome.Judgement!.Results.SelectMany(result => result.Looked.Keys)
@@ -71,7 +71,7 @@ internal sealed class SweepRun(CampaignOutcome outcome, ImmutableArray<RunEvent>
         return names.Count == 0 ? null : $"its run left {string.Join(", ", names)} behind";
     }
 
-    /// <summary>Why the fault of a kill did not count.</summary>
+    /// <summary>Explains why a planned kill did not take effect.</summary>
     public string ExplainMiss(string point)
     {
         var step =

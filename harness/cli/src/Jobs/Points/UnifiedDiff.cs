@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Points;
 
-/// <summary>Reads a unified diff, and refuses what does not lead to one state of each file.</summary>
+/// <summary>Parses a unified diff, rejecting merge diffs, patch series and damaged hunks.</summary>
 internal static partial class UnifiedDiff
 {
     private const string Nothing = "/dev/null";
@@ -26,7 +26,6 @@ internal static partial class UnifiedDiff
     [GeneratedRegex(@"(\\[0-3][0-7]{2})+", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex OctalBytes { get; }
 
-    /// <exception cref="BadInputException">The lines are not such a diff.</exception>
     public static List<FileChange> Parse(IReadOnlyList<string> diff)
     {
         var (files, mentioned) = (new List<FileChange>(), new List<FileChange>());
@@ -71,7 +70,7 @@ internal static partial class UnifiedDiff
         return path.StartsWith(prefix, StringComparison.Ordinal) ? path[prefix.Length..] : path;
     }
 
-    /// <summary>Returns the index of its last line.</summary>
+    /// <summary>Reads one hunk into <c>file</c> and returns the index of its last line.</summary>
     private static int ReadHunk(IReadOnlyList<string> diff, int at, FileChange file, Match hunk)
     {
         var (oldLeft, newLeft, isChanged) = (Number("old"), Number("new"), false);

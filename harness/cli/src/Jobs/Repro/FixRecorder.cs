@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 /// <summary>Marks bugs as fixed in the project file.</summary>
 internal static class FixRecorder
 {
-    /// <summary>Returns the lines to print.</summary>
+    /// <summary>Adds the ids to the project's <c>drop-known</c> key and returns the lines to print.</summary>
     /// <exception cref="BadInputException">There is no project, or its lists lack an id.</exception>
     public static List<string> Record(ProjectFile? project, string[] typed)
     {

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>A build on which bugs can be provoked.</summary>
+/// <summary>Attempts to reproduce known bugs on one node build.</summary>
 internal interface IReproducer
 {
     Task<ReproResult> ProvokeAsync(KnownIssue issue, CancellationToken stop);

@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Finds a known issue by what the user typed.</summary>
+/// <summary>Finds a known issue by id, and suggests similar ids if there is none.</summary>
 internal static class IssueLookup
 {
     private const int MaxHints = 3;

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>A known issue as a bug report in Markdown.</summary>
+/// <summary>Formats a known issue as a Markdown bug report.</summary>
 internal static class IssueReport
 {
     public static string Format(KnownIssue issue, ReproFiles files)
@@ -44,7 +44,7 @@ internal static class IssueReport
     private static string List(params (string Name, string? Value)[] facts) => string.Join(
         '\n', facts.Where(fact => fact.Value is { Length: > 0 }).Select(fact => $"- {fact.Name}: {fact.Value}"));
 
-    /// <summary>Backticks mark code, and nothing else is markup.</summary>
+    /// <summary>Escapes text for Markdown, preserving backtick code spans.</summary>
     private static string Inline(string? text) => string.Concat((text ?? "")
         .Replace("``", "", StringComparison.Ordinal)
         .Split('`')

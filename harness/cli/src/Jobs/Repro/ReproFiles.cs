@@ -12,7 +12,7 @@ using Elastickv.Jepsen.Workloads.Reproductions;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Finds the file that an entry names: beside its list, or else among those of the shipped list.</summary>
+/// <summary>Locates a known issue's reproduction file, next to its list or among the shipped files.</summary>
 internal sealed class ReproFiles(KnownIssueChoice known)
 {
     private readonly List<(string List, KnownIssue Issue)> _entries =
@@ -24,10 +24,10 @@ internal sealed class ReproFiles(KnownIssueChoice known)
 
     public KnownIssueChoice Known => (known with { Listed = [.. Issues] }).WithFixed(known.Dropped);
 
-    /// <summary>Every entry of the lists, the dropped ones too.</summary>
+    /// <summary>All listed issues, including those marked as fixed.</summary>
     public List<KnownIssue> Issues => _entries.ConvertAll(entry => entry.Issue);
 
-    /// <summary>Null if it is reproduced in another way.</summary>
+    /// <summary>Loads the issue's reproduction file, or returns null if it has none of this kind.</summary>
     public RequestFile? FindRequests(KnownIssue issue) =>
         issue.ReproducedBy is { } name && RequestFile.IsPath(name) ? RequestFile.Parse(Read(issue, name), name) : null;
 
@@ -36,7 +36,7 @@ internal sealed class ReproFiles(KnownIssueChoice known)
         ? ScenarioFile.Parse(Read(issue, name), name)
         : null;
 
-    /// <summary>The name that the runs of its scenario have; null if it is reproduced in another way.</summary>
+    /// <summary>Returns the name of the scenario that reproduces the issue, or null if there is none.</summary>
     public string? FindScenarioName(KnownIssue issue) =>
         issue.ReproducedBy is { } name && !RequestFile.IsPath(name) ? FindScenario(issue)?.Name ?? name : null;
 
@@ -50,21 +50,24 @@ internal sealed class ReproFiles(KnownIssueChoice known)
         ? CampaignTimes.Usual(plan) * (issue.Reproduction?.Runs ?? 1)
         : TimeSpan.FromSeconds(issue.ReproducedBy is null ? 0 : 10);
 
-    /// <summary>The signatures of the other open bugs; null for a file without an entry.</summary>
+    /// <summary>Returns the signatures of all other open bugs, or null if the issue is unlisted.</summary>
     public HashSet<string>? FindOtherBugs(KnownIssue issue) => known.Listed.Any(one => one.Id == issue.Id)
         ? known.Issues.Where(one => one.Id != issue.Id).SelectMany(one => one.Signature)
             .ToHashSet(StringComparer.Ordinal)
         : null;
 
-    /// <summary>Reads the files now, so that a mistake in the last does not end a command after an hour.</summary>
-    /// <returns>Their warnings.</returns>
+    /// <summary>
+    /// Validates the reproduction files up front, so a bad one cannot abort a long command, and returns their warnings.
+    /// </summary>
     public List<string> Check(List<KnownIssue> issues)
     {
         issues.ForEach(issue => FindScenario(issue));
         return [.. issues.SelectMany(issue => FindRequests(issue)?.Warnings ?? [])];
     }
 
-    /// <summary>The plan of its scenario, which avoids every other bug that it does not need.</summary>
+    /// <summary>
+    /// Plans the issue's scenario, with workarounds for all other bugs except those in its <c>despite</c>.
+    /// </summary>
     /// <exception cref="PlanException">There is no such scenario, or it does not fit the setup.</exception>
     public Plan CreatePlan(KnownIssue issue, RunSubject node, Overrides setup, ulong seed)
     {

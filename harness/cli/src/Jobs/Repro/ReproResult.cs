@@ -2,12 +2,12 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>What came of provoking one bug on one build.</summary>
-/// <param name="Verdict">Invalid if it showed, and valid if it had enough chances and did not.</param>
-/// <param name="Reason">What that rests on, as a clause.</param>
+/// <summary>The result of trying to reproduce one bug on one build.</summary>
+/// <param name="Verdict">Invalid if the bug occurred; valid if enough attempts passed.</param>
+/// <param name="Reason">The justification, as a clause.</param>
 internal sealed record ReproResult(Verdict Verdict, string Reason)
 {
-    /// <summary>The requests or steps that prove it, or that went wrong.</summary>
+    /// <summary>The requests or steps that demonstrate the bug or explain the failed attempt.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
     /// <summary>Whether it is invalid for a violation that no entry explains, and not for the bug itself.</summary>

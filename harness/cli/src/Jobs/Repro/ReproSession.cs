@@ -14,10 +14,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     private const string Unconfirmed = "This reproduction is not known to show the bug: confirm it with --against.";
     private const string Unproven = "To prove a fix, add --against OLD_BUILD. That also tests what it may have broken.";
 
-    /// <summary>What a line with the verdict ends in, if the build is not the user's.</summary>
+    /// <summary>The suffix of verdict lines when the tested build is not the user's.</summary>
     public string Mark { get; init; } = "";
 
-    /// <summary>The lists, which say what is marked as fixed.</summary>
     public KnownIssueChoice Known { get; init; } = KnownIssueChoice.Nothing;
 
     public static string Round(TimeSpan time) => $"about {Math.Max(1, (int)Math.Round(time.TotalMinutes))} min";
@@ -31,7 +30,9 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         return Conclude(issue, result);
     }
 
-    /// <summary>Entries without a reproduction are listed, but do not decide the verdict.</summary>
+    /// <summary>
+    /// Tries each bug, prints a table and returns the worst verdict, ignoring entries without a reproduction.
+    /// </summary>
     public async Task<Verdict> TryAllAsync(IReadOnlyList<KnownIssue> issues)
     {
         var files = new ReproFiles(Known);
@@ -62,7 +63,10 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
 
     public static IEnumerable<string> Indent(ReproResult result) => result.Details.Select(line => $"  {line}");
 
-    /// <summary>Neither Ctrl-C nor an entry that cannot be planned costs the results of the others.</summary>
+    /// <summary>
+    /// Tries one bug of several. Cancellation or a planning error gives an unknown result, preserving the other
+    /// results.
+    /// </summary>
     public async Task<ReproResult> TryAmongOthersAsync(KnownIssue issue, string label, IReproducer? old = null)
     {
         ReproResult result;

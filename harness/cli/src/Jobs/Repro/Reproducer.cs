@@ -16,15 +16,13 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Provokes bugs on real nodes.</summary>
-/// <param name="Template">The build, its lists and the store. Of its plan only the seed counts.</param>
-/// <param name="Setup">How nodes are started.</param>
-/// <param name="Output">Takes the progress.</param>
+/// <summary>Reproduces known bugs on running clusters.</summary>
+/// <param name="Template">The build, known issues and store. Only the seed of its plan is used.</param>
 internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, TextWriter Output) : IReproducer
 {
     private const int MaxCauses = 3;
 
-    /// <summary>How many rounds or runs must pass; null for what each reproduction says.</summary>
+    /// <summary>The number of rounds or runs that must pass; null for each reproduction's default.</summary>
     public int? Repeat { get; init; }
 
     /// <summary>Whether it is one of the two builds in the proof of a fix.</summary>
@@ -115,7 +113,10 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         return Heartbeat.Start($"running {name}", Output);
     }
 
-    /// <summary>Starts a cluster only if the plan needs what few builds have, such as points.</summary>
+    /// <summary>
+    /// Returns a feature that the plan needs and the build lacks, or null. Probes a cluster only for uncommon features,
+    /// such as instrumentation.
+    /// </summary>
     private async Task<Untested?> FindUnsupportedAsync(Plan plan, CancellationToken stop)
     {
         if (Find(NodeSupport.Everything) is null)
@@ -166,7 +167,10 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
             Files.CreatePlan(issue, Template.Subject, Setup, unchecked(Template.Plan.Seed + number));
     }
 
-    /// <summary>The lists with this entry, even if it is fixed. Its place decides what it gets to explain.</summary>
+    /// <summary>
+    /// Returns the known issues with this entry active even if fixed. It keeps its position, which sets its matching
+    /// priority.
+    /// </summary>
     private KnownIssueChoice Seek(KnownIssue issue) =>
         (Known with { Listed = [.. Known.Listed.Select(one => one.Id == issue.Id ? issue : one)] })
         .WithFixed(Known.Dropped.Remove(issue.Id, StringComparer.Ordinal));

@@ -21,13 +21,15 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     private readonly Stopwatch _clock = new();
     private bool _hasLostAnswer;
 
-    /// <summary>How many rounds must pass; null for what the file says.</summary>
+    /// <summary>The number of rounds that must pass; null for the file's default.</summary>
     public int? Rounds { get; init; }
 
-    /// <summary>After this time, the rounds that have passed are enough.</summary>
+    /// <summary>The time after which the trial succeeds with the rounds passed so far.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
 
-    /// <summary>The signatures that the model lets pass; null if the file alone decides, as without an entry.</summary>
+    /// <summary>
+    /// The signatures of other bugs, which the model check tolerates; null to check only the file's expected replies.
+    /// </summary>
     public IReadOnlySet<string>? OtherBugs { get; init; }
 
     /// <exception cref="ClusterException">The node does not start.</exception>
@@ -60,7 +62,10 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
         return new(Verdict.Valid, $"every reply was right in {TextLayout.Count(clean, "round")}");
     }
 
-    /// <summary>Without new names, a later round proves nothing, unless it is a race that passed twice.</summary>
+    /// <summary>
+    /// Throws if a failure may come from earlier rounds' data, because the file reuses names. A race that passed twice
+    /// is exempt.
+    /// </summary>
     private void RefuseLeftovers(int round)
     {
         if (file.SharesNames && round > 1 && (round == 2 || file.Rows.TrueForAll(row => row.Sides.Count == 1)))
@@ -101,7 +106,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
                     : End(verdict, "a request failed", Format(reply));
             }
 
-            // A request that may fail can be refused, but a node that breaks on it has proved nothing.
+            // A request that may fail can be rejected, but a server error is inconclusive.
             if (model is not null && sent.Sides is [[{ IsServerError: true }]] && row.Right is [] or [AnyError])
                 return End(Verdict.Unknown, "a request failed", Format(reply));
             model?.Add(sent, began, _clock.Elapsed);

@@ -6,15 +6,14 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>Decides from the runs of a scenario whether a bug is there. It knows the bug only by its id.</summary>
-/// <param name="issue">The bug.</param>
+/// <summary>Counts runs of a scenario to decide whether a known bug, matched by id, is still present.</summary>
 /// <param name="runs">How many runs must pass; null for what the entry says.</param>
 internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 {
-    /// <summary>For an entry whose tries cannot be counted.</summary>
+    /// <summary>The passing runs required for an issue without a countable trigger.</summary>
     private const int UsualRuns = 3;
 
-    /// <summary>It gives up once so many more runs have missed than counted.</summary>
+    /// <summary>The excess of inconclusive over passing runs at which the result becomes unknown.</summary>
     private const int MaxExcessMisses = 3;
 
     private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : UsualRuns);
@@ -22,15 +21,14 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     private int _clean, _misses, _tries;
     private string? _sign;
 
-    /// <summary>What the last run contributed, as a clause.</summary>
+    /// <summary>A clause that describes the latest run, for progress output.</summary>
     public string Progress { get; private set; } = "";
 
     public Cause? FindProof(RunVerdict verdict) => verdict.Causes
         .FirstOrDefault(cause => verdict.Verdict == Verdict.Invalid && IssueReference.Names(cause.Known, issue));
 
-    /// <summary>Returns null while more runs are needed.</summary>
-    /// <param name="verdict">That of a run which was checked with the entry.</param>
-    /// <param name="faults">The faults of its plan.</param>
+    /// <summary>Records a run. Returns the result, or null if more runs are needed.</summary>
+    /// <param name="verdict">The run's verdict, checked with the issue's entry.</param>
     public ReproResult? Add(RunVerdict verdict, IEnumerable<string> faults)
     {
         if (FindProof(verdict) is not null)
@@ -55,11 +53,17 @@ internal sealed class ScenarioTally(KnownIssue issue, int? runs)
     private static bool HasTrigger(KnownIssue entry) =>
         entry.Try is not null || entry.Explanations.Any(explanation => explanation.Triggers.Any());
 
-    /// <summary>A run also lists a fault that is avoided only at times when its plan does not have it.</summary>
+    /// <summary>
+    /// Checks whether a fault was actually skipped. A conditionally avoided fault is listed as untested even if no
+    /// injection was affected.
+    /// </summary>
     private static bool WasLeftOut(RunVerdict verdict, Untested fault) => fault.Reason != UntestedReason.Avoided
         || verdict.Results.Any(result => result.Looked.ContainsKey(CoverageChecker.AvoidedCount(fault.Name)));
 
-    /// <summary>A cause that no entry explains may be this bug in another form.</summary>
+    /// <summary>
+    /// Explains why a run does not count as passing, or returns null. An unexplained cause disqualifies it, as it may
+    /// be this bug in another form.
+    /// </summary>
     private string? DescribeMiss(RunVerdict verdict, IssueOutcome own, Untested? skipped) =>
         new OutcomePolicy { AcceptsKnown = true }.Decide(verdict) switch
         {

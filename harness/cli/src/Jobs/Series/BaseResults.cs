@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Plans.Files;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// The results of earlier runs of a base, in <c>base-results/KEY/</c> of the store. There is a folder for each way
-/// of starting and checking it, with a file for each plan. One comparison uses each result once.
+/// A cache of a base build's run results in the store's <c>base-results/KEY/</c>, with a folder per configuration and a
+/// file per plan. A comparison uses each result once.
 /// </summary>
 /// <param name="key">The <see cref="BuildKey"/> of the base.</param>
 internal sealed class BaseResults(string key)
@@ -18,7 +18,7 @@ internal sealed class BaseResults(string key)
 
     private readonly Dictionary<string, Queue<RunSample>> _unused = new(StringComparer.Ordinal);
 
-    /// <summary>Null if none is left.</summary>
+    /// <summary>Returns the next unused cached result for the request, or null.</summary>
     public RunSample? Take(RolloutRequest request)
     {
         var path = PathOf(request);
@@ -27,7 +27,7 @@ internal sealed class BaseResults(string key)
         return results.TryDequeue(out var result) ? result : null;
     }
 
-    /// <summary>The results under the newest other plans, where nodes were started and checked as in these.</summary>
+    /// <summary>Returns the most recent cached results of other plans with the same configuration.</summary>
     public List<RunSample> ReadOthers(IReadOnlyCollection<RolloutRequest> requests) =>
     [
         .. requests.Select(FolderOf).Distinct(StringComparer.Ordinal).Where(Directory.Exists)
@@ -38,9 +38,7 @@ internal sealed class BaseResults(string key)
             .SelectMany(Read),
     ];
 
-    /// <summary>
-    /// Keeps a run once. An undecided run is not kept, because a busy machine may be its reason.
-    /// </summary>
+    /// <summary>Caches a result unless it is a duplicate or unknown, which machine load may have caused.</summary>
     public void Keep(RolloutRequest request, RunSample result)
     {
         var path = PathOf(request);

@@ -9,18 +9,17 @@ internal static class Bisection
 {
     public const int Skip = 125;
 
-    /// <summary>Aborts the bisection, as a shell's code for Ctrl-C does.</summary>
+    /// <summary>The exit code that aborts the bisection: the shell's code for Ctrl-C.</summary>
     public const int Interrupted = 130;
 
-    /// <summary>A build is skipped once so many more runs have missed the trigger than reached it.</summary>
+    /// <summary>
+    /// The excess of runs that miss the bug's trigger over runs that reach it at which a build is skipped.
+    /// </summary>
     private const int MaxExcessMisses = 3;
 
-    /// <summary>A rate is measured until the cause has shown so often, or for so many runs.</summary>
+    /// <summary>The number of reproductions, or of runs, after which measuring a reproduction rate stops.</summary>
     private const int Sightings = 3, MaxMeasuredRuns = 30;
 
-    /// <param name="series">What is looked for, and with which plans.</param>
-    /// <param name="run">Carries out one run.</param>
-    /// <param name="output">Takes the progress and the result.</param>
     public static async Task<int> RunAsync(
         SeriesRequest series, Func<RolloutRequest, Task<RunSample>> run, TextWriter output)
     {

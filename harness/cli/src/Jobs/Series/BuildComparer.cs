@@ -11,7 +11,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>Runs plans on the candidate and the base. The budget begins when this is made.</summary>
+/// <summary>
+/// Reruns plans on the candidate and base builds to detect regressions. The time budget starts at construction.
+/// </summary>
+/// <remarks>
+/// <see cref="ComparisonGroup"/> schedules the runs, <see cref="PairedRuns"/> collects them per plan, and
+/// <see cref="DecisionRule"/> tests each cause for significance. <see cref="BaseResults"/> caches the base's runs.
+/// </remarks>
 internal sealed class BuildComparer : IDisposable
 {
     private readonly BaseBuild _against;
@@ -36,7 +42,9 @@ internal sealed class BuildComparer : IDisposable
     /// <summary>How many clusters run at the same time.</summary>
     public int Jobs { get; init; } = 1;
 
-    /// <summary>Adds runs until they decide, and stores each result in the folder of its plan's first run.</summary>
+    /// <summary>
+    /// Runs the plans until each comparison ends, saving each result in the folder of the plan's first run.
+    /// </summary>
     /// <param name="group">Chooses the plan of each run.</param>
     /// <param name="plans">Its plans, at least one.</param>
     /// <returns>The result of each plan, as soon as it has one.</returns>
@@ -52,7 +60,7 @@ internal sealed class BuildComparer : IDisposable
         {
             while (await StartRunsAsync(group, open))
             {
-                // What was given up may still be settled by a run of another plan.
+                // An inconclusive comparison may still be settled by another plan's run.
                 foreach (var plan in open.FindAll(one => one.Runs.IsDecided && !IsRunning(one)))
                 {
                     open.Remove(plan);
@@ -134,7 +142,7 @@ internal sealed class BuildComparer : IDisposable
         }
     }
 
-    /// <summary>Fills the free jobs, and abandons runs that are no longer needed. False if nothing is running.</summary>
+    /// <summary>Starts runs in free job slots and cancels unneeded ones. Returns whether any is running.</summary>
     private async Task<bool> StartRunsAsync(ComparisonGroup group, List<PlanComparison> plans)
     {
         group.Elapsed = TimeProvider.System.GetElapsedTime(_began).TotalSeconds;
@@ -192,7 +200,7 @@ internal sealed class BuildComparer : IDisposable
         }
     }
 
-    /// <summary>Why a failure ends a comparison; null if it is not one that is expected.</summary>
+    /// <summary>Describes why an expected exception ends the comparison; null for unexpected ones.</summary>
     private string? Explain(Exception failure, string build) => failure switch
     {
         OperationCanceledException when _stop.IsCancellationRequested => "the comparison was stopped",

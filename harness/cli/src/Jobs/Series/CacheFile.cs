@@ -3,10 +3,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>
-/// A file of JSON lines that only saves work, and that several suites may share. A line that cannot be read or written
-/// is skipped.
-/// </summary>
+/// <summary>A best-effort JSON Lines cache that processes may share. Read and write errors are ignored.</summary>
 internal static class CacheFile
 {
     private static readonly JsonSerializerOptions Options = new()

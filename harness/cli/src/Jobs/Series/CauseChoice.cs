@@ -7,10 +7,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>Decides which cause a bisection or a proof of a fix is about.</summary>
+/// <summary>Selects the failure cause that a bisection or fix verification looks for.</summary>
 internal static class CauseChoice
 {
-    /// <summary>A cause of which only the name is known.</summary>
+    /// <summary>Creates the target cause from a <c>--cause</c> signature or failure mode name.</summary>
     /// <exception cref="BadInputException">No cause can have that name, so every build would pass.</exception>
     public static SoughtCause FromName(string name) =>
         name.Split(": ")[0] is var mechanism
@@ -20,8 +20,8 @@ internal static class CauseChoice
                 $"--cause {name} is unknown: copy a signature or mechanism from verdict.json.");
 
     /// <summary>
-    /// A cause of a stored run: the named one, or else one that its comparison blamed, or else the first that is not
-    /// accepted. Null if it has none.
+    /// Selects a stored run's cause: the named one, else a proven regression, else the first not accepted as known.
+    /// Returns null if there is none.
     /// </summary>
     /// <param name="isOwnPlan">Whether the run's own plan is replayed. A smaller one has another trigger.</param>
     /// <exception cref="BadInputException">The run has causes, but none of that name.</exception>

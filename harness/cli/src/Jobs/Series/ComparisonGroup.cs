@@ -1,7 +1,9 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>The comparisons of one command. They share its error rate, its time, and what the base has shown.</summary>
-/// <param name="shares">Into how many parts the error rate is divided: one for each plan of each shard.</param>
+/// <summary>
+/// Schedules one command's build comparisons, which share a significance level, a time budget and the base's results.
+/// </summary>
+/// <param name="shares">The Bonferroni divisor: the number of plans over all shards.</param>
 internal sealed class ComparisonGroup(int shares)
 {
     private readonly List<PairedRuns> _plans = [];
@@ -9,7 +11,7 @@ internal sealed class ComparisonGroup(int shares)
     /// <summary>The seconds that all comparisons may take.</summary>
     public double Budget { get; set; } = double.PositiveInfinity;
 
-    /// <summary>The seconds that they have taken.</summary>
+    /// <summary>The seconds spent on comparisons so far.</summary>
     public double Elapsed { get; set; }
 
     /// <summary>Earlier runs of the base under other plans, such as those of its nightly.</summary>
@@ -17,7 +19,7 @@ internal sealed class ComparisonGroup(int shares)
 
     public bool IsWorse => _plans.Exists(plan => plan.IsWorse);
 
-    /// <summary>How often the comparison of one plan may blame an unchanged build.</summary>
+    /// <summary>The false-positive rate allowed for one plan's comparison.</summary>
     public double Significance => DecisionRule.Significance / shares;
 
     /// <summary>Begins the comparison of a plan.</summary>
@@ -33,14 +35,14 @@ internal sealed class ComparisonGroup(int shares)
         return runs;
     }
 
-    /// <summary>The runs of the base under all plans but this one.</summary>
+    /// <summary>Returns the base's runs of all other plans, including cached ones.</summary>
     public List<RunSample> ListOtherRuns(PairedRuns asking) =>
         [.. Stored, .. _plans.Where(plan => plan != asking && plan.SharedProgram is null).SelectMany(plan => plan.Base)];
 
     /// <summary>
-    /// The run to begin next; null if there is none now. The base first runs each open plan once, the short ones first,
-    /// since they may settle the others. The quickest likely regression follows, because one decides the command. The
-    /// rest get equal time, so a rare bug starves no other.
+    /// Chooses the next run, or null. The base first runs each open plan once, shortest first, as that may settle
+    /// others. Next comes the quickest likely regression, since one decides the command. The rest get equal time, so
+    /// none starves.
     /// </summary>
     /// <param name="running">The runs under way. A spare job runs the same plan on the other build.</param>
     public ComparisonTurn? Next(params IReadOnlyCollection<ComparisonTurn> running)

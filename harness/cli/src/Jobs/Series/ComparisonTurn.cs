@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>One run that a comparison asks for: its plan, on the base or on the candidate.</summary>
+/// <summary>A scheduled run of one plan on either the base or the candidate.</summary>
 internal sealed record ComparisonTurn(PairedRuns Runs, bool IsBase)
 {
     public string Build => IsBase ? "base" : "candidate";

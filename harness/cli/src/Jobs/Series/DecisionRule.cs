@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Decides whether a candidate build is worse than its base in one cause. It is asked after every run. Fisher's test is
-/// so conservative with few runs that all those looks together stay within the error rate that it is given.
+/// Tests after every run whether a failure cause is worse on the candidate than on the base. Fisher's exact test is
+/// conservative enough on small samples that repeated testing stays within the significance level.
 /// </summary>
 internal static class DecisionRule
 {
     public const int MaxPairs = 20;
 
-    /// <summary>How often one command may blame an unchanged build.</summary>
+    /// <summary>The allowed probability that a command reports a regression in an unchanged build.</summary>
     public const double Significance = 0.02;
 
     /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
@@ -18,13 +18,18 @@ internal static class DecisionRule
 
     private const int DamageFactor = 3;
 
-    /// <summary>A known race easily leaves one finding in one run and several in the next.</summary>
+    /// <summary>
+    /// The smallest increase in a known bug's findings that matters, since a race's count varies between runs.
+    /// </summary>
     private const int KnownDamageNoise = 10;
 
-    /// <summary>A known race is suspect if it has become certain, and the base shows it once in so many runs.</summary>
+    /// <summary>
+    /// The rate ratio that makes a known race a suspected regression: every candidate run shows it, but at most one in
+    /// this many base runs.
+    /// </summary>
     private const int KnownRateFactor = 3;
 
-    /// <param name="first">The run that was selected for showing it. It raises a suspicion, but proves none.</param>
+    /// <param name="first">The run selected for showing the cause, and therefore excluded from the test.</param>
     /// <param name="candidateRuns">The candidate's other runs.</param>
     /// <param name="significance">The share of the error rate for this cause.</param>
     /// <param name="isListed">Whether known issues explain it.</param>
@@ -62,7 +67,10 @@ internal static class DecisionRule
         }
     }
 
-    /// <summary>Compares the numbers of findings of one cause.</summary>
+    /// <summary>
+    /// Checks whether the candidate has at least three times the base's findings and, for a known bug, at least ten
+    /// more.
+    /// </summary>
     public static bool IsFarMoreDamage(int ours, int theirs, bool isListed) =>
         ours / DamageFactor >= theirs && (!isListed || ours - theirs >= KnownDamageNoise);
 
@@ -70,7 +78,7 @@ internal static class DecisionRule
     public static bool IsFarMoreFrequent(Tally ours, Tally theirs) =>
         ours.Shown > 0 && 2 * ((ours.Shown * theirs.Runs) - (theirs.Shown * ours.Runs)) >= ours.Runs * theirs.Runs;
 
-    /// <summary>Whether the candidate has failed to show a cause again in about two runs of three.</summary>
+    /// <summary>Checks whether a cause recurs in clearly fewer than a third of the candidate's runs.</summary>
     public static bool IsRare(int shown, int runs, bool isAccepted) => runs >= (3 * shown) + (isAccepted ? 2 : 3);
 
     /// <summary>Decides, once and at the end of a series, whether the candidate fixes a cause.</summary>

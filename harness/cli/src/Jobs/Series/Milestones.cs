@@ -7,15 +7,15 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Names what a run reached, in the same words for every run of a plan. The trigger of a cause is a set of these. A
-/// run that lacks one of them says nothing about that cause.
+/// Labels the steps, faults and checks that a run reached, consistently across runs of a plan. A cause's trigger is a
+/// set of these milestones; a run that misses one is no evidence against the cause.
 /// </summary>
 internal sealed class Milestones(ImmutableArray<RunEvent> timeline, RunVerdict verdict)
 {
-    /// <summary>The trigger where no better one is known: every step was reached, and every check decided.</summary>
+    /// <summary>The milestone for reaching every step with every check conclusive. It is the default trigger.</summary>
     public const string WholePlan = "the end of the plan with every check decided";
 
-    /// <summary>Whether every check came to a result, be it a violation.</summary>
+    /// <summary>Whether every check was conclusively valid or invalid.</summary>
     private bool IsConclusive => Counted.All(result => result.Verdict == Verdict.Valid
         || (result.Verdict == Verdict.Invalid && !result.Findings.Any(finding => finding.IsDoubt)));
 
@@ -33,8 +33,8 @@ internal sealed class Milestones(ImmutableArray<RunEvent> timeline, RunVerdict v
     private ImmutableArray<CheckResult> Counted => verdict.Remaining.IsEmpty ? verdict.Results : verdict.Remaining;
 
     /// <summary>
-    /// The rollout up to the cause, the faults that were active then or began last, and the check that found it. A
-    /// cause on a disk has no time, so it needs each kind of fault once.
+    /// Returns the milestones needed to reproduce a cause: earlier rollout steps, the active and latest faults, and the
+    /// detecting check. A disk finding has no time, so it needs each fault kind once.
     /// </summary>
     public ImmutableArray<string> FindTrigger(Cause cause)
     {

@@ -5,30 +5,37 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// The runs of a comparison so far, and what follows from them. Every violation of the candidate that is not accepted
-/// must be decided, also one that appears only in a later run. What is accepted passes unless it is worse.
+/// Collects one plan's runs on the candidate and base builds and decides whether the candidate regressed. Each
+/// unaccepted violation, even from a later run, must be decided; an accepted one passes unless it got worse.
 /// </summary>
-/// <param name="group">The comparisons of the same command.</param>
-/// <param name="repeat">How many runs the user asked for. With more than one, fixes are looked for too.</param>
+/// <param name="repeat">The requested number of runs. Above one, fixes are detected too.</param>
 /// <param name="fix">The cause that the candidate is meant to fix; null for none.</param>
 internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause? fix)
 {
-    /// <summary>A base that misses a trigger so often, and never reaches it, lacks something.</summary>
+    /// <summary>The number of base runs after which a trigger that none reached is considered unreachable.</summary>
     private const int RunsToGiveUp = 5;
 
-    /// <summary>One run cannot tell a rare bug of the base from one that has become certain.</summary>
+    /// <summary>
+    /// The initial number of base runs. One cannot distinguish a rare existing bug from one that became certain.
+    /// </summary>
     private const int FirstBaseRuns = 2;
 
-    /// <summary>One sighting on the base settles a rare cause, so it then runs this many times as often.</summary>
+    /// <summary>
+    /// The base runs per candidate run for a rare cause, which a single occurrence on the base settles.
+    /// </summary>
     private const int SearchFactor = 3;
 
-    /// <summary>How many runs the candidate gets to decide every check.</summary>
+    /// <summary>The maximum candidate runs spent on getting one with every check conclusive.</summary>
     private const int RunsToTest = 3;
 
-    /// <summary>A cause that the candidate has not shown again in so many runs will hardly be proven new.</summary>
+    /// <summary>
+    /// The candidate runs without a recurrence after which a cause is abandoned, normally and late in the budget.
+    /// </summary>
     private const int RunsToRecur = 6, LateRunsToRecur = 2;
 
-    /// <summary>The parts of the budget after which runs go only to what the candidate keeps showing.</summary>
+    /// <summary>
+    /// The budget fractions, for accepted and other causes, after which only recurring causes get more runs.
+    /// </summary>
     private const double AcceptedShare = 0.1, OtherShare = 0.3;
 
     private const int MaxListedDetails = 5;
@@ -41,13 +48,13 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     public IReadOnlyList<RunSample> Base => _base;
 
-    /// <summary>Whether other runs of the campaign decide the checks that the first run left open.</summary>
+    /// <summary>Whether other runs of the campaign cover the first run's inconclusive checks.</summary>
     public bool IsTestedElsewhere { get; set; }
 
-    /// <summary>Why no more runs can be made; null while they can.</summary>
+    /// <summary>The reason that the comparison was cut short; null if it was not.</summary>
     public string? Interruption { get; set; }
 
-    /// <summary>How long the first run took.</summary>
+    /// <summary>The duration of the first run.</summary>
     public double Seconds { get; init; }
 
     /// <summary>A program that the runs of both builds start, and that may be part of the change.</summary>
@@ -64,19 +71,21 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     public bool IsWorse => _questions.Exists(question => question.Answer.Verdict == Verdict.Invalid);
 
-    /// <summary>Whether an open question is about something that the candidate keeps showing.</summary>
+    /// <summary>Whether an undecided cause occurs in every candidate run, or far more often than on the base.</summary>
     public bool SeemsWorse => Open.Any(question => _candidate.TrueForAll(question.Cause.IsShownBy)
         || DecisionRule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
 
     public bool IsDone => Interruption is not null || (!LacksRepeats
         && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsGivenUp) && !NeedsTestedRun)));
 
-    /// <summary>Whether it is done with no question left open.</summary>
+    /// <summary>Whether the comparison has ended with every cause decided.</summary>
     public bool IsDecided => IsDone && !Open.Any();
 
     private bool LacksRepeats => repeat > 1 && _base.Count < repeat;
 
-    /// <summary>A single run that began the comparison has no partner.</summary>
+    /// <summary>
+    /// The number of candidate runs to match with base runs. Without <c>--repeat</c>, the initial run is excluded.
+    /// </summary>
     private int Pairs => _candidate.Count - (repeat == 1 ? 1 : 0);
 
     private bool IsLast => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs)
@@ -90,8 +99,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
     /// <summary>
-    /// Whether a build may run beside the one whose turn it is. The base's first run often suffices, so the candidate
-    /// waits for it while there is time.
+    /// Checks whether a build may run out of turn in a spare job. While time allows, the candidate waits for the base's
+    /// first run, which often suffices.
     /// </summary>
     public bool MayRunAhead(bool isBase) => !LacksRepeats && Open.Any()
         && (isBase ? _base.Count <= Pairs : _base.Count + (Open.Any(IsLate) ? 1 : 0) > Pairs);
@@ -116,7 +125,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _candidate.Add(run);
     }
 
-    /// <summary>Answers the questions that the runs so far decide.</summary>
+    /// <summary>Re-evaluates the undecided causes against the runs so far.</summary>
     public void Decide()
     {
         foreach (var question in Open.Where(_ => !LacksRepeats))
@@ -210,8 +219,8 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     }
 
     /// <summary>
-    /// How many chances the runs had to blame the candidate. Symptoms that show in the same runs are one chance, and
-    /// one that all runs show alike is none.
+    /// Counts the tests for the Bonferroni correction. Symptoms that occur in the same runs count once; a passing one
+    /// present in all runs does not count.
     /// </summary>
     private int CountTests() => (
         from question in _questions
@@ -227,7 +236,9 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             .Select(symptom => DecisionRule.TestFix(SoughtCause.Of(symptom), _candidate, _base))
             .Where(cause => cause.Status == CauseStatus.Fixed);
 
-    /// <summary>Whether known issues vouch for it. A count may belong to any cause of its run.</summary>
+    /// <summary>
+    /// Checks whether known issues explain a symptom. For a finding count, they must explain its whole run.
+    /// </summary>
     private bool IsListed(Question question) => question.Seen.IsCount
         ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
         : question.Seen.IsAccepted;
@@ -237,13 +248,13 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private bool IsShownElsewhere(Question question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
 
-    /// <summary>Whether it is a known issue, with not far more findings than the base has shown of it.</summary>
+    /// <summary>Checks whether a symptom is a known issue without far more findings than on the base.</summary>
     private bool IsKnownAlike(Question question, int findingsOfBase) => IsListed(question)
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
-    /// Chance decides which workloads a race hits. A few findings of known issues that the base has shown are not
-    /// pursued if its stored results have them, or once time is short, unless they have already recurred.
+    /// Checks whether a few non-recurring findings are chance effects of known races that the base also shows, in
+    /// cached results or, once time is short, in any run.
     /// </summary>
     private bool IsStrayEffect(Question question, List<RunSample> baseRuns) =>
         !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0
@@ -253,14 +264,18 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private int CountRecurrences(Question question) => _candidate.Count(question.Cause.IsShownBy) - 1;
 
-    /// <summary>Whether two of three other runs showed it again, or none has been made yet.</summary>
+    /// <summary>
+    /// Checks whether the cause recurred in at least two thirds of the candidate's other runs, if any.
+    /// </summary>
     private bool KeepsShowing(Question question) => 3 * CountRecurrences(question) >= 2 * (_candidate.Count - 1);
 
-    /// <summary>Whether another run would end after the part of the budget that such a question may use.</summary>
+    /// <summary>Checks whether another run would exceed the budget share for this kind of cause.</summary>
     private bool IsLate(Question question) =>
         group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
 
-    /// <summary>Whether it gets no more runs. It stays undecided, unless the base shows it under another plan.</summary>
+    /// <summary>
+    /// Checks whether a cause gets no more runs. It stays undecided unless the base shows it under another plan.
+    /// </summary>
     private bool IsGivenUp(Question question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
         || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
 

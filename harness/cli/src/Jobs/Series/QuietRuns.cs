@@ -10,16 +10,15 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Carries out the extra runs of one build without output. They are not archived and do not become <c>latest</c>. Only
-/// a run that is not valid, and differs from all before it, stays in the store.
+/// Silently executes a build's extra runs, without archiving them or updating <c>latest</c>. Keeps only the first run
+/// of each distinct non-valid result.
 /// </summary>
 /// <param name="name">The name of their folders.</param>
-/// <param name="faults">Every fault that there is.</param>
 internal sealed class QuietRuns(string name, ImmutableArray<Fault> faults)
 {
     private readonly HashSet<string> _kept = new(StringComparer.Ordinal);
 
-    /// <summary>The rules of their campaign; null outside one.</summary>
+    /// <summary>The campaign's outcome policy; null outside a campaign.</summary>
     public OutcomePolicy? Policy { get; init; }
 
     /// <summary>Whether a run failed because its build is missing, does not start, or cannot run the plan.</summary>

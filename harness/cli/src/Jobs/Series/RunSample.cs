@@ -8,21 +8,19 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>What a series keeps of one run.</summary>
+/// <summary>The summary of one run used by repeats, comparisons and bisection.</summary>
 /// <param name="Verdict">The verdict that counts for the exit code.</param>
-/// <param name="IsConclusive">Whether every check came to a result.</param>
-/// <param name="Symptoms">Its violations.</param>
 /// <param name="Reached">Its <see cref="Milestones"/>.</param>
 internal sealed record RunSample(
     Verdict Verdict, bool IsConclusive, ImmutableArray<Symptom> Symptoms, ImmutableArray<string> Reached)
 {
-    /// <summary>Null if the run was not kept.</summary>
+    /// <summary>The run's folder; null if it was deleted.</summary>
     public string? Folder { get; init; }
 
     /// <summary>The message of its <see cref="RunOutcome.LastingDoubt"/>.</summary>
     public string? LastingDoubt { get; init; }
 
-    /// <summary>Whether it is from the stored results of a base.</summary>
+    /// <summary>Whether this sample came from the base build's result cache.</summary>
     internal bool IsStored { get; init; }
 
     public static RunSample Read(RunFolder folder, OutcomePolicy policy)

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>What <c>rollout</c> or <c>scenario</c> was asked to do.</summary>
+/// <summary>The runs requested by <c>rollout</c> or <c>scenario</c>, with comparison and bisection settings.</summary>
 /// <param name="Runs">One for each repeat.</param>
 internal sealed record SeriesRequest(IReadOnlyList<RolloutRequest> Runs)
 {
@@ -12,7 +12,7 @@ internal sealed record SeriesRequest(IReadOnlyList<RolloutRequest> Runs)
     /// <summary>The cause that is looked for; null if there is no particular one.</summary>
     public SoughtCause? Sought { get; init; }
 
-    /// <summary>The rates of the run whose plan is replayed; null for any other plan.</summary>
+    /// <summary>The recorded reproduction rates of the replayed run; null for other plans.</summary>
     public CauseRates? Rates { get; init; }
 
     /// <summary>The replay on the build that showed the cause; null if that build is gone or has changed.</summary>
@@ -21,7 +21,7 @@ internal sealed record SeriesRequest(IReadOnlyList<RolloutRequest> Runs)
     /// <summary>Whether the user chose the number of runs.</summary>
     public bool HasFixedLength { get; init; }
 
-    /// <summary>Records the rate of the sought cause on one build, if that has it.</summary>
+    /// <summary>Records the target cause's reproduction rate, if any run showed it.</summary>
     public void RecordRate(IReadOnlyCollection<RunSample> runs)
     {
         if (Sought?.Count(runs) is { Shown: > 0 } tally)

@@ -6,12 +6,12 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>What the commands print about a series of runs.</summary>
+/// <summary>Formats progress and summaries for repeated runs and build comparisons.</summary>
 internal static class SeriesText
 {
     public const string Stopping = "\nStopping: the running cluster is removed, which takes a few seconds.";
 
-    /// <summary>Prints one line for a run, its first half at once.</summary>
+    /// <summary>Prints a label, awaits the run, and completes the line with its result.</summary>
     public static async Task<RunSample> ShowAsync(string label, Func<Task<RunSample>> run, TextWriter output)
     {
         await output.WriteAsync($"  {label} … ");
@@ -30,9 +30,9 @@ internal static class SeriesText
     public static string Describe(RunSample? result) =>
         ErrorLine.Of(result?.ToString() ?? "not finished");
 
-    /// <summary>The last lines of repeated runs. The very last ends in "N of M invalid".</summary>
+    /// <summary>Formats the summary of repeated runs, ending in "N of M invalid".</summary>
     /// <param name="sought">The cause that the plan once showed; null for none.</param>
-    /// <param name="heading">What the last line begins with.</param>
+    /// <param name="heading">The prefix of the last line.</param>
     public static IEnumerable<string> Summarize(IReadOnlyList<RunSample> runs, SoughtCause? sought, string heading)
     {
         var invalid = runs.Count(run => run.Verdict == Verdict.Invalid);

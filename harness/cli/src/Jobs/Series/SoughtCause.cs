@@ -3,15 +3,17 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>A cause that a series of runs looks for.</summary>
+/// <summary>A failure cause that repeated runs try to reproduce.</summary>
 /// <param name="Name">Its signature, or what the user called it.</param>
-/// <param name="Matches">Recognizes it.</param>
-/// <param name="Trigger">What a run must have reached for its absence to count.</param>
+/// <param name="Trigger">The milestones that a run must reach for the cause's absence to count.</param>
 internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, ImmutableArray<string> Trigger)
 {
     public static SoughtCause Any { get; } = new("any cause", symptom => !symptom.IsAccepted, [Milestones.WholePlan]);
 
-    /// <summary>A consequence has no signature, so any violation of its kind is the same.</summary>
+    /// <summary>
+    /// Creates a target cause from an observed symptom. A consequence has no signature, so it matches any unaccepted
+    /// violation of its kind.
+    /// </summary>
     public static SoughtCause Of(Symptom seen) => new(
         seen.IsConsequence ? $"{seen.Signature} (as a consequence)" : seen.Signature,
         other => seen.IsConsequence ? !other.IsAccepted && other.IsCalled(seen.Signature)
@@ -21,11 +23,12 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
 
     public bool IsShownBy(RunSample run) => run.Symptoms.Any(Matches);
 
-    /// <summary>Whether a run shows it, or could have.</summary>
+    /// <summary>Checks whether a run showed the cause or met the conditions to show it.</summary>
     public bool Counts(RunSample run) => IsShownBy(run) || !FindMissing(run).Any();
 
     /// <summary>
-    /// What a run would have needed to show it. Under another cause it would have lost its signature.
+    /// Lists the unmet conditions for a run to show the cause: unreached milestones, or another cause that would mask
+    /// its signature.
     /// </summary>
     public IEnumerable<string> FindMissing(RunSample run) =>
         Trigger.Except(run.Reached, StringComparer.Ordinal).Concat(
@@ -34,7 +37,7 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
             where Name.StartsWith($"{symptom.Signature}: ", StringComparison.Ordinal)
             select $"its end without another cause of {symptom.Signature}");
 
-    /// <summary>The number of its findings in each run that shows it, in ascending order.</summary>
+    /// <summary>Returns the cause's finding count in each run that shows it, ascending.</summary>
     public int[] MeasureDamage(IEnumerable<RunSample> runs) =>
         [.. runs.Where(IsShownBy).Select(run => run.Symptoms.Where(Matches).Max(symptom => symptom.Findings)).Order()];
 

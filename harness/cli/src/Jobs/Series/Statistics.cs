@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Harness.Records.Comparisons;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>What counts of independent runs prove.</summary>
+/// <summary>Significance tests and confidence bounds for counts of independent runs.</summary>
 internal static class Statistics
 {
     public const int MaxRepeats = 1_000;
@@ -23,12 +23,12 @@ internal static class Statistics
     /// <summary>The probability that all values of one sample exceed all of another by chance.</summary>
     public static double Separation(int count, int otherCount) => Math.Exp(-LogChoose(count + otherCount, count));
 
-    /// <summary>The lowest rate that so many clean runs rule out with 95% confidence.</summary>
+    /// <summary>Returns the 95 % upper confidence bound on the failure rate after this many clean runs.</summary>
     public static double RateRuledOut(int cleanRuns) => 1 - Math.Pow(0.05, 1.0 / cleanRuns);
 
     /// <summary>
-    /// How many clean runs a build with the bug has with a probability of at most 1%. The rate is known only from a
-    /// sample, so this averages over its beta distribution. The bug has been seen at least once.
+    /// Returns the number of consecutive clean runs that a buggy build would pass with at most 1 % probability.
+    /// Averages over the rate's beta posterior, assuming at least one occurrence.
     /// </summary>
     public static int RunsNeeded(int shown, int runs)
     {

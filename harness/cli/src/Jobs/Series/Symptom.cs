@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Records.Outcomes;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
-/// <summary>What a series keeps of a cause, or of a violation of another kind that is listed under one.</summary>
+/// <summary>A failure cause, consequence or finding count of one run, in a form comparable across runs.</summary>
 /// <param name="Signature">The cause's signature, or the mechanism of a consequence.</param>
 /// <param name="Mechanism">As in <c>verdict.json</c>.</param>
-/// <param name="Findings">The measure of its damage, at least 1.</param>
+/// <param name="Findings">The number of findings, at least 1.</param>
 /// <param name="Trigger">The <see cref="Milestones"/> that led to it.</param>
 internal sealed record Symptom(string Signature, string Mechanism, int Findings, ImmutableArray<string> Trigger)
 {
@@ -16,15 +16,17 @@ internal sealed record Symptom(string Signature, string Mechanism, int Findings,
     public bool IsConsequence { get; init; }
 
     /// <summary>
-    /// Whether it is the count of one kind of finding. That is accepted, because its cause answers for it, and
-    /// matters only if a comparison shows that the base has less of it.
+    /// Whether this symptom is only a count of one finding kind. Its cause decides the verdict, so it matters only if
+    /// the base has fewer.
     /// </summary>
     public bool IsCount { get; init; }
 
-    /// <summary>The known issue that accepts it. Several can have one signature.</summary>
+    /// <summary>The known issue that explains this symptom, if any. Several issues can share a signature.</summary>
     public string? Known { get; init; }
 
-    /// <summary>For a count of anything but cleartext, the known issues that explain all of its findings.</summary>
+    /// <summary>
+    /// The known issues that explain all counted findings. Empty for cleartext counts and other symptoms.
+    /// </summary>
     [JsonIgnore]
     public ImmutableArray<string> EffectOf { get; init; } = [];
 

@@ -23,7 +23,9 @@ internal static class RequestSearch
 {
     private const int MaxLines = 30, MaxWidth = 600;
 
-    /// <summary>Does nothing for any other cause.</summary>
+    /// <summary>
+    /// Minimizes the requests that caused a model-based workload's wrong response. Does nothing for other causes.
+    /// </summary>
     /// <returns>Whether requests reproduced the cause.</returns>
     public static async Task<bool> RunAsync(
         ShrinkOrder order, TimeSpan budget, TextWriter output, CancellationToken stop)

@@ -8,21 +8,18 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 
-/// <summary>What the user asked for.</summary>
+/// <summary>The parsed arguments of the <c>shrink</c> command.</summary>
 /// <param name="Folder">The run that showed the cause.</param>
-/// <param name="Plan">Its plan.</param>
-/// <param name="Cause">What a smaller plan must show, too.</param>
-/// <param name="Subject">What it is tried on.</param>
-/// <param name="Budget">How long all of it may take.</param>
+/// <param name="Cause">The cause that smaller plans must reproduce.</param>
 internal sealed record ShrinkOrder(RunFolder Folder, Plan Plan, Cause Cause, CampaignSubject Subject, TimeSpan Budget)
 {
-    /// <summary>Where the result is saved as a scenario file; null for nowhere.</summary>
+    /// <summary>The path for exporting the result as a scenario; null for none.</summary>
     public string? ScenarioPath { get; init; }
 
     /// <summary>Whether the run has another cause of the same mechanism, which needs a journal of its own.</summary>
     public bool SharesMechanism { get; init; }
 
-    /// <summary>The smallest plan so far.</summary>
+    /// <summary>The path of the smallest plan found so far.</summary>
     public string Smallest => Path.Combine(Folder.Root, "plan.min.json");
 
     /// <summary>Returns the journal's path. A build other than the recorded one has a journal of its own.</summary>

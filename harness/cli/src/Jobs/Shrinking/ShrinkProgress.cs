@@ -5,12 +5,12 @@ using Elastickv.Jepsen.Harness.Records.Shrinking;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 
-/// <summary>One line for each run, its first half when it begins. The smallest plan so far is always on disk.</summary>
+/// <summary>Prints a progress line for each shrinking attempt and saves each smaller plan.</summary>
 internal sealed class ShrinkProgress(string smallest, TextWriter output) : IShrinkObserver
 {
     private bool _isRunning;
 
-    /// <summary>Whether a rerun has shown the cause. The first cut is made without one.</summary>
+    /// <summary>Whether a rerun has reproduced the cause. The first reduction is made without one.</summary>
     public bool IsConfirmed { get; set; }
 
     public void Tries(Plan plan)

@@ -16,7 +16,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 
-/// <summary>The search for a smaller plan, from its order to its exit code.</summary>
+/// <summary>
+/// Runs <c>shrink</c>: minimizes the failing requests and the plan, then saves and prints the result.
+/// </summary>
 internal static class ShrinkSession
 {
     public static async Task<int> RunAsync(ShrinkOrder order, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
@@ -91,7 +93,9 @@ internal static class ShrinkSession
         await output.WriteLineAsync($"saved as a scenario: {command}");
     }
 
-    /// <summary>A list that the run did not have must not hide its cause.</summary>
+    /// <summary>
+    /// Returns the identity of the cause to reproduce, such that known-issue lists added since the run cannot hide it.
+    /// </summary>
     private static CauseIdentity Identify(ShrinkOrder order) => order.Folder.ReadSubject()?.KnownIssues is null
         ? CauseIdentity.Of(order.Cause) with { IsKnown = true }
         : CauseIdentity.Of(order.Cause);

@@ -17,7 +17,9 @@ internal static class ShrunkTest
 
     private const int Rounds = 50, RaceRounds = 400;
 
-    /// <summary>Returns the line that says what became of it.</summary>
+    /// <summary>
+    /// Writes the reproduction file. Returns a line with the command to run it, or the reason that none was written.
+    /// </summary>
     public static async Task<string> WriteAsync(
         ShrinkOrder order, string protocol, List<string> rows, CancellationToken stop)
     {

@@ -2,16 +2,20 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Shrinking;
 
-/// <summary>The runs of a search in its store. Each is removed once its answer is in the journal; a search that was killed leaves one behind.</summary>
+/// <summary>
+/// Tracks the temporary run folders of a shrink search, so that those left by a killed search can be removed.
+/// </summary>
 internal static class Tries
 {
-    /// <summary>The name of their folders.</summary>
+    /// <summary>The store subfolder for shrinking attempts.</summary>
     public const string Name = "shrink";
 
-    /// <summary>Says to which search a run belongs.</summary>
+    /// <summary>Tags a run with its search's journal path.</summary>
     public static void Mark(RunFolder run, string journal) => File.WriteAllText(Owner(run), journal);
 
-    /// <summary>Removes what was left behind. Only who holds the journal may do that: other searches go on in the same store.</summary>
+    /// <summary>
+    /// Deletes one search's leftover runs. The caller must hold its journal, since searches share the store.
+    /// </summary>
     public static void RemoveOf(string journal, string store)
     {
         var all = new DirectoryInfo(Path.Combine(store, Name));

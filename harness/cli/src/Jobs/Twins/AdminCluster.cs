@@ -10,10 +10,10 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Carries out the rows of the admin table on one cluster.</summary>
+/// <summary>Executes the admin request table's gRPC calls and lifecycle steps on one cluster.</summary>
 internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string folder) : IAsyncDisposable
 {
-    /// <summary>Without it or a token, elastickv does not offer the read-only service <c>Admin</c>.</summary>
+    /// <summary>The flag that makes elastickv offer its read-only <c>Admin</c> service without a token.</summary>
     private const string AdminFlag = "adminInsecureNoAuth";
 
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(40), HaltTimeout = TimeSpan.FromSeconds(15);
@@ -49,7 +49,9 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
         }
     }
 
-    /// <summary>Returns the answer, with names in place of addresses; null if none came.</summary>
+    /// <summary>
+    /// Executes a request and returns the response with addresses replaced by node names; null if none arrived.
+    /// </summary>
     /// <exception cref="ClusterException">A step fails.</exception>
     public async Task<JsonNode?> SendAsync(Request request, ReflectiveClient client, CancellationToken stop)
     {
@@ -81,7 +83,10 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
 
     public ValueTask DisposeAsync() => bench.DisposeAsync();
 
-    /// <summary>A call that fails without being refused may have halted the node, which still answers.</summary>
+    /// <summary>
+    /// Waits for a possible exit after an admin call fails unexpectedly, since a halting node still responds for a
+    /// while.
+    /// </summary>
     private static Task<bool> AwaitHaltAsync(INode node, CancellationToken stop) => Repeat.UntilAsync(
         _ => Task.FromResult(node.State != NodeState.Running), Poll, HaltTimeout, TimeProvider.System, stop);
 
@@ -130,7 +135,10 @@ internal sealed class AdminCluster(BenchCluster bench, StartChange usual, string
         return answer;
     }
 
-    /// <summary>A node may open its ports and refuse to start only then, so it gets time to find its leader.</summary>
+    /// <summary>
+    /// Restarts a node with the step's changes. Waits for it to find its leader, since it may refuse to start after
+    /// opening its ports.
+    /// </summary>
     private async Task<JsonNode?> RestartAsync(Request step, INode node, CancellationToken stop)
     {
         var words = AdminRow.ListWords(step);

@@ -44,7 +44,9 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
         }
     }
 
-    /// <summary>The cluster stays until the next <c>START</c>.</summary>
+    /// <summary>
+    /// Sends one admin request, watching for node exits. The cluster persists until the next <c>START</c>.
+    /// </summary>
     public Task<List<Reply>> SendRowAsync(Request row, string space, ReplyFilter filter, CancellationToken stop) =>
         ExitWatcher.WatchAsync(
             row.Operation == AdminRow.Start ? [] : Watched,

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Harness.Clusters.Admin;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Gives a cluster definite leaders and lets it come to rest, so that no reply depends on timing.</summary>
+/// <summary>Places leaders and waits for replication, so that replies do not depend on timing.</summary>
 internal sealed class ClusterSteering(ICluster cluster)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20), CallTimeout = TimeSpan.FromSeconds(5);
@@ -38,7 +38,7 @@ internal sealed class ClusterSteering(ICluster cluster)
         }
     }
 
-    /// <summary>Waits a while for each running member to know its leader, and to apply what that has logged.</summary>
+    /// <summary>Waits, up to a timeout, until each running member has a leader and has applied its log.</summary>
     public async Task ReplicateAsync(CancellationToken stop)
     {
         foreach (var group in Enumerable.Range(1, cluster.Groups))
@@ -60,7 +60,9 @@ internal sealed class ClusterSteering(ICluster cluster)
         }
     }
 
-    /// <summary>The same for many clients. Those that ask during one check share the next.</summary>
+    /// <summary>
+    /// Waits for replication as <c>ReplicateAsync</c> does. Callers that arrive during one check share the next.
+    /// </summary>
     public Task CatchUpAsync(CancellationToken stop)
     {
         lock (_catching)
@@ -75,7 +77,7 @@ internal sealed class ClusterSteering(ICluster cluster)
         }
     }
 
-    /// <summary>The same, after the nodes have had time to register as writers under the active keys.</summary>
+    /// <summary>Waits for replication and for the nodes to register as writers under the active keys.</summary>
     public async Task SettleAsync(CancellationToken stop)
     {
         await ReplicateAsync(stop);
@@ -90,7 +92,7 @@ internal sealed class ClusterSteering(ICluster cluster)
     }
 
     /// <summary>
-    /// A node may answer with an error and then end. This waits a while for each node to have a role, or to be gone.
+    /// Waits, up to a timeout, for nodes that are shutting down to exit, as one may after returning an error.
     /// </summary>
     public Task AwaitExitsAsync(CancellationToken stop) => Task.WhenAll(Running.Select(node => WaitAsync(
         async () => node.State != NodeState.Running

@@ -10,7 +10,10 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>The cluster of one route, with definite leaders, so that no reply depends on an election.</summary>
+/// <summary>
+/// One side's cluster for a request route in a differential test. Leaders are fixed, so replies do not depend on
+/// elections.
+/// </summary>
 internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, string folder) : IAsyncDisposable
 {
     public const int Clients = 32;
@@ -73,7 +76,9 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
             : replies;
     }
 
-    /// <summary>No sequence begins after a lost reply. Those that are left get no replies.</summary>
+    /// <summary>
+    /// Sends sequences concurrently. After a lost reply, the remaining ones are skipped and get empty results.
+    /// </summary>
     public async Task<List<Reply>[]> SendTogetherAsync(
         IReadOnlyList<(RequestSequence Sequence, string Space)> batch, CancellationToken stop)
     {

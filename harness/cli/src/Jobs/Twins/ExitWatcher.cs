@@ -5,7 +5,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Finds out whether requests have ended a node, and ends one that takes too much memory.</summary>
+/// <summary>Detects node exits caused by requests, and kills a node that uses too much memory.</summary>
 internal static class ExitWatcher
 {
     private const long MaxResidentBytes = 3L << 30;
@@ -14,7 +14,7 @@ internal static class ExitWatcher
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
     private static readonly NodeError TooLarge = new("killed with over 3 GiB of memory", "out of memory");
 
-    /// <summary>Waits for the replies, and adds the exit of a node to those that are missing.</summary>
+    /// <summary>Awaits the replies and attributes lost ones to a node exit, if any.</summary>
     public static async Task<List<Reply>> WatchAsync(
         IReadOnlyList<INode> running, Task<List<Reply>> sending, CancellationToken stop)
     {
@@ -31,7 +31,10 @@ internal static class ExitWatcher
         return replies.ConvertAll(one => one.IsLost && error is not null ? Lose(one.Sent, error) : one);
     }
 
-    /// <summary>Watches until the sending ends. Returns the error of a node that it had to kill.</summary>
+    /// <summary>
+    /// Kills any node that exceeds the memory limit until <c>sending</c> completes. Returns the resulting error, or
+    /// null.
+    /// </summary>
     public static async Task<NodeError?> LimitMemoryAsync(
         IReadOnlyList<INode> running, Task sending, CancellationToken stop)
     {
@@ -50,7 +53,7 @@ internal static class ExitWatcher
         return error;
     }
 
-    /// <summary>The error of the first node that has ended by itself.</summary>
+    /// <summary>Returns the error of the first node that exited unexpectedly, or null.</summary>
     public static NodeError? FindExit(IEnumerable<INode> nodes) => nodes
         .Where(node => node is { State: not NodeState.Running, LastExit.Requested: false })
         .Select(node => ReadError(node.LastExit!))

@@ -6,7 +6,9 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Asks a real Redis or Valkey. Each sequence gets a new server, listening only on a Unix socket.</summary>
+/// <summary>
+/// Gets reference responses from a real Redis or Valkey. Each sequence gets a new server on a Unix socket.
+/// </summary>
 internal sealed class RedisOracle(string? searchPath)
 {
     private const string Program = "redis-server", Socket = "s";
@@ -14,20 +16,24 @@ internal sealed class RedisOracle(string? searchPath)
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>No row can make it write a file or connect to another server.</summary>
+    /// <summary>
+    /// The server arguments, with an ACL that prevents writing files and connecting to other servers.
+    /// </summary>
     private static readonly ImmutableArray<string> Arguments =
     [
         "--port", "0", "--unixsocket", Socket, "--save", "", "--maxmemory", "512mb",
         "--user", "default", "on", "nopass", "~*", "+@all", "-@admin", "-migrate",
     ];
 
-    /// <summary>Redis 7 needs the rule that allows all channels, and Redis 6.0 refuses it.</summary>
+    /// <summary>Whether to pass the all-channels ACL rule, which Redis 7 needs and Redis 6.0 rejects.</summary>
     private bool _knowsChannels = true;
 
-    /// <summary>Why a question went unanswered; null if none did.</summary>
+    /// <summary>The reason for the latest failure to query Redis; null if none.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>Returns no replies if there is no server.</summary>
+    /// <summary>
+    /// Sends a sequence to a fresh server and returns its replies; empty if the server is unavailable.
+    /// </summary>
     public async Task<List<Reply>> AskAsync(RequestSequence sequence, CancellationToken stop)
     {
         var places = (searchPath ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>The cluster that a request file asks for. It is started for the first row.</summary>
+/// <summary>Sends a request file's rows to a cluster with the file's setup, started on first use.</summary>
 internal sealed class RequestHost : IAsyncDisposable
 {
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(40), ExitTimeout = TimeSpan.FromSeconds(5);
@@ -57,8 +57,8 @@ internal sealed class RequestHost : IAsyncDisposable
             : new(row, [replies]);
     }
 
-    /// <summary>How a node has ended by itself; null if none has.</summary>
-    /// <param name="waits">A dying node closes its connections before its exit is seen.</param>
+    /// <summary>Describes an unexpected node exit; null if there is none.</summary>
+    /// <param name="waits">Whether to wait for an exit, which is seen only after connections close.</param>
     public async Task<string?> FindExitAsync(bool waits, CancellationToken stop)
     {
         for (var waited = TimeSpan.Zero; waits && Find() is null && waited < ExitTimeout; waited += Poll)

@@ -10,13 +10,13 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>Whose answers are compared, and how.</summary>
-/// <param name="Node">The build under test.</param>
+/// <summary>The builds, request tables and settings of a differential test.</summary>
 /// <param name="Base">The build to compare it with; null to compare it with itself without encryption.</param>
-/// <param name="Setup">How the nodes are started, and what is avoided.</param>
 internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides Setup)
 {
-    /// <summary>A shorter time is taken as the wish for a quick look.</summary>
+    /// <summary>
+    /// The shortest duration at which minimum coverage is enforced. Shorter comparisons are smoke tests.
+    /// </summary>
     public static readonly TimeSpan MinFullDuration = TimeSpan.FromMinutes(2);
 
     public required IReadOnlyList<RequestTable> Tables { get; init; }
@@ -31,25 +31,27 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>Whether any difference from the base fails.</summary>
     public bool NeedsSameAnswers { get; init; }
 
-    /// <summary>Whether derived sequences follow the rows as they are written.</summary>
+    /// <summary>Whether to send generated variants after the tables' literal rows.</summary>
     public bool Derives { get; init; } = true;
 
-    /// <summary>Whether it also sends what is slow or depends on the stored layout.</summary>
+    /// <summary>Whether to include requests that are slow or depend on the storage layout.</summary>
     public bool SendsAll { get; init; }
 
-    /// <summary>Whether every section, the starts and some derived sequences are sent even if time is up.</summary>
+    /// <summary>
+    /// Whether every table section, the startup tests and some generated sequences are sent even after time is up.
+    /// </summary>
     public bool HasMinimum => Base is not null && Duration >= MinFullDuration;
 
-    /// <summary>Whether it ends before its time once everything has been sent.</summary>
+    /// <summary>Whether the comparison ends early once all requests are sent.</summary>
     public bool EndsWhenSent { get; init; }
 
-    /// <summary>Where the results of this build of the base are kept; null to keep none.</summary>
+    /// <summary>The cache folder for the base build's responses; null for no caching.</summary>
     public string? BaseFolder { get; init; }
 
-    /// <summary>The lists with their fixed entries, to name the bug that a change fixes.</summary>
+    /// <summary>The known issues, including fixed ones, used to identify the bug that a change fixes.</summary>
     public KnownIssueChoice Catalogue { get; init; } = KnownIssueChoice.Nothing;
 
-    /// <summary>The request file of such an entry; null if it has none.</summary>
+    /// <summary>Looks up a known issue's request file, returning null if it has none.</summary>
     public Func<KnownIssue, RequestFile?> FindRequests { get; init; } = _ => null;
 
     /// <summary>The protocols whose source the change touches.</summary>
@@ -81,11 +83,16 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The texts of the user's files, by the names under which they are kept with the report.</summary>
     public IReadOnlyList<(string Name, string Text)> Inputs { get; init; } = [];
 
-    /// <summary>The Raft envelope needs a single group. Snapshots would only take time.</summary>
+    /// <summary>
+    /// The candidate's settings: one Raft group, as the Raft envelope requires, and rare snapshots to save time.
+    /// </summary>
     public PlanSettings Settings =>
         Setup.ApplyTo(RandomPlans.Defaults with { SnapshotCount = 200_000 }) with { Groups = null };
 
-    /// <summary>A planted defect stands for the change, so the base does not get it.</summary>
+    /// <summary>
+    /// The baseline's settings: encryption off or, for a base build, no planted defect, since that represents the
+    /// change.
+    /// </summary>
     public PlanSettings BaselineSettings =>
         Base is null ? Settings with { Unencrypted = true } : Settings with { Defect = null };
 

@@ -52,7 +52,10 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         return report;
     }
 
-    /// <summary>A mistake in an entry's file only keeps a fix from being named. The command repro reports it.</summary>
+    /// <summary>
+    /// Loads an issue's request file, or returns null if it is invalid. That only prevents naming a fix; <c>repro</c>
+    /// reports the error.
+    /// </summary>
     private static RequestFile? FindRequests(TwinRequest request, KnownIssue issue)
     {
         try
@@ -78,7 +81,9 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
         return report;
     }
 
-    /// <summary>The admin clusters mostly wait for starts and elections, so they run beside the others.</summary>
+    /// <summary>
+    /// Compares the data and admin protocols concurrently, since admin clusters mostly wait for starts and elections.
+    /// </summary>
     private async Task<TwinReport> CompareAnswersAsync(TwinReport empty, StoredAnswers? stored, CancellationToken stop)
     {
         var time = TimeProvider.System;

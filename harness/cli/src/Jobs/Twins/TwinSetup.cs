@@ -7,10 +7,13 @@ using Elastickv.Jepsen.Harness.Plans;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Twins;
 
-/// <summary>How the nodes of a comparison are started, and what their stored answers therefore depend on.</summary>
+/// <summary>Chooses the node settings of a differential test and the matching response cache file.</summary>
 internal static class TwinSetup
 {
-    /// <summary>Runs with faults cannot draw it, because it lets a retried write take effect twice.</summary>
+    /// <summary>
+    /// A setting that disables write deduplication. Runs with faults cannot use it, because a retried write could apply
+    /// twice.
+    /// </summary>
     private static readonly SettingRow NoDeduplication = new()
     {
         Name = "no-deduplication",
@@ -18,14 +21,18 @@ internal static class TwinSetup
             .Add("ELASTICKV_REDIS_ONEPHASE_DEDUP", "0").Add("ELASTICKV_DYNAMODB_ONEPHASE_DEDUP", "0"),
     };
 
-    /// <summary>On two cores, elastickv would refuse a fifth script at a time.</summary>
+    /// <summary>
+    /// Raises elastickv's limit on concurrent heavy commands, which on two cores rejects a fifth script.
+    /// </summary>
     public static PlanSettings AdmitClients(PlanSettings settings) => settings with
     {
         NodeEnv = settings.NodeEnv.SetItem("ELASTICKV_REDIS_HEAVY_COMMAND_SLOTS", $"{4 * ClusterTwin.Clients}")
             .SetItems(settings.NodeEnv),
     };
 
-    /// <summary>The optional settings that a single node of the base takes, and that override no other.</summary>
+    /// <summary>
+    /// Returns the optional settings that a single base node supports and that conflict with no configured one.
+    /// </summary>
     public static List<SettingRow> ListSettings(PlanSettings settings, ICluster baseline)
     {
         var tuning = AdmitClients(settings).Tuning;
@@ -44,7 +51,7 @@ internal static class TwinSetup
         ];
     }
 
-    /// <summary>The file of the base's answers; null if none are kept.</summary>
+    /// <summary>Returns the path of the base build's cached responses; null if caching is off.</summary>
     public static string? FindAnswers(TwinRequest request)
     {
         if (request is not { BaseFolder: { } folder, Base: { } build, BaselineSettings: var settings })

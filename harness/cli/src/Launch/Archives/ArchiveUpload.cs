@@ -8,20 +8,19 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Archives;
 
-/// <summary>Sends a run to an archive once it is judged. Whatever happens to that, the verdict stands: what was not sent is told, with the command that sends it later.</summary>
+/// <summary>
+/// Uploads a checked run to an archive. A failed upload prints the command to retry it and does not affect the verdict.
+/// </summary>
 internal static class ArchiveUpload
 {
-    /// <summary>Sends a run that was judged earlier.</summary>
+    /// <summary>Uploads a stored run with its saved verdict.</summary>
     public static async Task SendAsync(IArchive? archive, RunFolder run, ImmutableArray<Fault> faults, TextWriter output, CancellationToken cancellationToken)
     {
         await using var verdict = File.OpenRead(run.Verdict);
         await SendAsync(archive, StoredRun.Load(run.Root, faults), VerdictFile.Read(verdict, run.Verdict), output, cancellationToken);
     }
 
-    /// <param name="archive">Where to; null for the archive of the run's store, if it is in one.</param>
-    /// <param name="run">The run.</param>
-    /// <param name="verdict">Its judgement.</param>
-    /// <param name="output">Where it is told.</param>
+    /// <param name="archive">The destination; null for the archive of the run's store, if any.</param>
     public static async Task SendAsync(IArchive? archive, StoredRun run, RunVerdict verdict, TextWriter output, CancellationToken cancellationToken)
     {
         var target = archive ?? (RunStore.Of(run.Folder) is { } store ? new SqliteArchive(store.Archive) : null);
@@ -35,7 +34,7 @@ internal static class ArchiveUpload
         }
         catch (StoreException)
         {
-            // It never began, and there is nothing to keep of it.
+            // The run never started, so there is nothing to archive.
         }
         catch (Exception e)
         {

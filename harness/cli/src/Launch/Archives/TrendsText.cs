@@ -9,7 +9,9 @@ using Elastickv.Jepsen.Harness.Records.Trends;
 
 namespace Elastickv.Jepsen.Cli.Launch.Archives;
 
-/// <summary>What the runs of an archive show over time, as text.</summary>
+/// <summary>
+/// Formats the report of <c>trends</c>: verdicts, causes, flakiness and performance of archived runs.
+/// </summary>
 internal static class TrendsText
 {
     private const int MaxCommits = 4;
@@ -56,7 +58,9 @@ internal static class TrendsText
         yield return TextLayout.Clip($"        last  {Place(cause.Last)}{since}");
     }
 
-    /// <summary>Commits stand under each other, so that they can be compared.</summary>
+    /// <summary>
+    /// Formats throughput and latency by phase and operation, with the latest commits in adjacent rows.
+    /// </summary>
     private static IEnumerable<string> Speeds(ImmutableArray<RunSpeed> speeds)
     {
         var trends = SpeedTrend.Of(speeds).ToList();

@@ -5,13 +5,15 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Launch.Defects;
 
-/// <summary>Asks the reference node which defects it can be given: suite and node share no code.</summary>
+/// <summary>
+/// Queries the reference node's executable for its plantable bugs, since the suite shares no code with it.
+/// </summary>
 internal static class NodeDefects
 {
     private const string Command = "defects";
 
-    /// <summary>All of them, the gravest first.</summary>
-    /// <exception cref="BadInputException">The program does not tell.</exception>
+    /// <summary>Returns all plantable defects, most severe first.</summary>
+    /// <exception cref="BadInputException">The executable did not list them.</exception>
     public static async Task<ImmutableArray<PlantedDefect>> AskAsync(string binary, CancellationToken stop)
     {
         try
@@ -26,7 +28,7 @@ internal static class NodeDefects
         }
         catch (Exception exception) when (exception is Win32Exception or FormatException)
         {
-            // Said below.
+            // Reported below.
         }
 
         throw new BadInputException(

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>Says what a draft cannot do by itself, and what to add.</summary>
+/// <summary>Advises the user how to complete a drafted known issue.</summary>
 internal static class DraftAdvice
 {
     /// <param name="outcome">The outcome of the run with the draft accepted.</param>
@@ -33,7 +33,9 @@ internal static class DraftAdvice
         "One run may not show every symptom of a bug. If another seed fails with a new cause from it, add that too: "
         + $"{Executable.Name} known-issue OTHER_RUN --add-to FILE";
 
-    /// <summary>A restart of an affected node, or else the last fault before the bug showed.</summary>
+    /// <summary>
+    /// Returns the likely triggering fault: a restart of an affected node, or else the last preceding fault.
+    /// </summary>
     private static string? FindTrigger(StoredRun run, Cause cause)
     {
         var earlier = run.Timeline.Where(entry => entry.Time <= cause.Time).ToList();

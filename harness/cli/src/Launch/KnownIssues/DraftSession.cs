@@ -13,13 +13,16 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>Drafts entries from stored runs, and checks each run with them. The runs' files are only read.</summary>
-/// <param name="faults">Every fault that there is.</param>
+/// <summary>
+/// Drafts known-issue entries from stored runs and verifies them by rechecking the runs, without modifying them.
+/// </summary>
 /// <param name="listed">The known issues that the runs may have been checked with.</param>
-/// <param name="progress">Gets a line for each check.</param>
 internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<KnownIssue> listed, TextWriter progress)
 {
-    /// <summary>One for findings that no verdict listed, one for each widening, and one to confirm the last.</summary>
+    /// <summary>
+    /// The limit on verification rounds: one for findings missing from the verdict, one per widening, and one to
+    /// confirm.
+    /// </summary>
     private const int MaxRounds = 5;
 
     private readonly DraftedList _drafts = new();

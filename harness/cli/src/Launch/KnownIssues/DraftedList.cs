@@ -9,13 +9,13 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>The entries that are being drafted: one for each signature of a new cause, from all of its runs.</summary>
+/// <summary>The draft known-issue entries: one per new failure signature, merged across runs.</summary>
 internal sealed class DraftedList
 {
     private readonly List<(string? Entry, CauseOccurrence Occurrence, string? Scenario)> _seen = [];
     private readonly Dictionary<string, DraftBounds> _bounds = new(StringComparer.Ordinal);
 
-    /// <summary>For the signature of a finding, the first entry whose cause had it.</summary>
+    /// <summary>Maps each finding signature to the first entry that included it.</summary>
     private readonly Dictionary<string, string?> _entryOf = new(StringComparer.Ordinal);
 
     private readonly SortedSet<string> _lawful = new(StringComparer.Ordinal);
@@ -34,8 +34,6 @@ internal sealed class DraftedList
                KnownIssueDraft.IsTooGeneral(ConfigFile.Bind<KnownIssue>(entry), same.First().Occurrence.Cause)),
     ];
 
-    /// <summary>Adds the new causes of a run.</summary>
-    /// <param name="errorsAreBugs">Whether an unlisted error is drafted as a bug, and not as a harmless one.</param>
     public void Add(StoredRun run, RunVerdict verdict, bool errorsAreBugs = false)
     {
         foreach (var cause in NewCauses.OfRun(verdict).Causes)
@@ -54,8 +52,8 @@ internal sealed class DraftedList
     }
 
     /// <summary>
-    /// Takes in what a run still shows under these entries. Findings that an entry names get wider bounds. Others were
-    /// missing from the sample in the run's verdict, and are added.
+    /// Extends the drafts to cover a run's remaining violations: loosens the bounds of findings already listed, and
+    /// adds those missing from the verdict's sample.
     /// </summary>
     public void Widen(StoredRun run, RunVerdict verdict)
     {
@@ -76,8 +74,8 @@ internal sealed class DraftedList
     }
 
     /// <summary>
-    /// A stop excuses its outage, and a stale read the rows that it makes look stale. An explanation of their own would
-    /// accept these from any bug, so they get one only if they remain.
+    /// Checks whether a finding follows from a node exit or stale read in the same cause. It is drafted only if it
+    /// remains, since its own rule would accept it from any bug.
     /// </summary>
     private static bool IsEffect(CausePart part, Cause cause) => part.Mechanism switch
     {

@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Harness.Records.KnownIssues;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>Reads the lists beside which entries are drafted, and adds the entries to a user's file.</summary>
+/// <summary>Reads existing known-issue lists and appends drafted entries to a user's file.</summary>
 internal static class Drafts
 {
-    /// <summary>The entries of the shipped list, of the named lists or the default one, and of the file to add to.</summary>
+    /// <summary>Merges the shipped list, the named or default lists, and the target file. Later entries win.</summary>
     /// <exception cref="BadInputException">A list cannot be read.</exception>
     public static List<KnownIssue> ReadLists(string[] named, string? target)
     {
@@ -29,8 +29,8 @@ internal static class Drafts
         }
     }
 
-    /// <summary>Returns the ids of the entries that the file did not have.</summary>
-    /// <exception cref="BadInputException">The file cannot be read or written, and is as it was.</exception>
+    /// <summary>Appends the entries that the file lacks and returns their ids.</summary>
+    /// <exception cref="BadInputException">The file is inaccessible and was left unchanged.</exception>
     public static IReadOnlyList<string> AddTo(string path, IReadOnlyList<JsonObject> entries)
     {
         if (path == KnownIssueFile.Shipped)
@@ -48,7 +48,9 @@ internal static class Drafts
         }
     }
 
-    /// <summary>Keeps a link and the file's mode. A full disk must not cost the entries that are there.</summary>
+    /// <summary>
+    /// Replaces a file's text atomically, so a full disk loses no entries. Preserves symbolic links and the file mode.
+    /// </summary>
     private static void Replace(FileInfo file, string text)
     {
         var path = (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)!).FullName;

@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Nemesis;
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 /// <summary>
-/// The scenarios that a known issue may name. A scenario file may be anywhere and have any name, so only a name that
-/// is one slip away from a built-in one is refused.
+/// Validates scenario names in known issues. Scenario files can have any name, so only names one typo away from a
+/// built-in one are rejected.
 /// </summary>
 internal static class IssueScenarios
 {

@@ -8,17 +8,17 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
-/// <summary>What is known of the nodes under test.</summary>
+/// <summary>The known issues selected for a run, and whether they are tolerated.</summary>
 /// <param name="Issues">The known issues that are not fixed.</param>
-/// <param name="Accepts">Whether a run that shows nothing else is good enough.</param>
+/// <param name="Accepts">Whether a run that shows only known issues can pass.</param>
 internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool Accepts)
 {
     public static readonly KnownIssueChoice Nothing = new([], Accepts: false);
 
-    /// <summary>The values of <c>--known-issues</c> that name the lists from any folder.</summary>
+    /// <summary>The <c>--known-issues</c> values, with file paths made absolute.</summary>
     public ImmutableArray<string> Sources { get; init; } = [];
 
-    /// <summary>The values of <c>--drop-known</c>.</summary>
+    /// <summary>The ids marked as fixed with <c>--drop-known</c>.</summary>
     public ImmutableArray<string> Dropped { get; init; } = [];
 
     /// <summary>Every entry in the order of the lists, the fixed ones too.</summary>
@@ -34,7 +34,7 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     /// <summary>The text of each file as it was read, since it may be edited while a campaign runs.</summary>
     public IReadOnlyDictionary<string, string> Texts { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>Whether a stored run gives this choice without any option.</summary>
+    /// <summary>Whether this selection comes from the stored run's own lists, with no command-line override.</summary>
     public bool IsCarried { get; init; }
 
     /// <summary>The project's lists that were added to a stored run's own; null if there is no project.</summary>
@@ -43,24 +43,26 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
     /// <summary>The issues without the entries that only declare an error harmless.</summary>
     public ImmutableArray<KnownIssue> Bugs => Issues.RemoveAll(LawfulEntry.Is);
 
-    /// <summary>The rules of a run outside a campaign.</summary>
+    /// <summary>The policy that decides a standalone run's outcome.</summary>
     public OutcomePolicy Policy => new() { AcceptsKnown = Accepts };
 
     public KnownIssueChoice WithReproductionsOf(KnownIssueChoice other) =>
         this with { Reproductions = other.Reproductions };
 
-    /// <summary>The same lists with exactly these ids marked as fixed.</summary>
+    /// <summary>Returns a copy with exactly these ids marked as fixed.</summary>
     public KnownIssueChoice WithFixed(IEnumerable<string> ids)
     {
         var dropped = ids.Distinct(StringComparer.Ordinal).ToImmutableArray();
         return this with { Issues = Listed.RemoveAll(issue => dropped.Contains(issue.Id)), Dropped = dropped };
     }
 
-    /// <summary>What a run avoids. The scenario of a fixed bug still needs what its <c>despite</c> allows.</summary>
+    /// <summary>
+    /// Returns the known-bug workarounds for a run. A fixed bug's scenario still omits those named in its
+    /// <c>despite</c>.
+    /// </summary>
     public ImmutableArray<Avoidance> FindAvoidances(RunSubject node, string? scenario) =>
         KnownCauses.Avoidances([.. Issues, .. Fixed.Select(issue => issue with { Avoid = null })], node, scenario);
 
-    /// <summary>The run as it is to be checked.</summary>
     public StoredRun ApplyTo(StoredRun run) =>
         run with { KnownIssues = Issues, ListedIssues = Listed, AcceptsKnown = Accepts };
 
@@ -73,7 +75,9 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
         AcceptsKnown = Accepts,
     };
 
-    /// <summary>A stored verdict that cannot be checked again, without what only other issues have accepted.</summary>
+    /// <summary>
+    /// Restricts a stored verdict that cannot be rechecked to the selected issues, revoking acceptances by any others.
+    /// </summary>
     public RunVerdict Narrow(RunVerdict stored)
     {
         var causes = stored.Causes.Select(cause => Issues.Any(issue => IssueReference.Names(cause.Known, issue))
@@ -93,6 +97,6 @@ internal sealed record KnownIssueChoice(ImmutableArray<KnownIssue> Issues, bool 
         };
     }
 
-    /// <summary>The verdict that counts for the exit code.</summary>
+    /// <summary>Returns the verdict after applying known issues, which determines the exit code.</summary>
     public Verdict Of(RunVerdict verdict) => Policy.Decide(verdict).Verdict;
 }

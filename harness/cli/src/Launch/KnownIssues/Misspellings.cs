@@ -13,8 +13,8 @@ using Elastickv.Jepsen.Workloads;
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 /// <summary>
-/// Refuses typing errors in commands and waivers, which would silently do nothing. Neither has a closed list of names,
-/// so only a name that is close to a known one is refused.
+/// Rejects typos in command and waiver names, which would silently have no effect. The name sets are open, so only near
+/// matches are rejected.
 /// </summary>
 internal static class Misspellings
 {
@@ -55,7 +55,6 @@ internal static class Misspellings
         }
     }
 
-    /// <exception cref="BadInputException">One is misspelt.</exception>
     public static void CheckWaivers(IEnumerable<string> names)
     {
         if (Find(names, Waivable) is { } error)

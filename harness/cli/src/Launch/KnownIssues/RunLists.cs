@@ -5,8 +5,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 
 /// <summary>
-/// The copies of the user's lists in a run's folder, with which it gets the same verdict on any machine. Each is
-/// <c>known-issues/N/NAME</c>, where N is its place among the run's lists. The shipped list is part of the suite.
+/// The copies of known-issue lists in a run's folder, which make its verdict reproducible anywhere. The Nth list is
+/// <c>known-issues/N/NAME</c>; the shipped list is not copied.
 /// </summary>
 internal sealed class RunLists(RunFolder run)
 {
@@ -16,7 +16,7 @@ internal sealed class RunLists(RunFolder run)
 
     public void Write(KnownIssueChoice known) => Write(_folder, known.Sources, known);
 
-    /// <summary>Keeps the project's lists that a later check added, in place of those from any check before.</summary>
+    /// <summary>Saves the project lists that a recheck added, replacing those of earlier rechecks.</summary>
     public void WriteLater(KnownIssueChoice known)
     {
         if (known.Later is not { } lists)
@@ -26,7 +26,7 @@ internal sealed class RunLists(RunFolder run)
         Write(LaterFolder, lists, known);
     }
 
-    /// <summary>The copy of each recorded list. A run of an older release has none, and names the original.</summary>
+    /// <summary>Returns the path of each list's copy, or the original path for older runs without copies.</summary>
     public ImmutableArray<string> Locate(ImmutableArray<string> recorded) =>
         [.. recorded.Select((source, place) =>
             PathOf(_folder, source, place) is var copy && File.Exists(copy) ? copy : source)];
@@ -35,7 +35,7 @@ internal sealed class RunLists(RunFolder run)
         ? [.. Directory.GetFiles(LaterFolder, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)]
         : [];
 
-    /// <summary>Every list of the run that this machine has.</summary>
+    /// <summary>Returns the run's known-issue lists that exist on this machine.</summary>
     public IEnumerable<string> FindAll() => Locate(run.ReadSubject()?.Lists ?? []).Where(Exists).Concat(FindLater());
 
     public static bool Exists(string source) => source == KnownIssueFile.Shipped || File.Exists(source);

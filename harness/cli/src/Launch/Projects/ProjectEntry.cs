@@ -2,5 +2,5 @@ using System.Collections.Immutable;
 
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>A key of a project file with its line, and its values as they would be typed.</summary>
+/// <summary>A project file's key, with its line number and its values in command-line form.</summary>
 internal sealed record ProjectEntry(ProjectKey Key, int Line, ImmutableArray<string> Values);

@@ -19,8 +19,8 @@ internal sealed record ProjectFile(string FullName, ImmutableArray<ProjectEntry>
     public string Folder => Path.GetDirectoryName(FullName)!;
 
     /// <summary>
-    /// The nearest file from a folder upwards. The search ends below a shared folder such as <c>/tmp</c>, where any
-    /// user could have left a file that names a program to run.
+    /// Searches upward for the project file. Stops before a shared folder such as <c>/tmp</c>, where anyone could plant
+    /// a file that names a program to run.
     /// </summary>
     public static string? Find(string start)
     {

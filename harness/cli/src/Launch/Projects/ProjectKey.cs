@@ -4,8 +4,7 @@ namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
 /// <summary>An option that the project file can set.</summary>
 /// <param name="Name">The option's name without its dashes.</param>
-/// <param name="Value">What it takes.</param>
-/// <param name="YieldsTo">The other options that override it when they are typed.</param>
+/// <param name="YieldsTo">Other command-line options that suppress this key.</param>
 internal sealed record ProjectKey(string Name, ProjectValue Value, params string[] YieldsTo)
 {
     public const string DropKnown = "drop-known";
@@ -38,7 +37,7 @@ internal sealed record ProjectKey(string Name, ProjectValue Value, params string
 
     public ProjectScope Scope { get; init; }
 
-    /// <summary>Whether its option adds to it, instead of replacing it.</summary>
+    /// <summary>Whether command-line values add to the key's values instead of replacing them.</summary>
     public bool IsCumulative { get; init; }
 
     public string Option => $"--{Name}";

@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Launch.Projects;
 
-/// <summary>What a key of the project file takes.</summary>
+/// <summary>The value type of a project file key.</summary>
 internal enum ProjectValue
 {
     Flag,

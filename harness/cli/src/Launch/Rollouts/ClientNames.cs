@@ -10,7 +10,6 @@ internal static class ClientNames
     private const string Raw = "raw";
     private const string Default = "default";
 
-    /// <exception cref="BadInputException">There is no such kind.</exception>
     public static ClientKind Parse(string value) => value switch
     {
         Strict => ClientKind.Strict,
@@ -19,7 +18,6 @@ internal static class ClientNames
         _ => throw new BadInputException($"--client {value} is unknown: use --client {Strict}, {Raw} or {Default}."),
     };
 
-    /// <summary>For people who read what a run was.</summary>
     public static string Describe(ClientKind client) => client switch
     {
         ClientKind.Strict => "clients: StackExchange.Redis, with retries disabled",

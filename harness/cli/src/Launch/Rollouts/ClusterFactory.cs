@@ -9,11 +9,11 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Makes the cluster of a run, not started yet.</summary>
+/// <summary>Creates a run's cluster without starting it.</summary>
 internal static class ClusterFactory
 {
-    /// <param name="say">Told what is being made, as it begins.</param>
-    /// <exception cref="ClusterException">It cannot be made; the run's folder is gone then.</exception>
+    /// <param name="say">Receives progress messages.</param>
+    /// <exception cref="ClusterException">Creation failed; the run's folder is deleted.</exception>
     public static async Task<ICluster> CreateAsync(RolloutRequest request, RunFolder folder, Action<string> say, CancellationToken stop)
     {
         try

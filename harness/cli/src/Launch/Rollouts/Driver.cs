@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The two ways to have a cluster.</summary>
+/// <summary>Specifies whether nodes run as local processes or Docker containers.</summary>
 internal enum Driver
 {
     Process,

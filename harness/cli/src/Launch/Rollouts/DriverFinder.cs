@@ -7,15 +7,15 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
 /// <summary>
-/// Decides how nodes are started: as the user says, else as containers where an Engine answers that has the images of this build, else as processes. Images of
-/// another build would silently test another node.
+/// Selects the driver: the requested one, else Docker if an Engine has this build's images, else processes. Images of
+/// another build would silently test the wrong node.
 /// </summary>
 internal static class DriverFinder
 {
     private const string Fallback = "the nodes run as local processes";
 
     /// <exception cref="BadInputException">The request contradicts itself.</exception>
-    /// <exception cref="ClusterException">Containers are asked for, and no Engine answers.</exception>
+    /// <exception cref="ClusterException">Docker was requested but is unreachable.</exception>
     public static async Task<DriverChoice> FindAsync(DriverRequest request, CancellationToken cancellationToken)
     {
         request.Check();
@@ -51,7 +51,7 @@ internal static class DriverFinder
         return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{Fallback} (for containers, run make images)");
     }
 
-    /// <summary>What keeps the images from being those of this build; null if nothing does.</summary>
+    /// <summary>Describes a missing or outdated default image; null if the images match this build.</summary>
     private static async Task<string?> MissingAsync(EngineClient engine, CancellationToken cancellationToken)
     {
         foreach (var name in (string[])[DockerClusterOptions.DefaultImage, DockerClusterOptions.DefaultToolbox])

@@ -4,10 +4,8 @@ using Elastickv.Jepsen.Harness.Clusters.Engine.Transport;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What the user said about how nodes are started; null where nothing was said.</summary>
+/// <summary>The command-line values that determine the driver; each is null if omitted.</summary>
 /// <param name="Driver"><c>docker</c> or <c>process</c>.</param>
-/// <param name="NodeBinary">A program, for processes.</param>
-/// <param name="Image">An image, for containers.</param>
 internal sealed record DriverRequest(string? Driver, string? NodeBinary, string? Image)
 {
     public const string Process = "process";
@@ -17,7 +15,7 @@ internal sealed record DriverRequest(string? Driver, string? NodeBinary, string?
     /// <summary>The Engine of each node, for a cluster on several hosts; empty for one Engine.</summary>
     public ImmutableSortedDictionary<string, EngineAddress> Engines { get; init; } = ImmutableSortedDictionary<string, EngineAddress>.Empty;
 
-    /// <exception cref="BadInputException">It contradicts itself.</exception>
+    /// <exception cref="BadInputException">The options are invalid or conflict.</exception>
     public void Check()
     {
         if (Driver is not (null or Process or Docker))

@@ -13,14 +13,17 @@ internal static class FaultNames
     private const string Nothing = "none";
     private const char Without = '-';
 
-    /// <summary>All names, for help and errors.</summary>
+    /// <summary>Formats all fault names as a comma-separated list.</summary>
     public static string List(ImmutableArray<Fault> faults) => string.Join(", ", faults.Select(fault => fault.Name));
 
-    /// <summary>Whether a value leaves the choice to the suite, so that a plan may have a part of what it means.</summary>
+    /// <summary>
+    /// Checks whether a <c>--faults</c> value uses <c>all</c>, a group or an exclusion, so that a plan may use a
+    /// subset.
+    /// </summary>
     public static bool LeavesChoice(string value, ImmutableArray<Fault> faults) =>
         Split(value).Any(name => name == Everything || name[0] == Without || faults.Any(fault => fault.Group == name));
 
-    /// <summary>The chosen faults that a value names one by one, and not only by their group.</summary>
+    /// <summary>Returns the selected faults that <c>--faults</c> names individually rather than by group.</summary>
     public static ImmutableArray<string> NamedIn(string value, ImmutableArray<string> chosen) => [.. chosen.Where(Split(value).Contains)];
 
     /// <exception cref="BadInputException">A name is unknown, or nothing is left.</exception>
@@ -49,7 +52,7 @@ internal static class FaultNames
                 + (NameHint.Suggest(name, faults.Select(fault => fault.Name))
                     ?? $"use {Everything}, {Nothing}, or a list of {List(faults)}."));
 
-        // Where all of a group are done only if they are asked for, its name asks for them.
+        // A group of only opt-in faults selects them all.
         IEnumerable<Fault> Members(string group) => (usual.Exists(fault => fault.Group == group) ? usual : possible).Where(fault => fault.Group == group);
     }
 

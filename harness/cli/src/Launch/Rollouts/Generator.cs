@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>How random plans are made.</summary>
+/// <summary>The strategy for generating random plans.</summary>
 internal enum Generator
 {
     /// <summary>One fault at a time around one rollout.</summary>
@@ -9,6 +9,6 @@ internal enum Generator
     /// <summary>Overlapping streams of a random subset of the faults, beside repeated key operations.</summary>
     Swarm,
 
-    /// <summary>Those swarm plans that promise the most situations which are still unreached.</summary>
+    /// <summary>Swarm plans selected to reach the most situations not yet covered.</summary>
     Guided,
 }

@@ -3,12 +3,10 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary><c>--generator</c> of <c>rollout</c> and <c>campaign</c>.</summary>
 internal sealed class GeneratorOption : Option<string?>
 {
     private readonly Generator[] _choices;
 
-    /// <param name="description">What the choices mean.</param>
     /// <param name="choices">The default first.</param>
     public GeneratorOption(string description, params Generator[] choices)
         : base("--generator")
@@ -17,7 +15,6 @@ internal sealed class GeneratorOption : Option<string?>
         Description = $"{description} [default: {NameOf(choices[0])}]";
     }
 
-    /// <exception cref="BadInputException">There is no such generator.</exception>
     public Generator Read(ParseResult parsed)
     {
         if (parsed.GetValue(this) is not { } name)

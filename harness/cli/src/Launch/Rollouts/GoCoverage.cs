@@ -3,7 +3,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Gathers what the nodes of a <c>-cover</c> build wrote in one folder, for <c>go tool covdata</c>.</summary>
+/// <summary>
+/// Collects the coverage files of a Go <c>-cover</c> build into one folder for <c>go tool covdata</c>.
+/// </summary>
 internal static class GoCoverage
 {
     private const int DigestLength = 12;
@@ -17,7 +19,9 @@ internal static class GoCoverage
             ? given
             : Path.Combine(store, GoRuntime.CoverFolder, digest?.Split(':')[^1][..DigestLength] ?? "unknown");
 
-    /// <summary>Moves the files of a run, whose cluster is gone, and says so. A failure changes no verdict.</summary>
+    /// <summary>
+    /// Moves a finished run's coverage files to the target folder. A failure does not affect the verdict.
+    /// </summary>
     public static void Collect(RunFolder run, string target, TextWriter output)
     {
         var source = new DirectoryInfo(Path.Combine(run.Root, GoRuntime.CoverFolder));
@@ -42,7 +46,9 @@ internal static class GoCoverage
         }
     }
 
-    /// <summary>One truncated file would make <c>covdata</c> reject the folder.</summary>
+    /// <summary>
+    /// Checks a counter file's footer, because one truncated file makes <c>covdata</c> reject the folder.
+    /// </summary>
     private static bool IsWhole(FileInfo counters) =>
         counters.Length > FooterLength
         && File.ReadAllBytes(counters.FullName).AsSpan()[^FooterLength..].StartsWith(CounterMagic);

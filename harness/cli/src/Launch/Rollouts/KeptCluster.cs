@@ -4,13 +4,13 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The cluster of a run that is over and judged, left running for inspection until Ctrl-C.</summary>
+/// <summary>Implements <c>--keep</c>, which leaves a checked cluster running for inspection until Ctrl-C.</summary>
 internal static class KeptCluster
 {
-    /// <summary>Says how to reach each node, and waits for Ctrl-C. The caller disposes of the cluster.</summary>
+    /// <summary>Prints each node's addresses and waits for Ctrl-C. The caller disposes of the cluster.</summary>
     public static async Task ShowAsync(ICluster cluster, string kek, TextWriter output, Signals signals)
     {
-        // Who stopped the run has used up the first request.
+        // An interrupted run has already consumed the first Ctrl-C.
         var end = signals.Stop.IsCancellationRequested ? signals.Abandon : signals.Stop;
         signals.Answer = _ => output.WriteLine("Removing the cluster: a few seconds.");
         await output.WriteLineAsync();

@@ -3,7 +3,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The options that say how large a random run is and what its clients do.</summary>
+/// <summary>The options for a random run's cluster size, duration and client load.</summary>
 internal sealed class LoadOptions : SettingOptions
 {
     public LoadOptions()

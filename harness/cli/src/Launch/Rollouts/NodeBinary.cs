@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Where the reference node is, if nobody says.</summary>
+/// <summary>Locates the reference node's executable.</summary>
 internal static class NodeBinary
 {
     private const string Name = "elastickv-node";
@@ -13,7 +13,10 @@ internal static class NodeBinary
                 Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify))
             : null);
 
-    /// <summary>Beside this executable, or where the build puts it; the first place if it is in neither, for the error message.</summary>
+    /// <summary>
+    /// The reference node's path: next to this executable, in the build output, or in the tool package. If missing, the
+    /// first of these, for error messages.
+    /// </summary>
     public static string Default
     {
         get
@@ -28,7 +31,10 @@ internal static class NodeBinary
         }
     }
 
-    /// <summary>The digest of this build's reference node, which its image bears as a label (see make images); null if it is not there.</summary>
+    /// <summary>
+    /// Returns the reference node's SHA-256, which <c>make images</c> puts in an image label; null if the node is
+    /// missing.
+    /// </summary>
     public static string? Digest()
     {
         var library = Path.Combine(Path.GetDirectoryName(ResolveLink(Default))!, Path.ChangeExtension(Name, ".dll"));

@@ -4,16 +4,18 @@ using Elastickv.Jepsen.Harness.Clusters.Containers;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The commit of a node that nobody named: this build's own nodes have that of the suite, and Go writes it into what it builds.</summary>
+/// <summary>
+/// Detects a node's commit from Go's build info or an image label. The reference node has the suite's commit.
+/// </summary>
 internal static class NodeCommit
 {
     private const int HashLength = 40;
     private const int BufferSize = 1 << 20;
 
-    /// <summary>Null where it is not known.</summary>
+    /// <summary>Returns the suite's commit for the default image, otherwise null.</summary>
     public static string? OfImage(string image) => image == DockerClusterOptions.DefaultImage ? Own : null;
 
-    /// <summary>Null where it is not known.</summary>
+    /// <summary>Returns the commit that a binary was built from, or null if unknown.</summary>
     public static string? OfBinary(string path) =>
         path == NodeBinary.Default ? Own
         : ReadAfter(path, "vcs.revision="u8, HashLength) is { } text && text.All(char.IsAsciiHexDigitLower) ? text
@@ -47,7 +49,7 @@ internal static class NodeCommit
             var filled = buffer.AsSpan(0, kept + read);
             if (filled.IndexOf(stamp) is >= 0 and var at)
                 return file.Position - filled.Length + at;
-            // It may stand across two reads.
+            // A match may span two reads.
             kept = Math.Min(filled.Length, stamp.Length);
             filled[^kept..].CopyTo(buffer);
         }

@@ -13,13 +13,13 @@ using Elastickv.Jepsen.Workloads.Requests.Admin;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What a node supports, as one start of its cluster shows.</summary>
+/// <summary>A node build's capabilities, probed by starting a cluster once.</summary>
 internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
 {
     /// <summary>The name of the probe's folder in the store, which is removed afterwards.</summary>
     public const string FolderName = "probe";
 
-    /// <summary>What is assumed of a node that was not probed.</summary>
+    /// <summary>The capabilities assumed for a node that was not probed.</summary>
     public static NodeSupport Everything { get; } =
         new(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
         {
@@ -35,7 +35,7 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
     /// </summary>
     public ImmutableArray<KeyServiceKind> KeyServices { get; init; } = [];
 
-    /// <summary>The gRPC methods that the node describes, as <c>Service.Method</c>.</summary>
+    /// <summary>The node's gRPC methods from server reflection, as <c>Service.Method</c>.</summary>
     public ImmutableArray<string> Calls { get; init; } = [];
 
     /// <summary>A plan that only starts a cluster.</summary>
@@ -68,7 +68,7 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
         }
     }
 
-    /// <summary>What can be done to the nodes on this machine.</summary>
+    /// <summary>Probes this machine's fault-injection capabilities.</summary>
     public static async Task<MachineAbilities> AskMachineAsync(Driver driver, CancellationToken stop)
     {
         if (driver == Driver.Process)
@@ -77,7 +77,10 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
         return await ContainerMachine.ExamineAsync(engine, stop);
     }
 
-    /// <summary>Elections are timed only to learn whether the node honours a timeout that it was given.</summary>
+    /// <summary>
+    /// Probes the node's flags and unimplemented calls. Elections are timed only to verify a configured election
+    /// timeout.
+    /// </summary>
     private static async Task<NodeProfile> ReadProfileAsync(
         ICluster cluster, PlanSettings settings, CancellationToken stop)
     {

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Folders for what the suite writes outside a run.</summary>
+/// <summary>Creates git-ignored folders for output that belongs to no run.</summary>
 internal static class OutputFolder
 {
     /// <summary>Makes a folder that git ignores, and returns its path. One that exists is left as it is.</summary>
@@ -13,8 +13,7 @@ internal static class OutputFolder
         return path;
     }
 
-    /// <summary>The same for the value of <c>--output</c>.</summary>
-    /// <exception cref="BadInputException">It cannot be created.</exception>
+    /// <summary>Creates the <c>--output</c> folder, reporting failure as bad input.</summary>
     public static string CreateNamed(string path)
     {
         try

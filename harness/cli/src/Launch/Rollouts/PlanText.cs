@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What a plan holds and how long it takes, for those who wait for it.</summary>
+/// <summary>Formats the summary of a plan's faults and estimated duration that is printed before a run.</summary>
 internal static class PlanText
 {
     public static string Of(Plan plan)
@@ -33,7 +33,7 @@ internal static class PlanText
         return string.Join('\n', notes.Prepend(line).Select(PrintableText.Of));
     }
 
-    /// <summary>A step that stands below a fault's healing and names the fault may be meant to wait for both.</summary>
+    /// <summary>Warns about steps listed after a fault's healing that wait only for its injection.</summary>
     private static IEnumerable<string> ExplainAfter(Plan plan) =>
         from healing in plan.Steps.OfType<FaultEndStep>()
         from step in plan.Steps.SkipWhile(earlier => earlier.Id != healing.Id).Skip(1)

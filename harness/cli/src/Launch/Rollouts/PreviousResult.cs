@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What a run's folder said before the run was checked again.</summary>
+/// <summary>A run's verdict and summary files from before a recheck.</summary>
 internal sealed class PreviousResult(RunFolder folder, Verdict outcome, Dictionary<string, byte[]> files)
 {
-    /// <summary>Null if there is no result that can be read.</summary>
+    /// <summary>Reads the stored result, or returns null if it is missing or unreadable.</summary>
     public static PreviousResult? Read(RunFolder folder)
     {
         try
@@ -23,7 +23,7 @@ internal sealed class PreviousResult(RunFolder folder, Verdict outcome, Dictiona
         }
     }
 
-    /// <summary>If the outcome has changed, keeps the earlier files and returns the line that says so.</summary>
+    /// <summary>If the verdict changed, saves the old files as <c>*.previous.*</c> and returns a notice.</summary>
     public IEnumerable<string> KeepIfChanged(Verdict now)
     {
         if (now == outcome)

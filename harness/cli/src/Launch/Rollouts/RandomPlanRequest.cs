@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Everything that options say about a random plan.</summary>
+/// <summary>The parsed options for generating a random plan.</summary>
 internal sealed record RandomPlanRequest
 {
     public required ulong Seed { get; init; }
@@ -16,13 +16,13 @@ internal sealed record RandomPlanRequest
     /// <summary>The value of <c>--faults</c>.</summary>
     public required string Faults { get; init; }
 
-    /// <summary>Whether the run can be valid although a named fault was never witnessed.</summary>
+    /// <summary>Whether the run can be valid even if a named fault had no observed effect.</summary>
     public bool FaultsAreOptional { get; init; }
 
-    /// <summary>The defaults with the node's setup.</summary>
+    /// <summary>The default settings with the node setup options applied.</summary>
     public required PlanSettings Setup { get; init; }
 
-    /// <summary>What replaces the default load, or the one that a swarm plan draws.</summary>
+    /// <summary>The user's overrides of the default or randomly drawn client load.</summary>
     public required Overrides Load { get; init; }
 
     public PlanSettings Settings => Load.ApplyTo(Setup);
@@ -30,7 +30,7 @@ internal sealed record RandomPlanRequest
     /// <summary>Whether the plan depends on what the machine and the node support.</summary>
     public bool NeedsProbe => Generator != Generator.Classic;
 
-    /// <summary>Refuses what is wrong on any node, so that none is started in vain.</summary>
+    /// <summary>Validates the node-independent options before any cluster is started.</summary>
     public void Check(Driver driver, ImmutableArray<Fault> faults)
     {
         FaultNames.Parse(Faults, driver, faults);

@@ -37,7 +37,7 @@ internal static class RandomPlans
         return PlanGenerator.Generate(seed, settings, faults);
     }
 
-    /// <summary>With keys in scope, a plan needs the workload that writes markers into keys.</summary>
+    /// <summary>Adds the workload that writes markers into keys, if <c>--keys-in-scope</c> is set.</summary>
     public static PlanSettings AddKeyParts(PlanSettings settings) =>
         settings.KeysInScope && !WorkloadCatalogue.Find(settings.Workload).Contains(KeyPartsWorkload.Kind)
             ? settings with { Workload = $"{settings.Workload},{KeyPartsWorkload.Kind.Name}" }

@@ -8,10 +8,13 @@ namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 /// <summary>The user's request tables, read and checked.</summary>
 internal sealed class RequestFiles
 {
-    /// <summary>A plan has at most 4 MiB, and JSON may take six bytes for a character.</summary>
+    /// <summary>
+    /// The limit on the total characters of race files. A plan is at most 4 MiB, and JSON may need six bytes per
+    /// character.
+    /// </summary>
     private const int MaxRaceText = 512 << 10;
 
-    /// <summary>The files that have races, each named by its path.</summary>
+    /// <summary>The files that define concurrent requests, with the workloads that send them.</summary>
     private readonly List<(RaceFile File, List<string> Workloads)> _races = [];
     private readonly Lazy<TableReader> _twins = new(TableReader.ReadShipped);
 
@@ -33,22 +36,22 @@ internal sealed class RequestFiles
         UserRaces.Check(_races.ConvertAll(one => one.File));
     }
 
-    /// <summary>Whether the command line names them, and not the project file.</summary>
+    /// <summary>Whether the files were given on the command line rather than in the project file.</summary>
     public bool AreTyped { get; init; }
 
     public List<string> Texts { get; } = [];
 
-    /// <summary>The shipped tables of the twins, with the user's rows.</summary>
+    /// <summary>The request tables for differential testing: the shipped ones plus the user's rows.</summary>
     public TableReader Twins => _twins.Value;
 
-    /// <summary>The arguments that give a plan its races again; empty if it sends none.</summary>
+    /// <summary>Returns a <c>--requests</c> argument for each file whose races the plan sends.</summary>
     public IEnumerable<string> ListArguments(Plan plan) => ListSentBy(plan).Select(file => $"--requests={file.Name}");
 
     public bool AreSentBy(Plan plan) => ListSentBy(plan).Any();
 
     /// <summary>
-    /// Stores the files whose races a plan sends in it. They lose their folders, which differ between the shards of a
-    /// campaign, and replace any of the same name that a scenario file has.
+    /// Embeds the race files that a plan sends, replacing any with the same name. Folders are stripped, because they
+    /// differ between shards.
     /// </summary>
     public Plan AddTo(Plan plan)
     {
@@ -59,8 +62,8 @@ internal sealed class RequestFiles
         return added.Count == 0 ? plan : plan with { Settings = plan.Settings with { Races = [.. kept, .. added] } };
     }
 
-    /// <summary>For a command that only runs this plan.</summary>
-    /// <exception cref="BadInputException">The files were typed, and it would send nothing of them.</exception>
+    /// <summary>Verifies that a command's only plan uses the request files, and warns of unsent races.</summary>
+    /// <exception cref="BadInputException">The plan uses none of the files on the command line.</exception>
     public void CheckUsedBy(Plan plan, TextWriter output)
     {
         if (AreTyped && !AreSentBy(plan))
@@ -72,7 +75,7 @@ internal sealed class RequestFiles
         WarnOfUnsent([plan], output);
     }
 
-    /// <summary>Names the races that none of these plans sends, and the signs that mean nothing.</summary>
+    /// <summary>Prints the tables' parse warnings and the races that none of the plans sends.</summary>
     public void WarnOfUnsent(IReadOnlyList<Plan> plans, TextWriter output)
     {
         foreach (var line in DescribeUnsent(plans).Concat(Texts.Count == 0 ? [] : Twins.Warnings))

@@ -9,34 +9,33 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What the user asked for.</summary>
+/// <summary>The inputs of one run: its plan, node build, driver and storage options.</summary>
 internal sealed record RolloutRequest
 {
     public required Plan Plan { get; init; }
 
     public required DriverChoice Driver { get; init; }
 
-    /// <summary>The node under test, by name.</summary>
     public required RunSubject Subject { get; init; }
 
-    /// <summary>What the run whose plan is replayed tested; null for a new plan.</summary>
+    /// <summary>The build that the replayed run originally tested; null for a new plan.</summary>
     public RunSubject? Recorded { get; init; }
 
     /// <summary>The file that the plan was read from; null for a new plan.</summary>
     public string? PlanPath { get; init; }
 
-    /// <summary>What processes run.</summary>
     public string NodeBinary => Subject.Node;
 
     /// <summary>
-    /// What the nodes begin on if the plan upgrades them: the previous build, or else the one under test.
+    /// The nodes' initial build in an upgrade plan, defaulting to the tested build; null in other plans.
     /// </summary>
     public string? Previous => Plan.Settings.Upgrades ? Subject.Previous ?? Subject.Node : null;
 
-    /// <summary>What containers run.</summary>
     public string Image => Subject.Node;
 
-    /// <summary>What clients use. It is not part of the plan, so that the same plan can be run with another.</summary>
+    /// <summary>
+    /// The Redis client implementation. It is not in the plan, so a plan can be replayed with another.
+    /// </summary>
     public ClientKind Client { get; init; }
 
     /// <summary>The Engine of each node, for a cluster on several hosts; empty for one Engine.</summary>
@@ -51,10 +50,9 @@ internal sealed record RolloutRequest
     /// <summary>Whether the disks of dead runs are removed without being saved to their folders.</summary>
     public bool DiscardsDisks { get; init; }
 
-    /// <summary>Where the run is kept besides its folder; null for the archive of the store.</summary>
+    /// <summary>The archive to upload the run to; null for the store's own.</summary>
     public IArchive? Archive { get; init; }
 
-    /// <summary>What is known to be wrong with the nodes.</summary>
     public KnownIssueChoice KnownIssues { get; init; } = KnownIssueChoice.Nothing;
 
     /// <summary>Whether progress is printed every second, and the whole summary at the end.</summary>
@@ -70,6 +68,6 @@ internal sealed record RolloutRequest
 
     public required string Name { get; init; }
 
-    /// <summary>What other runs have measured on the same build; null to measure in any case.</summary>
+    /// <summary>Election timings from other runs of this build; null to measure them again.</summary>
     public ElectionTimes? Elections { get; init; }
 }

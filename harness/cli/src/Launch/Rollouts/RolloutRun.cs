@@ -21,7 +21,9 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>One run from its plan to its verdict.</summary>
+/// <summary>
+/// Executes one plan: creates the cluster, runs the workload and faults, then checks and stores the result.
+/// </summary>
 internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> faults, TextWriter output, Signals signals)
 {
     public async Task<JudgedRun> RunAsync(RolloutRequest request, Action<RunFolder> created)
@@ -80,7 +82,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             await ending.PrintAsync();
         return new JudgedRun(folder, verdict);
 
-        // An interrupted run is judged, too; only who gives it up gets no verdict.
+        // An interrupted run is still checked; only an aborted one gets no verdict.
         Task<RunVerdict> JudgeAsync()
         {
             signals.Answer = again => display.Say(StopText.WhileJudging(folder.Root, again));

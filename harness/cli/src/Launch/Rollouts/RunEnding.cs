@@ -20,15 +20,15 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>What follows a run: it is checked, archived and compacted, and its verdict is printed last.</summary>
+/// <summary>Checks, archives and compacts a finished run, then prints its verdict.</summary>
 internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, KnownIssueChoice known, TextWriter output)
 {
     private IReadOnlyList<string> _lastLines = [];
 
-    /// <summary>Where the run is kept besides its folder; null for the archive of the store.</summary>
+    /// <summary>The archive to upload the run to; null for the store's own.</summary>
     public IArchive? Archive { get; init; }
 
-    /// <summary>Whether the whole summary is printed before the last lines.</summary>
+    /// <summary>Whether to print the full summary before the verdict.</summary>
     public bool IsVerbose { get; init; }
 
     public RunPurpose Purpose { get; init; } = RunPurpose.Single;
@@ -67,7 +67,7 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
         return verdict;
     }
 
-    /// <summary>A failure here loses nothing and does not change the verdict.</summary>
+    /// <summary>Compacts the run's disks. A failure loses no data and does not affect the verdict.</summary>
     public async Task CompactAsync(bool hasPassed, CancellationToken cancellationToken)
     {
         var target = hasPassed ? RunCompaction.PassedTargetBytes : RunCompaction.TargetBytes;
@@ -88,7 +88,9 @@ internal sealed class RunEnding(RunFolder folder, ImmutableArray<Fault> faults, 
             await output.WriteLineAsync(line);
     }
 
-    /// <summary>Without its disks a run would be judged unknown, so its stored findings stand.</summary>
+    /// <summary>
+    /// Returns the stored verdict of a run whose disks were removed, since a recheck could only give unknown.
+    /// </summary>
     private RunVerdict ReadKeptVerdict(Provenance tested)
     {
         using var stream = File.OpenRead(folder.Verdict);

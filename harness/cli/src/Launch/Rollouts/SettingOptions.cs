@@ -11,7 +11,7 @@ internal abstract class SettingOptions
 
     public IEnumerable<Option> All => _rows.Select(row => row.Option);
 
-    /// <summary>The options that were given. A default value is only shown in the help.</summary>
+    /// <summary>Returns overrides for the options given explicitly. Default values only appear in the help.</summary>
     public Overrides Read(ParseResult parsed)
     {
         var overrides = Overrides.None;

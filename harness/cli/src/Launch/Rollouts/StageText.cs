@@ -2,7 +2,9 @@ using Elastickv.Jepsen.Harness.Runs;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>The line that tells that a stage of a run begins; scripts wait for it, so a stage has it however short it is.</summary>
+/// <summary>
+/// The progress line for each stage of a run. Scripts wait for these, so even brief stages print one.
+/// </summary>
 internal static class StageText
 {
     public static string Of(RunStage stage) => stage switch

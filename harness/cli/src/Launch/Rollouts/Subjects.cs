@@ -18,7 +18,10 @@ internal static class Subjects
     public static string SuiteVersion { get; } =
         typeof(Subjects).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "an unknown build";
 
-    /// <summary>Names the node without reading its content. A null binary or image stands for this build's.</summary>
+    /// <summary>
+    /// Identifies a node by path or image name and commit, without a digest. A null binary or image means the reference
+    /// node.
+    /// </summary>
     public static RunSubject Name(Driver driver, string? binary, string? image, string? commit)
     {
         var subject = driver == Driver.Docker
@@ -34,7 +37,7 @@ internal static class Subjects
         return subject with { Commit = commit, IsModified = isModified, Suite = SuiteVersion };
     }
 
-    /// <summary>Everything that a run records of what it tests.</summary>
+    /// <summary>Returns the build identity and node configuration that a run records.</summary>
     public static async Task<RunSubject> DescribeAsync(RolloutRequest request, CancellationToken stop)
     {
         var settings = request.Plan.Settings;
@@ -52,7 +55,7 @@ internal static class Subjects
         };
     }
 
-    /// <summary>Adds what the content says: the digest, and the commit in an image's labels.</summary>
+    /// <summary>Adds the build's digest and, for an image, the commit from its labels.</summary>
     public static async Task<RunSubject> InspectAsync(RunSubject subject, EngineAddress? engine, CancellationToken stop)
     {
         if (subject.Driver != RunSubject.DockerDriver)
@@ -61,7 +64,7 @@ internal static class Subjects
         return subject with { Digest = image.Id, Commit = subject.Commit ?? NodeCommit.OfLabels(image.Labels) };
     }
 
-    /// <summary>What is printed before the first node starts.</summary>
+    /// <summary>Formats the startup line that names the tested build, with any warning.</summary>
     public static string Announce(Provenance tested) =>
         PrintableText.Of($"testing {tested.Build}") + (tested.Warning is { } warning ? $"\nWarning: {warning}" : "");
 

@@ -20,10 +20,6 @@ internal sealed class SwarmPlans
     private readonly ImmutableArray<string> _named;
 
     /// <param name="wanted">The value of <c>--faults</c>.</param>
-    /// <param name="driver">How nodes are started.</param>
-    /// <param name="machine">What can be done to them.</param>
-    /// <param name="node">What they support.</param>
-    /// <param name="faults">Every fault that there is.</param>
     /// <exception cref="BadInputException">A fault is unknown, or was named and cannot be injected.</exception>
     public SwarmPlans(string wanted, Driver driver, MachineAbilities machine, NodeSupport node, ImmutableArray<Fault> faults)
     {
@@ -58,8 +54,7 @@ internal sealed class SwarmPlans
         bool IsSpoken(string? protocol) => protocol is null || !node.Abilities.MissingProtocols.Contains(protocol);
     }
 
-    /// <param name="seed">The plan's seed.</param>
-    /// <param name="given">What is not drawn.</param>
+    /// <param name="given">The settings that are not randomized.</param>
     /// <param name="adjust">Replaces drawn settings by those that the user gave; null if there are none.</param>
     /// <exception cref="PlanException">The plan cannot be made.</exception>
     public Plan Generate(ulong seed, PlanSettings given, Func<PlanSettings, PlanSettings>? adjust = null)
@@ -82,6 +77,6 @@ internal sealed class SwarmPlans
             : plan;
     }
 
-    /// <summary>Whether a correct node must survive it at any moment. The others are injected only by name.</summary>
+    /// <summary>Checks whether a correct node must survive the fault at any moment. Other faults are opt-in.</summary>
     private static bool IsSurvivable(Fault fault) => !fault.OnlyByName || fault.Traits.HasFlag(FaultTraits.SwarmOnly);
 }

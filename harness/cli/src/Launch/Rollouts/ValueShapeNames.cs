@@ -20,7 +20,6 @@ internal static class ValueShapeNames
 
     public static IEnumerable<string> All => Shapes.Keys;
 
-    /// <exception cref="BadInputException">There is no such shape.</exception>
     public static ValueShape Parse(string name) =>
         Shapes.TryGetValue(name, out var shape) ? shape : throw new BadInputException($"--value-shape {name} is unknown: use one of {string.Join(", ", All)}.");
 }

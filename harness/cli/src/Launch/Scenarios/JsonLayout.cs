@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace Elastickv.Jepsen.Cli.Launch.Scenarios;
 
-/// <summary>Lays JSON out for a person who edits it: whatever fits a line stays on one.</summary>
+/// <summary>Formats JSON for hand editing, keeping each value on one line if it fits.</summary>
 internal static class JsonLayout
 {
     private const int Width = 120;

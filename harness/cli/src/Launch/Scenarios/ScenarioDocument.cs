@@ -18,15 +18,17 @@ internal sealed record ScenarioDocument
 
     public string? Description { get; init; }
 
-    /// <summary>The hazards and defects of the specification that it can show.</summary>
+    /// <summary>The ids of the specification's hazards and defects that the scenario can expose.</summary>
     public IReadOnlyList<string>? Covers { get; init; }
 
     public ulong? Seed { get; init; }
 
-    /// <summary>Present if it was a random plan and is run and checked as one.</summary>
+    /// <summary>Marks a scenario that was exported from a random plan and is checked as one; otherwise null.</summary>
     public RandomOrigin? RandomPlan { get; init; }
 
-    /// <summary>Whether a run counts although a step came too late for its <c>during</c>.</summary>
+    /// <summary>
+    /// Whether a run can be valid even if a step missed the overlap that its <c>during</c> specifies.
+    /// </summary>
     public bool MayMissOverlaps { get; init; }
 
     public JsonObject? Settings { get; init; }

@@ -11,8 +11,8 @@ namespace Elastickv.Jepsen.Cli.Launch.Scenarios;
 internal static class ScenarioExport
 {
     /// <summary>
-    /// A stored plan with its seed and with what it avoided, so that no list of known issues can hide its bug. A planted
-    /// defect is left out: it belongs to the node.
+    /// Exports a stored plan with its seed and workarounds, so that no later known-issue list can hide its bug. Omits
+    /// any planted defect, which belongs to the node.
     /// </summary>
     public static string Format(Plan plan, string description)
     {
@@ -21,11 +21,13 @@ internal static class ScenarioExport
         return Format(document);
     }
 
-    /// <summary>A built-in scenario, with the choices that it makes for seed 1.</summary>
+    /// <summary>Exports a built-in scenario as planned for seed 1.</summary>
     public static string Format(Scenario scenario) => Format(Describe(scenario.PlanOf(1, ScenarioSetup.Usual), scenario.Summary));
 
-    /// <summary>Refuses a path that the result could not be saved to, before any work is done.</summary>
-    /// <exception cref="BadInputException">The file exists, its folder does not, or it would not be taken for a scenario.</exception>
+    /// <summary>Validates an export path before any work is done.</summary>
+    /// <exception cref="BadInputException">
+    /// The file exists, its folder is missing, or its extension is wrong.
+    /// </exception>
     public static void CheckTarget(string option, string path)
     {
         if (!ScenarioFile.IsPath(path))
@@ -57,7 +59,7 @@ internal static class ScenarioExport
         };
     }
 
-    /// <summary>All of them, so that the file means the same when the defaults change.</summary>
+    /// <summary>Serializes the settings including defaults, so the file is unaffected when defaults change.</summary>
     private static JsonObject Settings(PlanSettings settings)
     {
         var all = JsonSerializer.SerializeToNode(settings, ScenarioNames.Json)!.AsObject();

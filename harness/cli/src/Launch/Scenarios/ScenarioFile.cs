@@ -10,10 +10,10 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Launch.Scenarios;
 
-/// <summary>A scenario that is written as JSON, read and checked.</summary>
+/// <summary>A parsed and validated JSON scenario.</summary>
 internal sealed partial class ScenarioFile
 {
-    /// <summary>Names that mean something else in a campaign or in a store.</summary>
+    /// <summary>Names that scenarios cannot have, because campaigns or the store use them.</summary>
     private static readonly string[] Reserved = ["all", "random", "swarm", "latest", "campaigns"];
 
     private readonly string _path;
@@ -37,7 +37,7 @@ internal sealed partial class ScenarioFile
     /// <summary>The seed to use unless the user gives one; null for any.</summary>
     public ulong? Seed => _document.Seed;
 
-    /// <summary>Whether the word for a scenario names a file.</summary>
+    /// <summary>Checks whether a scenario argument is a <c>.json</c> or <c>.jsonc</c> path.</summary>
     public static bool IsPath(string name) => Path.GetExtension(name).ToUpperInvariant() is ".JSON" or ".JSONC";
 
     /// <exception cref="PlanException">The file cannot be read, or is not a scenario that this suite can run.</exception>
@@ -64,7 +64,7 @@ internal sealed partial class ScenarioFile
         return plan;
     }
 
-    /// <summary>Reading a plan makes every check that a stored plan gets.</summary>
+    /// <summary>Validates the scenario by round-tripping its plan through the plan parser.</summary>
     private static ScenarioFile Check(ScenarioFile file)
     {
         PlanFile.Parse(PlanFile.Bytes(file._plan), file._path, FaultCatalogue.All);

@@ -19,7 +19,9 @@ namespace Elastickv.Jepsen.Cli.Launch.Scenarios;
 /// <summary>The names that a scenario file may use. Its reader, its writer and its schema all take them from here.</summary>
 internal static class ScenarioNames
 {
-    /// <summary>Settings of a plan that follow from the steps, from the command line or from a random plan's making.</summary>
+    /// <summary>
+    /// Plan settings that a file cannot set, because they come from the steps, command line or generator.
+    /// </summary>
     private static readonly string[] DerivedSettings = ["faults", "every-phase", "named-faults", "captures", "defect"];
 
     public static JsonSerializerOptions Json { get; } = PlanFile.Options(FaultCatalogue.All);
@@ -49,7 +51,8 @@ internal static class ScenarioNames
     }
 
     /// <summary>
-    /// The expectations that a checker of these workloads reports on. A checker reports on the first that names it.
+    /// Returns the expectations that have a checker under these workloads. Each checker serves only the first
+    /// expectation that names it.
     /// </summary>
     public static List<Expectation> Checked(IEnumerable<Expectation> expectations, string workloads)
     {
@@ -60,7 +63,7 @@ internal static class ScenarioNames
     public static IEnumerable<JsonPropertyInfo> FieldsOf(Type type) =>
         Json.GetTypeInfo(type).Properties.Where(property => property.Set is not null);
 
-    /// <summary>What <c>with</c> may set.</summary>
+    /// <summary>Returns the fault properties that a step's <c>with</c> field may set.</summary>
     public static IEnumerable<JsonPropertyInfo> ParametersOf(Type fault) => FieldsOf(fault).Where(property => property.Name != "targets");
 
     /// <exception cref="PlanException">A name is not among the known ones.</exception>

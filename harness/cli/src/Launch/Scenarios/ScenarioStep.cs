@@ -10,10 +10,10 @@ internal sealed record ScenarioStep
     /// <summary>The target that stands for every node.</summary>
     public const string AllNodes = "all";
 
-    /// <summary>A first step without a trigger waits for so many entries, so that there is data from before it.</summary>
+    /// <summary>The log entries that a first step without a trigger waits for, so that some data predates it.</summary>
     public const int WarmUp = 60;
 
-    /// <summary>The field that says what a step does, and the other fields that it may have.</summary>
+    /// <summary>The step kinds, each with its identifying field and its other allowed fields.</summary>
     public static ImmutableArray<(string Kind, ImmutableArray<string> Fields)> Kinds { get; } =
     [
         ("fault", ["targets", "with", "seconds", "may-cost-quorum", "id", "when"]),
@@ -72,6 +72,9 @@ internal sealed record ScenarioStep
 
     public Trigger? When { get; init; }
 
-    /// <summary>Whether a trigger says when its wait begins. If it does not, its step follows the one before it.</summary>
+    /// <summary>
+    /// Checks whether a trigger has <c>at</c>, <c>after</c> or <c>during</c>. Otherwise its step follows the previous
+    /// one.
+    /// </summary>
     public static bool IsAnchored(Trigger when) => when.At is not null || !when.After.IsEmpty || when.During is not null;
 }

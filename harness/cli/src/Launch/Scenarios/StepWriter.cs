@@ -53,7 +53,9 @@ internal static class StepWriter
         return parameters.Count > 0 ? parameters : null;
     }
 
-    /// <summary>Null if the step only follows the one before it.</summary>
+    /// <summary>
+    /// Converts a trigger to its shortest file form; null if the step simply follows the previous one.
+    /// </summary>
     private static Trigger? Shorten(Trigger when, string? previous)
     {
         if (previous is null)

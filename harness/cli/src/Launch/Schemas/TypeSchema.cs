@@ -17,7 +17,9 @@ internal static class TypeSchema
         return schema;
     }
 
-    /// <summary>A file's triggers are defined once, because they occur in many places, and within themselves.</summary>
+    /// <summary>
+    /// Returns a type's schema. Triggers become a <c>$ref</c>, because they are reused and recursive.
+    /// </summary>
     public static JsonObject Of(Type type) => type == typeof(Trigger) || type == typeof(IssueTrigger)
         ? Reference("trigger")
         : Define(Nullable.GetUnderlyingType(type) ?? type);
@@ -60,7 +62,7 @@ internal static class TypeSchema
 
     public static JsonArray List(IEnumerable<string> items) => new([.. items.Select(item => JsonValue.Create(item))]);
 
-    /// <summary>A text field with a converter of its own takes one string or several.</summary>
+    /// <summary>Returns a property's schema. A string with a custom converter also accepts an array.</summary>
     private static JsonObject Field(JsonPropertyInfo property) =>
         Of(property.CustomConverter is not null && property.PropertyType == typeof(string)
             ? typeof(string[])

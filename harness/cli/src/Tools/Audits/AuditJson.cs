@@ -6,9 +6,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
 /// <summary>
-/// The report for machines: <c>version verdict violations doubts notAsked notTested disks keys storageCutover
-/// raftCutover groups defaultGroup phases values checkers</c>. A violation or doubt has
-/// <c>kind meaning findings</c>, a finding <c>message</c> and where they apply <c>node capture file offset key operations</c>.
+/// Writes the audit report as JSON, with the fields <c>version verdict violations doubts notAsked notTested disks keys
+/// storageCutover raftCutover groups defaultGroup phases values checkers</c>. Entries of <c>violations</c> and
+/// <c>doubts</c> have <c>kind meaning findings</c>. A finding has <c>message</c> and optionally <c>node capture file
+/// offset key operations</c>.
 /// </summary>
 internal static class AuditJson
 {

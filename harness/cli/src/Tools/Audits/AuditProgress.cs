@@ -24,14 +24,14 @@ internal sealed class AuditProgress(AuditRequest request)
     public static bool IsOutOfMemory(Exception e) => e is OutOfMemoryException
         || (e is AggregateException several && several.InnerExceptions.Any(IsOutOfMemory));
 
-    /// <summary>Notes that everything has been read.</summary>
+    /// <summary>Records the loaded input before the checkers start.</summary>
     public void Begin(ImmutableArray<(Capture Capture, DiskImage Image)> captures, RunRecord run, DiskFacts facts)
     {
         lock (_lock)
             _report = new AuditReport(request, captures, run, facts, new RunVerdict([]));
     }
 
-    /// <summary>Runs one checker. If it lacks memory, the next one may still have enough.</summary>
+    /// <summary>Runs one checker and records its result. Running out of memory does not stop later checkers.</summary>
     public void Ask(IChecker checker, RunRecord run, CancellationToken cancellationToken)
     {
         lock (_lock)

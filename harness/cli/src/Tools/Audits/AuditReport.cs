@@ -6,12 +6,9 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>Everything that an audit says; <see cref="AuditText"/> and <see cref="AuditJson"/> say it.</summary>
-/// <param name="Request">What was asked.</param>
-/// <param name="Captures">What was read.</param>
-/// <param name="Run">What was judged.</param>
-/// <param name="Facts">What the disks say about the rollout.</param>
-/// <param name="Verdict">What the checkers answered.</param>
+/// <summary>The result of a disk audit, which <see cref="AuditText"/> or <see cref="AuditJson"/> prints.</summary>
+/// <param name="Run">The checkers' input.</param>
+/// <param name="Facts">The rollout state inferred from the disks.</param>
 internal sealed record AuditReport(
     AuditRequest Request,
     ImmutableArray<(Capture Capture, DiskImage Image)> Captures,
@@ -21,10 +18,10 @@ internal sealed record AuditReport(
 {
     public ImmutableArray<FindingGroup> Violations { get; } = FindingGroup.Of(All(Verdict).Where(finding => !finding.IsDoubt));
 
-    /// <summary>What could not be judged.</summary>
+    /// <summary>The inconclusive findings, grouped by kind.</summary>
     public ImmutableArray<FindingGroup> Doubts { get; } = FindingGroup.Of(All(Verdict).Where(finding => finding.IsDoubt));
 
-    /// <summary>Questions that were not asked, because what they need was not given.</summary>
+    /// <summary>Descriptions of the checks that were skipped for lack of input.</summary>
     public IEnumerable<string> NotAsked
     {
         get
@@ -51,7 +48,7 @@ internal sealed record AuditReport(
         }
     }
 
-    /// <summary>A count of one checker, 0 if it has none of that name.</summary>
+    /// <summary>Returns a checker's named counter, or 0 if it has none.</summary>
     public long Looked(string checker, string name) =>
         Verdict.Results.FirstOrDefault(result => result.Checker == checker)?.Looked.GetValueOrDefault(name) ?? 0;
 

@@ -3,25 +3,25 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>What the user asked to be judged.</summary>
+/// <summary>The parsed arguments of the <c>audit</c> command.</summary>
 internal sealed record AuditRequest
 {
     /// <summary>Folders, archives and files of nodes, in the order of the command line.</summary>
     public required ImmutableArray<NodePath> Disks { get; init; }
 
-    /// <summary>Processes that still run, for the files that they deleted and hold open.</summary>
+    /// <summary>The running node processes whose deleted but still open files are also read.</summary>
     public required ImmutableArray<NodePath> Processes { get; init; }
 
     /// <summary>The KEK file, or the URI of <see cref="KeyService"/>.</summary>
     public required string Kek { get; init; }
 
-    /// <summary>Null for a KEK file.</summary>
+    /// <summary>The service that unwraps the data keys; null if a KEK file is used.</summary>
     public KeyServiceClient? KeyService { get; init; }
 
-    /// <summary>Where the sidecars lie below the disks, for nodes whose disk has several files that may be it.</summary>
+    /// <summary>Sidecar paths relative to each node's disk, for disks with several candidates.</summary>
     public ImmutableArray<NodePath> Sidecars { get; init; } = [];
 
-    /// <summary>Whether logs and dumps of processes may hold no value either.</summary>
+    /// <summary>Whether a cleartext value in process logs or dumps is a violation.</summary>
     public bool OutputIsInScope { get; init; } = true;
 
     public string? Canaries { get; init; }

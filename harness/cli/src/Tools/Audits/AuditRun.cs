@@ -9,14 +9,20 @@ using Elastickv.Jepsen.Harness.Clusters.KeyServices;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>One audit from its request to its exit code.</summary>
+/// <summary>
+/// Runs <c>audit</c>: loads the disk captures, applies the disk checkers within the time and memory limits, and prints
+/// the report.
+/// </summary>
 internal static class AuditRun
 {
     /// <summary>How long cancelled work may take to end and remove what it unpacked, before it is abandoned.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    /// <summary>When a limit is hit the result is unknown, unless a checker that had finished found a violation.</summary>
-    /// <exception cref="BadInputException">Something given cannot be used.</exception>
+    /// <summary>
+    /// Runs the audit and returns the exit code. If a limit is hit, the verdict is unknown unless a finished checker
+    /// found a violation.
+    /// </summary>
+    /// <exception cref="BadInputException">An input is unusable.</exception>
     /// <exception cref="MalformedInputException">The timeline cannot be read.</exception>
     public static async Task<int> RunAsync(AuditRequest request, TextWriter output, CancellationToken stop)
     {

@@ -7,7 +7,9 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>The report for a person: the answer first, then what proves it, worst first, then what was read.</summary>
+/// <summary>
+/// Writes the audit report as text: the verdict, the findings by severity, then statistics of the input.
+/// </summary>
 internal static class AuditText
 {
     private const int MostFindings = 5;
@@ -61,7 +63,7 @@ internal static class AuditText
             yield return Invariant($"  - and {group.Findings.Length - MostFindings} more; --json lists them");
     }
 
-    /// <summary>Where it stands and where it comes from.</summary>
+    /// <summary>Formats a finding's node, file, offset, key and writing operations. Empty if it has no file.</summary>
     private static string Place(Finding finding)
     {
         if (finding.File is null)
@@ -119,7 +121,10 @@ internal static class AuditText
             yield return Invariant($"the Raft log is encrypted above index {report.Facts.RaftCutover}");
     }
 
-    /// <summary>A column where nothing at all was found is left out, unless it is one of the three that a value may lawfully stand in.</summary>
+    /// <summary>
+    /// Formats the table of cleartext values by phase and location. Empty columns are omitted, except WAL, store and
+    /// snapshots, where cleartext can be legitimate.
+    /// </summary>
     private static IEnumerable<string> Values(AuditReport report)
     {
         var rows = ValueTable.Rows(report).ToList();

@@ -3,14 +3,13 @@ using Elastickv.Jepsen.Checker.Formats.Images;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>A node's disk at one moment, put together from what the command line gave of it.</summary>
+/// <summary>A node's disk at one point in time, assembled from one or more <c>--disk</c> paths.</summary>
 /// <param name="Node">The node's raft id.</param>
-/// <param name="Parts">Its data, its sidecar, its log: one path or several.</param>
 internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
 {
     private const string SidecarFolder = "encryption/";
 
-    /// <summary>Where the node's sidecar lies below its disk, if the command line says so.</summary>
+    /// <summary>The sidecar's path relative to the disk, if given with <c>--sidecar</c>.</summary>
     public string? Sidecar { get; init; }
 
     /// <inheritdoc cref="DiskImage.Cluster"/>
@@ -22,10 +21,14 @@ internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
 
     public bool HasSidecar => Parts.Any(part => part.HasSidecar);
 
-    /// <summary>Whether a part adds something to this moment instead of showing a later one.</summary>
+    /// <summary>
+    /// Checks whether a part belongs to this capture. A second data folder or sidecar starts a later capture instead.
+    /// </summary>
     public bool Lacks(DiskPart part) => !(part.HasData && HasData) && !(part.HasSidecar && HasSidecar);
 
-    /// <summary>Everything in a sidecar's own folder belongs to the sidecar.</summary>
+    /// <summary>
+    /// Merges the parts into one disk image. The files of a separate sidecar folder go under <c>encryption/</c>.
+    /// </summary>
     public DiskImage Image(string label) => new(
         Node,
         label,

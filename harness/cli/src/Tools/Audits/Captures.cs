@@ -6,7 +6,10 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>The captures of all nodes in order of time. The last ones of all nodes are taken for the same moment, and so on backwards.</summary>
+/// <summary>
+/// The disk captures of all nodes in chronological order. They are aligned from the end: the nodes' last captures count
+/// as simultaneous.
+/// </summary>
 internal sealed class Captures : IDisposable
 {
     private readonly DiskPaths _paths;
@@ -15,10 +18,9 @@ internal sealed class Captures : IDisposable
 
     private Captures(DiskPaths paths) => _paths = paths;
 
-    /// <summary>How the last capture of every node is called.</summary>
+    /// <summary>The label of each node's last capture.</summary>
     public const string Last = "last";
 
-    /// <summary>What was given, capture by capture.</summary>
     public ImmutableArray<(Capture Capture, DiskImage Image)> All { get; private set; } = [];
 
     /// <exception cref="BadInputException">A path or process cannot be read, or holds nothing of a node.</exception>
@@ -44,7 +46,7 @@ internal sealed class Captures : IDisposable
         }
     }
 
-    /// <exception cref="BadInputException">The KEK of the command line lies among the files.</exception>
+    /// <exception cref="BadInputException">The KEK file is among the captured files.</exception>
     public void MustNotHold(string kek)
     {
         foreach (var part in All.SelectMany(entry => entry.Capture.Parts).Where(part => part.Holds(kek)))
@@ -54,7 +56,7 @@ internal sealed class Captures : IDisposable
 
     public void Dispose() => _paths.Dispose();
 
-    /// <summary>One path twice would be a capture that shows nothing new, or a node compared with itself.</summary>
+    /// <summary>Rejects a repeated path, which would duplicate a capture or compare a node with itself.</summary>
     private static void MustDiffer(IEnumerable<NodePath> disks)
     {
         var seen = new Dictionary<string, NodePath>(StringComparer.Ordinal);
@@ -73,7 +75,9 @@ internal sealed class Captures : IDisposable
         }
     }
 
-    /// <summary>A folder of several nodes may be given for each of them.</summary>
+    /// <summary>
+    /// Checks for a subfolder named after the node, which lets several nodes share one <c>--disk</c> path.
+    /// </summary>
     private static bool HasFolderOf(string path, NodePath disk) => Directory.Exists(Path.Combine(path, disk.RaftId));
 
     private void Add(string node, DiskPart part)
@@ -147,7 +151,9 @@ internal sealed class Captures : IDisposable
         All = all.ToImmutable();
     }
 
-    /// <summary>Takes the clusters from the command line if it names any, and otherwise from the logs.</summary>
+    /// <summary>
+    /// Assigns each capture to the cluster named on the command line or, if none is named, inferred from the Raft logs.
+    /// </summary>
     private static List<Capture> AssignClusters(List<Capture> captures)
     {
         if (captures.Exists(capture => capture.Node.Contains('/', StringComparison.Ordinal)))

@@ -5,10 +5,9 @@ using Elastickv.Jepsen.Checker.Formats.Sidecars;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>What one path of the command line holds of a node.</summary>
+/// <summary>The files of a node that were found at one command-line path.</summary>
 /// <param name="Path">The path, as it was given.</param>
-/// <param name="Folder">The folder that its files stand in, null if they do not stand in one.</param>
-/// <param name="Files">Its files.</param>
+/// <param name="Folder">The local folder that contains the files; null if there is none, as for an archive.</param>
 internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<DiskFile> Files)
 {
     /// <inheritdoc cref="DiskImage.Beside"/>
@@ -31,7 +30,7 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
 
     public bool HasSidecar { get; } = Files.Any(IsSidecar);
 
-    /// <summary>The folders that each hold a whole node, if there are several; such an archive must be told which one is meant.</summary>
+    /// <summary>The top-level folders that each contain a whole node. Empty unless there are several.</summary>
     public ImmutableArray<string> Nodes
     {
         get
@@ -47,7 +46,7 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
         }
     }
 
-    /// <summary>What is below one of its folders.</summary>
+    /// <summary>Returns the contents of a subfolder, with paths relative to it.</summary>
     public DiskPart Below(string folder) => new(
         $"{Path}, folder {folder}",
         Folder is null ? null : System.IO.Path.Combine(Folder, folder),
@@ -57,14 +56,14 @@ internal sealed record DiskPart(string Path, string? Folder, ImmutableArray<Disk
         Unseen = [.. Unseen.Where(unseen => unseen.StartsWith(folder + "/", StringComparison.Ordinal))],
     };
 
-    /// <summary>Whether it holds the very file at a path of this machine.</summary>
+    /// <summary>Checks whether a local path refers to one of this part's files.</summary>
     public bool Holds(string path) =>
         Folder is { } folder && Files.Any(file => string.Equals(System.IO.Path.Combine(folder, file.Path), System.IO.Path.GetFullPath(path), StringComparison.Ordinal));
 
     private static ImmutableArray<DiskFile> Below(string folder, ImmutableArray<DiskFile> files) =>
         [.. files.Where(file => file.Path.StartsWith(folder + "/", StringComparison.Ordinal)).Select(file => file with { Path = file.Path[(folder.Length + 1)..] })];
 
-    /// <summary>A node with several Raft groups has a folder <c>group-N</c>, with a log, for each.</summary>
+    /// <summary>Checks whether a name is <c>group-N</c>, the folder of one Raft group on a multi-group node.</summary>
     private static bool IsGroupFolder(string name) =>
         name.Split('-') is ["group", { Length: > 0 } id] && id.All(char.IsAsciiDigit);
 

@@ -116,8 +116,8 @@ internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : I
                     + $"{string.Join(", ", nodes)}.");
     }
 
-    /// <summary>By its first bytes, whatever its name.</summary>
-    /// <exception cref="BadInputException">It is packed in a way that is not read.</exception>
+    /// <summary>Detects a tar archive by its magic bytes, regardless of the file name.</summary>
+    /// <exception cref="BadInputException">The compression format is unsupported.</exception>
     private static bool IsArchive(string option, NodePath argument)
     {
         Span<byte> buffer = stackalloc byte[HeaderSize];

@@ -10,7 +10,7 @@ internal sealed record FindingGroup(string Kind, ImmutableArray<Finding> Finding
 
     public IEnumerable<string> Nodes => Findings.Select(finding => finding.Node).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
-    /// <summary>Worst first; what several checkers say in the same words stands once.</summary>
+    /// <summary>Groups findings by kind, most severe first, and removes duplicates.</summary>
     public static ImmutableArray<FindingGroup> Of(IEnumerable<Finding> findings) =>
     [
         .. findings.DistinctBy(finding => (finding.Kind, finding.Message, finding.File, finding.Offset))

@@ -16,7 +16,7 @@ internal static class KekFile
             throw new BadInputException($"--kek {path} is a folder: {Remedy}");
         try
         {
-            // Only reading tells the length behind a symbolic link or a pipe.
+            // The length of a pipe or symbolic link target is known only by reading.
             using var file = File.OpenRead(path);
             var bytes = new byte[MostCounted];
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);

@@ -4,7 +4,6 @@ namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
 /// <summary>An argument of the form <c>NODE=PATH</c>.</summary>
 /// <param name="Node">The node's raft id.</param>
-/// <param name="Path">What belongs to it.</param>
 internal sealed record NodePath(string Node, string Path)
 {
     /// <summary>The node without the <c>CLUSTER/</c> that may precede it.</summary>

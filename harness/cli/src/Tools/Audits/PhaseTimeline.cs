@@ -40,7 +40,9 @@ internal static class PhaseTimeline
 
     private static string Shorten(string phase) => phase.Length <= 40 ? phase : phase[..40] + "…";
 
-    /// <summary>A short text that does not begin as JSON does.</summary>
+    /// <summary>
+    /// Checks whether the file is a plain list of phase names: short, and blank or starting with a letter.
+    /// </summary>
     private static bool IsList(string path)
     {
         using var stream = File.OpenRead(path);

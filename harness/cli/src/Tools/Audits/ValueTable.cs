@@ -4,10 +4,10 @@ using Elastickv.Jepsen.Checker.Formats.DataFolders;
 
 namespace Elastickv.Jepsen.Cli.Tools.Audits;
 
-/// <summary>Where how many different values of each phase were found in the clear, on any disk.</summary>
+/// <summary>The number of distinct values found in cleartext on any disk, by rollout phase and disk location.</summary>
 internal static class ValueTable
 {
-    /// <summary>The places, with the names of their folders.</summary>
+    /// <summary>The disk locations and their column headings.</summary>
     public static readonly ImmutableArray<(Place Place, string Name)> Columns =
     [
         (Place.RaftLog, "wal/"), (Place.Store, "fsm.db/"), (Place.Snapshots, "fsm-snap/"), (Place.Sidecar, "sidecar"), (Place.NodeLog, "log"), (Place.Dump, "dumps"), (Place.FileName, "file names"),

@@ -9,7 +9,9 @@ using SharpCompress.Compressors.ZStandard;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>How the time and memory of <c>audit</c> grow with an encrypted snapshot inside a <c>.tar.zst</c>.</summary>
+/// <summary>
+/// Measures how the time and memory of <c>audit</c> scale with an encrypted snapshot inside a <c>.tar.zst</c>.
+/// </summary>
 internal sealed class AuditBench(TextWriter output)
 {
     private const int ValueSize = 100;
@@ -46,7 +48,7 @@ internal sealed class AuditBench(TextWriter output)
         return audit;
     }
 
-    /// <summary>Returns the storage key, which has the id 1.</summary>
+    /// <summary>Writes a sidecar with new keys and returns the unwrapped storage key, whose id is 1.</summary>
     private byte[] WriteSidecar(string folder)
     {
         var (storage, raft) = (DataKey.Create(1, _kek), DataKey.Create(2, _kek));

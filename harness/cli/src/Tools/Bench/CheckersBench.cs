@@ -12,8 +12,7 @@ using Elastickv.Jepsen.Cli.Tools.Checks;
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 /// <summary>
-/// How fast the checkers are, and in how much memory, on histories that are made from fixed seeds; and, in the same run, how many times faster
-/// than the general ways to decide the same.
+/// Measures the checkers' time and memory on seeded synthetic histories, and their speedup over general search.
 /// </summary>
 internal sealed class CheckersBench(TextWriter output)
 {

@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>Writes what a node's log and metrics look like: text that holds no value, with numbers, digests and words in base64 that must be looked into.</summary>
+/// <summary>
+/// Writes synthetic node logs and metrics for the scan benchmark. They contain no canary, but numbers, digests and
+/// base64 that the scanner must decode.
+/// </summary>
 internal static class ClearDisk
 {
     private const int Chunk = 1 << 20;

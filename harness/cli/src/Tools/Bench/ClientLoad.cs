@@ -7,11 +7,12 @@ using Elastickv.Jepsen.Workloads.Redis;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>A closed load through the clients that workloads have, so that what a library costs stands beside what no library costs.</summary>
-/// <param name="server">The node.</param>
-/// <param name="kind">Which client.</param>
-/// <param name="clients">How many, each with one connection.</param>
-/// <param name="lasts">How long they work once all are connected.</param>
+/// <summary>
+/// Generates closed-loop load through the workloads' Redis clients, to compare a client library's overhead with raw
+/// sockets.
+/// </summary>
+/// <param name="clients">The number of clients, each with one connection.</param>
+/// <param name="lasts">The duration, counted from when all are connected.</param>
 internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients, TimeSpan lasts)
 {
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>Writes lines of base64 that stand for random bytes: every letter must be decoded, wherever its group of four may begin.</summary>
+/// <summary>
+/// Writes random base64 lines for the scan benchmark. The scanner must decode every character at every alignment.
+/// </summary>
 internal static class EncodedDisk
 {
     private const int Chunk = 1 << 20;

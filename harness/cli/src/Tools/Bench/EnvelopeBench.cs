@@ -3,8 +3,8 @@ using System.Diagnostics;
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 /// <summary>
-/// Has the node's own executable measure what its storage envelope costs beyond the cipher (<c>admin encryption bench-envelope</c>): the suite has no code of the
-/// node's, so it can only ask.
+/// Measures the storage envelope's overhead over the raw cipher. Runs the node's <c>admin encryption
+/// bench-envelope</c>, because the suite links no node code.
 /// </summary>
 internal sealed class EnvelopeBench(NodeBenchOptions options, TextWriter output)
 {
@@ -26,7 +26,9 @@ internal sealed class EnvelopeBench(NodeBenchOptions options, TextWriter output)
             + "without AAD");
     }
 
-    /// <summary>The values of the node's answer by their names, or null if it gives none.</summary>
+    /// <summary>
+    /// Runs the node's benchmark and returns a lookup of its <c>name=value</c> output, or null if it fails.
+    /// </summary>
     private async Task<Func<string, string>?> MeasureAsync(CancellationToken cancellationToken)
     {
         var start = new ProcessStartInfo(options.NodeBinary) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };

@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>Writes operations on registers down as Jepsen does, to measure how fast that is read.</summary>
+/// <summary>Formats register operations as Jepsen EDN or log lines, for the parser benchmarks.</summary>
 internal static class HistoryText
 {
-    /// <summary>The line of an operation, with its line feed.</summary>
+    /// <summary>Formats an operation as UTF-8, including the line feed.</summary>
     public static byte[] Line(Operation operation, HistoryFormat format)
     {
         var (type, value) = (operation.Type.ToString().ToLowerInvariant(), operation.Value.ToString());

@@ -12,8 +12,8 @@ using Elastickv.Jepsen.Workloads.Scans;
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 /// <summary>
-/// How long checking a run takes beside the run itself, and how time and memory grow with the number of operations.
-/// Each run is checked by a new process, as <c>judge</c> would be.
+/// Measures checking time relative to the run's length, and how time and memory scale with the number of operations.
+/// Each check runs <c>judge</c> in a new process.
 /// </summary>
 internal sealed class JudgeBench(string nodeBinary, TextWriter output)
 {
@@ -21,14 +21,19 @@ internal sealed class JudgeBench(string nodeBinary, TextWriter output)
     private const double Megabyte = 1 << 20;
     private const double TargetBytes = 300 * Megabyte;
 
-    /// <summary>The larger run is longer, since a small machine cannot carry a much higher rate.</summary>
+    /// <summary>
+    /// The multiplier of the larger run's duration. It exceeds the rate's, because a small machine cannot sustain a
+    /// much higher rate.
+    /// </summary>
     private const int TimeFactor = 7;
 
-    /// <summary>Together they aim above ten times the operations, since load costs some.</summary>
+    /// <summary>
+    /// The multiplier of the larger run's request rate. With <c>TimeFactor</c> it aims above ten times the operations,
+    /// since throughput drops under load.
+    /// </summary>
     private const int RateFactor = 3;
 
-    /// <param name="timeLimit">That of the smaller run.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="timeLimit">The duration of the smaller run.</param>
     public async Task RunAsync(TimeSpan timeLimit, CancellationToken cancellationToken)
     {
         await output.WriteLineAsync($"{MachineLoad.Now()}; timings are reliable only on an idle machine");

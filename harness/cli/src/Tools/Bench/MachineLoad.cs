@@ -2,10 +2,9 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>How busy the machine is, by the kernel's own account.</summary>
 internal static class MachineLoad
 {
-    /// <summary>For example <c>2 processors, load 0.05 in the last minute</c>.</summary>
+    /// <summary>Describes the current load, for example <c>2 processors, load 0.05 in the last minute</c>.</summary>
     public static string Now() =>
         string.Create(CultureInfo.InvariantCulture, $"{Environment.ProcessorCount} processors, load {File.ReadAllText("/proc/loadavg").Split(' ')[0]} in the last minute");
 }

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>How long one call takes for as many small logs as the field's standard corpus has (102, of etcd), the start of the program included.</summary>
+/// <summary>
+/// Times one <c>check</c> of 102 small logs, the size of the standard etcd corpus, including process startup.
+/// </summary>
 internal static class ManyFiles
 {
     private const int Files = 102;

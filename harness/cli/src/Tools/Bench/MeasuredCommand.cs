@@ -8,7 +8,7 @@ internal sealed record MeasuredCommand(TimeSpan Time, double PeakBytes, int Exit
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Its temporary files go to a folder that is removed even if it has to be killed.</summary>
+    /// <summary>Runs and measures a command. Its temporary files are removed even if it is killed.</summary>
     public static async Task<MeasuredCommand> RunAsync(string[] arguments, CancellationToken cancellationToken)
     {
         using var temporary = TemporaryFolder.Create("bench-command");

@@ -7,9 +7,9 @@ using Elastickv.Jepsen.Workloads.Redis;
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 /// <summary>
-/// Throughput of two clusters without faults, one in the clear and one after the whole rollout. Both run all the time and are loaded in turn, several
-/// times and each as often first, so that whatever else the machine does, and what a load leaves to the next, falls on both. Then the clients of the workloads, in turn, too. At the
-/// end, what the node's envelope costs by itself.
+/// Compares the throughput of an unencrypted and a fully encrypted cluster, without faults. Both stay up and are loaded
+/// in alternating order, so machine noise and carry-over affect them equally. Also measures the workloads' clients and
+/// the storage envelope.
 /// </summary>
 internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
 {
@@ -75,7 +75,7 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
     private Task<BenchCluster> StartAsync(string folder, CancellationToken stop) => BenchCluster.StartAsync(
         new RunSubject(RunSubject.ProcessDriver, options.NodeBinary), NodeTuning.Default, defect: null, folder, stop);
 
-    /// <param name="kind">Which of the workloads' clients; null for a load that costs as little as it can.</param>
+    /// <param name="kind">The workload client to use; null for the minimal-overhead load generator.</param>
     private async Task<LoadResult> LoadAsync(
         BenchCluster cluster, Func<int, RespCommand> next, TimeSpan lasts, ClientKind? kind, CancellationToken stop)
     {

@@ -1,6 +1,5 @@
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>What the throughput of a node is measured with.</summary>
 internal sealed record NodeBenchOptions
 {
     public required string NodeBinary { get; init; }
@@ -9,6 +8,6 @@ internal sealed record NodeBenchOptions
 
     public required int ValueBytes { get; init; }
 
-    /// <summary>How long each of the eight loads lasts.</summary>
+    /// <summary>The duration of each measurement (SET or GET, per cluster or client), summed over all rounds.</summary>
     public required TimeSpan Lasts { get; init; }
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>How much memory of this process becomes resident on top of what is when this is made, by the kernel's own account.</summary>
+/// <summary>Measures how far this process's resident memory grows after construction, using <c>/proc</c>.</summary>
 internal sealed class PeakMemory
 {
     private const string ResetPeak = "5";
@@ -15,10 +15,10 @@ internal sealed class PeakMemory
         _before = Read("VmRSS:");
     }
 
-    /// <summary>In bytes.</summary>
+    /// <summary>The peak growth in resident memory, in bytes.</summary>
     public long Beyond => Read("VmHWM:") - _before;
 
-    /// <summary>The most that was ever resident of another process, in bytes; 0 once it has ended.</summary>
+    /// <summary>Returns a process's peak resident memory in bytes, or 0 if it has exited.</summary>
     public static long Of(int process)
     {
         try

@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Cli.Jobs.Costs;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>The table of a node's throughput, with ratios to the cluster in the clear and to what upstream's node gave on a machine of two cores (issue of the main job).</summary>
+/// <summary>
+/// Prints the throughput table of <c>bench node</c>, with ratios to the unencrypted cluster and to upstream elastickv
+/// as measured on two cores.
+/// </summary>
 internal static class Report
 {
     private const double UpstreamSets = 350;

@@ -10,9 +10,8 @@ using Elastickv.Jepsen.Workloads.Canaries;
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
 /// <summary>
-/// The canary scan in all encodings, of sealed values and of clear text, against the fastest tools there are for less: <c>grep</c> for one fixed string,
-/// and <c>cat</c>, which only reads.
-/// Files in the page cache, all in turns in one run.
+/// Benchmarks the canary scan of encrypted and text files against two baselines, <c>grep -F</c> and <c>cat</c>.
+/// Measurements are interleaved and read from the page cache.
 /// </summary>
 internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
 {
@@ -47,7 +46,9 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         }
     }
 
-    /// <summary>One repeated letter is valid in several encodings at once, and so is what it decodes to.</summary>
+    /// <summary>
+    /// Writes a worst-case file of one repeated letter, which is valid in several encodings, even after decoding.
+    /// </summary>
     private void WriteOneLetter(string path)
     {
         var megabyte = new byte[1 << 20];
@@ -103,7 +104,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         return memory.Beyond;
     }
 
-    /// <summary>As in a real audit the KEK is searched for as well.</summary>
+    /// <summary>Creates the scan input for one file. It includes a KEK to search for, as a real audit does.</summary>
     private static RunRecord RunOf(string file, ImmutableArray<Canary> canaries)
     {
         var kek = new byte[32];
@@ -124,7 +125,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
         return [.. Enumerable.Range(0, OwnValues).Select(number => new Canary(Phase.Phase1, "r1", CanaryCodec.OnDisk(codec.Encode(new CanaryContent(number, number % 50, 2, number % 15))), Acked: true))];
     }
 
-    /// <summary>With another seed than the files, in which they would stand otherwise.</summary>
+    /// <summary>Generates random values, with a different seed from the files so that none occurs in them.</summary>
     private static ImmutableArray<Canary> ArbitraryCanaries()
     {
         var random = new Random(Seed + 1);

@@ -1,13 +1,12 @@
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>What the canary scan is measured with.</summary>
 internal sealed record ScanBenchOptions
 {
-    /// <summary>Where the file that is searched is made.</summary>
+    /// <summary>The folder for the generated input files.</summary>
     public required string Folder { get; init; }
 
     public required int Megabytes { get; init; }
 
-    /// <summary>Everything is measured so often, in turns, and the best counts.</summary>
+    /// <summary>The number of times each measurement is repeated. The best time is reported.</summary>
     public required int Rounds { get; init; }
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>The table of the canary scan, with ratios to the tools and what is wanted of them.</summary>
+/// <summary>Formats the scan benchmark's table, with actual and target ratios to <c>grep</c> and <c>cat</c>.</summary>
 internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTime grep)
 {
     private const double WantedOfCat = 0.5;
@@ -14,10 +14,8 @@ internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTim
         + "                                  seconds     GB/s        CPU s    idle GB/s   ratios (target)\n"
         + Row("cat FILE > /dev/null", cat, 1) + "\n" + Row("grep -aF for one string", grep, 1) + "\n";
 
-    /// <param name="name">What was searched for.</param>
-    /// <param name="scan">What it took.</param>
-    /// <param name="share">What part of the demands it must meet.</param>
-    /// <param name="memory">Bytes beyond the list of values.</param>
+    /// <param name="share">The factor applied to the speed targets.</param>
+    /// <param name="memory">Bytes used, excluding the value list.</param>
     public string Line(string name, ScanTime scan, double share, long memory)
     {
         var (ofGrep, ofCat) = (grep.Elapsed / scan.Elapsed, cat.Elapsed / scan.Elapsed);
@@ -26,13 +24,13 @@ internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTim
             + Text($"{memory / 1e6:0} MB besides the value list (200)\n");
     }
 
-    /// <summary>A line of something that nothing is demanded of.</summary>
+    /// <summary>Formats a row that has no performance target.</summary>
     public string Line(string name, ScanTime scan) =>
         Row(name, scan, Environment.ProcessorCount)
             + Text(
                 $"   {grep.Elapsed / scan.Elapsed:0.00} x grep, {cat.Elapsed / scan.Elapsed:0.00} x cat; no target\n");
 
-    /// <summary>A line of something that may take twice as long as ordinary text.</summary>
+    /// <summary>Formats a row whose target is at most twice the scan time of log text.</summary>
     public string Line(string name, ScanTime scan, ScanTime log) =>
         Row(name, scan, Environment.ProcessorCount)
             + Text($"   {scan.Elapsed / log.Elapsed:0.00} x the time for log text (at most 2)\n");

@@ -1,10 +1,9 @@
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>What it took to read a file once.</summary>
-/// <param name="Elapsed">By the clock.</param>
-/// <param name="Processor">Of all processors, which other programs on the machine do not change as much.</param>
+/// <summary>The wall-clock and CPU time of one pass over a file.</summary>
+/// <param name="Processor">CPU time over all cores, which is less sensitive to other load.</param>
 internal sealed record ScanTime(TimeSpan Elapsed, TimeSpan Processor)
 {
-    /// <summary>The best of each, not necessarily of one round.</summary>
+    /// <summary>Returns the minimum wall-clock and CPU times, possibly from different rounds.</summary>
     public static ScanTime Best(IReadOnlyCollection<ScanTime> times) => new(times.Min(time => time.Elapsed), times.Min(time => time.Processor));
 }

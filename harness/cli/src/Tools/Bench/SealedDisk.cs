@@ -3,7 +3,9 @@ using System.Text;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>Writes what a node's snapshot looks like after the storage cutover: keys, headers and envelopes of values as the suite's clients write them.</summary>
+/// <summary>
+/// Writes a synthetic encrypted snapshot for the scan benchmark: keys, row headers and canary-sized envelopes.
+/// </summary>
 internal static class SealedDisk
 {
     private const int Chunk = 1 << 20;
@@ -35,7 +37,9 @@ internal static class SealedDisk
         }
     }
 
-    /// <summary>LE8 key length ‖ key ‖ BE8 version ‖ LE8 value length ‖ row header ‖ envelope version, flag and key id; the nonce and the rest stay random.</summary>
+    /// <summary>
+    /// Writes LE8 key length ‖ key ‖ BE8 version ‖ LE8 value length ‖ row header ‖ envelope version, flag and key id.
+    /// </summary>
     private static void WriteHeader(Span<byte> row, byte[] key, long version)
     {
         row.Clear();

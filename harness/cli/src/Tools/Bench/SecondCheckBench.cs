@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Workloads;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>How much longer checking a stored run takes with the shipped known issues than without any.</summary>
+/// <summary>Measures how much the shipped known issues add to the time to check a stored run.</summary>
 internal static class SecondCheckBench
 {
     private const int Rounds = 4;

@@ -4,12 +4,10 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tools.Bench;
 
-/// <summary>Times a shell command over a file, as the shell itself does.</summary>
+/// <summary>Times a shell command on a file with bash's <c>time</c>.</summary>
 internal static class ToolTime
 {
     /// <param name="command">The command; <c>$1</c> is the file.</param>
-    /// <param name="file">The file.</param>
-    /// <param name="cancellationToken">Ends the command.</param>
     /// <exception cref="BadInputException">The command is not there.</exception>
     public static async Task<ScanTime> OfAsync(string command, string file, CancellationToken cancellationToken)
     {

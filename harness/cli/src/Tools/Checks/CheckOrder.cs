@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>What the user asked of a history.</summary>
+/// <summary>The parsed arguments of the <c>check</c> command.</summary>
 internal sealed record CheckOrder
 {
     public required IReadOnlyList<string> Files { get; init; }
@@ -21,10 +21,9 @@ internal sealed record CheckOrder
 
     public Renames Renames { get; init; } = new();
 
-    /// <summary>Whether the answer is for a machine.</summary>
     public bool IsJson { get; init; }
 
-    /// <summary>Where the picture goes; null for none.</summary>
+    /// <summary>The output path of the violation diagram; null for none.</summary>
     public string? Svg { get; init; }
 
     public bool TrustsLineOrder { get; init; }

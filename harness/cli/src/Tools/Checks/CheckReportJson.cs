@@ -7,7 +7,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>What <c>check --json</c> prints: one line with the verdict, every finding and the explanation. Times are seconds.</summary>
+/// <summary>
+/// Formats the output of <c>check --json</c>: one line with the verdict, findings and explanation. Times are in
+/// seconds.
+/// </summary>
 internal static class CheckReportJson
 {
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

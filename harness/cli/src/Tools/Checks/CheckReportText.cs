@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>What <c>check</c> prints: the verdict first, then what it took, then why.</summary>
+/// <summary>Prints the report of <c>check</c>: the verdict, time and memory used, then the findings.</summary>
 internal sealed class CheckReportText(CheckOrder order, string file, HistoryInput input, Judgement judgement)
 {
     private const int MaxFindings = 10;

@@ -9,7 +9,7 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>One check from its files to its exit code.</summary>
+/// <summary>Runs <c>check</c>: checks history files against a model and prints the results.</summary>
 internal static class CheckRun
 {
     private const string OrderRemedy =
@@ -20,7 +20,7 @@ internal static class CheckRun
     {
         using var ceiling = new MemoryCeiling(order.Limits.MemoryBytes);
 
-        // Nobody waits for an answer in between: collections beside the work would only take a processor from it.
+        // Pauses do not matter here, and concurrent GC would take a core from the check.
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         if (order.Files.Count == 1)
             return await RunOneAsync(order, order.Files[0], output, stop);
@@ -44,7 +44,9 @@ internal static class CheckRun
         return ExitCode.Of(judgement.Report.Result.Verdict);
     }
 
-    /// <summary>A line for each file; one that cannot be read does not keep the others from being judged.</summary>
+    /// <summary>
+    /// Checks one of several files and prints a one-line result. Bad input does not stop the other files.
+    /// </summary>
     private static async Task<int> RunOneOfManyAsync(CheckOrder order, string file, TextWriter output, CancellationToken stop)
     {
         try
@@ -90,8 +92,8 @@ internal static class CheckRun
     }
 
     /// <summary>
-    /// Times that contradict the lines may come from several clocks, or the lines from several files. Nothing in the
-    /// history tells which, so a verdict must hold for both orders.
+    /// Checks a history. If timestamp order and line order differ, either may be wrong (several clocks, or concatenated
+    /// files), so the verdict is unknown if they disagree.
     /// </summary>
     private static async Task<Judgement> JudgeAsync(CheckOrder order, string file, HistoryInput input, CancellationToken stop)
     {
@@ -111,7 +113,7 @@ internal static class CheckRun
         return judgement with { Report = new CheckReport(result with { Verdict = Verdict.Unknown, Findings = [doubt] }) };
     }
 
-    /// <summary>Returns null if the lines cannot be a history in their own order.</summary>
+    /// <summary>Checks the history in line order. Returns null if it is malformed in that order.</summary>
     private static async Task<Verdict?> JudgeByLineAsync(CheckOrder order, string file, CancellationToken stop)
     {
         using var input = Open(order, file);
@@ -157,12 +159,14 @@ internal static class CheckRun
         }
     }
 
-    /// <summary>A line of JSON with a wrong field is still JSON.</summary>
+    /// <summary>
+    /// Checks whether a parse error suggests the wrong <c>--format</c>, rather than just a bad field.
+    /// </summary>
     private static bool MayBeOtherFormat(MalformedInputException error, HistoryInput input) => error.Line > 0
         && !error.Reason.Contains("--rename-field", StringComparison.Ordinal)
         && !(input.Format == HistoryFormat.JsonLines && error.InnerException is FormatException);
 
-    /// <summary>The verdict stands, whether there is a picture of it or not.</summary>
+    /// <summary>Writes the SVG diagram. A write failure does not affect the verdict.</summary>
     private static async Task WritePictureAsync(CheckOrder order, string picture, TextWriter output)
     {
         string result;

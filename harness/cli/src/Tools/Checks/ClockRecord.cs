@@ -3,13 +3,15 @@ using Elastickv.Jepsen.Checker.Formats.Json;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>What the folder of a run tells about the clocks of its nodes.</summary>
+/// <summary>Finds clock faults in the timeline stored next to a history file.</summary>
 internal static class ClockRecord
 {
     private const string Timeline = "timeline.jsonl";
 
-    /// <summary>Until when nobody set a clock, in nanoseconds of the run that a history is of; null if nobody can say.</summary>
-    /// <param name="history">Stands in the run's folder, or in its <c>histories</c>.</param>
+    /// <summary>
+    /// Returns the run time, in nanoseconds, up to which no node's clock was changed; null without a readable timeline.
+    /// </summary>
+    /// <param name="history">A file in the run's folder or its <c>histories</c> subfolder.</param>
     public static long? Beside(string history)
     {
         var folder = Path.GetDirectoryName(Path.GetFullPath(history));

@@ -1,8 +1,6 @@
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>
-/// Keeps the process below a limit of memory while it stands: beyond it an allocation fails, and the garbage collector works harder before.
-/// </summary>
+/// <summary>Sets a hard limit on the GC heap until disposed. Allocations beyond it fail.</summary>
 internal sealed class MemoryCeiling : IDisposable
 {
     private const ulong None = 0;

@@ -3,7 +3,10 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>The history of a run of several workloads fits no single model; the run keeps one file for each.</summary>
+/// <summary>
+/// Rejects the combined history of a multi-workload run, which fits no single model, and points to the per-workload
+/// files.
+/// </summary>
 internal static class MixedRun
 {
     /// <exception cref="BadInputException">The file is such a history, and the model looks at values.</exception>

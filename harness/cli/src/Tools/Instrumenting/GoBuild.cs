@@ -4,7 +4,8 @@ using Elastickv.Jepsen.Harness.Clusters.Processes;
 namespace Elastickv.Jepsen.Cli.Tools.Instrumenting;
 
 /// <summary>
-/// Builds a Go program with points. The instrumenter is Go too, and is compiled by the user's toolchain.
+/// Builds a Go program with a hook before each statement. The instrumenter is itself compiled with the user's Go
+/// toolchain.
 /// </summary>
 /// <param name="Source">The folder in which <c>go build</c> runs.</param>
 /// <param name="Output">The binary to write.</param>
@@ -22,7 +23,9 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
         ("overlay", "leave it out, because the points are an overlay"),
     ];
 
-    /// <summary>The instrumenter runs here, whatever the node is built for.</summary>
+    /// <summary>
+    /// Environment overrides that build the instrumenter for the host, even when the node is cross-compiled.
+    /// </summary>
     private static readonly Dictionary<string, string> Host = new(StringComparer.Ordinal)
     {
         ["GOOS"] = "",
@@ -57,7 +60,7 @@ internal sealed record GoBuild(string Source, string Output, string Skip, IReadO
             throw new BadInputException($"{failure}.");
     }
 
-    /// <summary>Returns the files of the instrumenter itself.</summary>
+    /// <summary>Extracts the instrumenter's embedded sources and returns its top-level Go files.</summary>
     private static async Task<string[]> ExtractAsync(string folder, CancellationToken stop)
     {
         var assembly = typeof(GoBuild).Assembly;

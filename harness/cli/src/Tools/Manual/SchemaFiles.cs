@@ -50,7 +50,9 @@ internal static class SchemaFiles
         return schema;
     }
 
-    /// <summary>A bug, or a harmless error in either of its forms.</summary>
+    /// <summary>
+    /// Returns the schema of a known-issue entry: a bug, or a harmless error in short or wrapped form.
+    /// </summary>
     private static JsonObject DescribeEntry()
     {
         var (error, wrapper) = (Of(typeof(LawfulErrorExplanation)), Record([]));

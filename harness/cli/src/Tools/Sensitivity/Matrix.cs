@@ -4,10 +4,13 @@ using Elastickv.Jepsen.Cli.Launch.Defects;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>Which defects were found how often, and whether a sound node was blamed; as a table in Markdown.</summary>
+/// <summary>
+/// The sensitivity results as Markdown tables: detection rates of planted defects, and false positives on the correct
+/// node.
+/// </summary>
 internal sealed class Matrix
 {
-    /// <summary>So many at the head of the node's list are the gravest.</summary>
+    /// <summary>The number of most severe defects, listed first, that need the higher detection rate.</summary>
     private const int Gravest = 12;
 
     private const double BarOfGravest = 19.0 / 20;
@@ -17,8 +20,7 @@ internal sealed class Matrix
     private readonly ImmutableArray<MatrixRow> _defects;
     private readonly ImmutableArray<MatrixRow> _sound;
 
-    /// <param name="known">All defects, the gravest first.</param>
-    /// <param name="outcomes">Every run.</param>
+    /// <param name="known">All defects, most severe first.</param>
     public Matrix(ImmutableArray<PlantedDefect> known, IEnumerable<TrialOutcome> outcomes)
     {
         var rows = outcomes.GroupBy(outcome => outcome.Trial.Row, StringComparer.Ordinal).Select(row => row.ToImmutableArray()).ToList();
@@ -26,19 +28,21 @@ internal sealed class Matrix
         _sound = [.. rows.Where(row => row[0].Trial.Defect is null).Select(row => new MatrixRow(row, BarOfSound))];
     }
 
-    /// <summary>Whether every defect was found as often as it must be, by the checker that must find it, and the sound node was never blamed.</summary>
+    /// <summary>
+    /// Whether every defect met its detection rate with the expected checker, and no false positive occurred.
+    /// </summary>
     public bool Holds => _defects.Concat(_sound).All(row => row.Holds);
 
-    /// <summary>The defects that were not found as often as they must be, as <c>--only</c> takes them.</summary>
+    /// <summary>The defects below their required detection rate, in <c>--only</c> syntax.</summary>
     public string Missed => string.Join(' ', _defects.Where(row => !row.Holds).Select(row => row.Trial.Row));
 
-    /// <summary>The scenarios in which the sound node was blamed.</summary>
+    /// <summary>The scenarios with a false positive.</summary>
     public string Blamed => string.Join(' ', _sound.Where(row => !row.Holds).Select(row => row.Trial.Scenario.Name));
 
-    /// <summary>The scenarios in which no run of the sound node was decided: that it was not blamed says nothing there.</summary>
+    /// <summary>The scenarios in which every run of the correct node was unknown.</summary>
     public string Undecided => string.Join(' ', _sound.Where(row => row.Unknown == row.Outcomes.Length).Select(row => row.Trial.Scenario.Name));
 
-    /// <summary>Whether something was run, and every row says something.</summary>
+    /// <summary>Whether any trial ran and no scenario on the correct node had only unknown verdicts.</summary>
     public bool IsDecided => _defects.Length + _sound.Length > 0 && Undecided.Length == 0;
 
     public void Write(TextWriter output)

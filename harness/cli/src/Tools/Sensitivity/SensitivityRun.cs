@@ -8,18 +8,16 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>Runs one trial after the other, says how each ended, and then the matrix. Ctrl-C ends the trial under way and leaves the matrix of those before it.</summary>
-/// <param name="known">All defects, the gravest first.</param>
-/// <param name="requestOf">The run that a trial needs.</param>
-/// <param name="faults">Everything that can go wrong.</param>
-/// <param name="signals">Who asks it to end.</param>
+/// <summary>
+/// Runs the sensitivity trials in sequence and prints the results. Ctrl-C stops the current trial and reports the
+/// finished ones.
+/// </summary>
+/// <param name="known">All defects, most severe first.</param>
 internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<Trial, RolloutRequest> requestOf, ImmutableArray<Fault> faults, Signals signals)
 {
-    /// <param name="trials">Every run of the matrix.</param>
-    /// <param name="results">Keeps what each came to, and has what some came to already; null to keep nothing.</param>
-    /// <param name="report">Takes the matrix, too; null for none.</param>
-    /// <param name="output">Told how it goes.</param>
-    /// <returns>The exit code: 0 if everything is as it must be, 1 if not, 2 if it was ended before or a row says nothing.</returns>
+    /// <param name="results">The journal of finished trials, which are not rerun; null for none.</param>
+    /// <param name="report">The path of a Markdown report; null for none.</param>
+    /// <returns>0 on success, 1 for a missed defect or false positive, 2 if interrupted or inconclusive.</returns>
     public async Task<int> RunAsync(ImmutableArray<Trial> trials, Journal<TrialRecord>? results, string? report, TextWriter output)
     {
         var records = (results?.Entries ?? []).GroupBy(record => (record.Row, record.Seed)).ToDictionary(same => same.Key, same => same.Last());

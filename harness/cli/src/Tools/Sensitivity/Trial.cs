@@ -3,12 +3,10 @@ using Elastickv.Jepsen.Harness.Plans.Scenarios;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>One run of a scenario, on a sound node or on one with a defect.</summary>
-/// <param name="Scenario">What is done.</param>
-/// <param name="Defect">Null for a sound node.</param>
-/// <param name="Seed">What chance comes from.</param>
+/// <summary>One run of a scenario, with or without a planted defect.</summary>
+/// <param name="Defect">Null for a correct node.</param>
 internal sealed record Trial(Scenario Scenario, PlantedDefect? Defect, ulong Seed)
 {
-    /// <summary>Its row in the matrix, and the name of its runs in the store.</summary>
+    /// <summary>The trial's name in the results table and the store.</summary>
     public string Row => Defect?.Name ?? $"sound-{Scenario.Name}";
 }

@@ -7,21 +7,24 @@ using Elastickv.Jepsen.Nemesis;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>Which trials are run: every defect in its scenario, then a sound node in every scenario (in those of the defects, if some are chosen), all with every seed.</summary>
-/// <param name="Seeds">Numbers, parted by spaces or commas.</param>
-/// <param name="Shard">Which part of how many, <c>1/4</c>; null for all.</param>
-/// <param name="Only">Names or ids of defects or names of scenarios, parted by spaces or commas; null for all.</param>
+/// <summary>
+/// Selects sensitivity trials for each seed: every chosen defect in its scenario, then a correct node in those
+/// scenarios or, without a filter, in all default ones too.
+/// </summary>
+/// <param name="Seeds">Numbers, separated by spaces or commas.</param>
+/// <param name="Shard">A shard such as <c>1/4</c>; null for all.</param>
+/// <param name="Only">Defect names, ids or scenarios, separated by spaces or commas; null for all.</param>
 internal sealed record TrialChoice(string Seeds, string? Shard, string? Only)
 {
-    /// <summary>Selects the defect of every promise.</summary>
+    /// <summary>The <c>--only</c> keyword for the defects that test each encryption guarantee.</summary>
     private const string Promises = "promises";
 
     private static readonly char[] Separators = [' ', ','];
 
-    /// <summary>Leaves out the sound node.</summary>
+    /// <summary>Whether to skip the runs without a defect.</summary>
     public bool DefectsOnly { get; init; }
 
-    /// <exception cref="BadInputException">Something of it cannot be used.</exception>
+    /// <exception cref="BadInputException">An option is invalid.</exception>
     public ImmutableArray<Trial> Of(ImmutableArray<PlantedDefect> known)
     {
         var defects = Chosen(known);

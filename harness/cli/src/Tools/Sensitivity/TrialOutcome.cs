@@ -3,17 +3,17 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>What a trial came to.</summary>
-/// <param name="Trial">What was run.</param>
-/// <param name="Verdict">The answer over all.</param>
-/// <param name="Alarms">The checkers that proved something wrong.</param>
+/// <param name="Alarms">The checkers that found a violation.</param>
 /// <param name="Lasted">From the start of the cluster to the verdict.</param>
 internal sealed record TrialOutcome(Trial Trial, Verdict Verdict, ImmutableArray<string> Alarms, TimeSpan Lasted)
 {
-    /// <summary>The promises that the defect breaks, but whose rows would not show it.</summary>
+    /// <summary>The guarantees that the defect violates but the report would not mark as broken.</summary>
     public ImmutableArray<string> MissedPromises { get; init; } = [];
 
-    /// <summary>A defect was found by its checker and broke its promises; a correct node was not blamed.</summary>
+    /// <summary>
+    /// Whether the defect was reported by its checker and under its promises or, without a defect, the verdict was not
+    /// invalid.
+    /// </summary>
     public bool IsExpected => Trial.Defect is { } defect
         ? Alarms.Contains(defect.Checker) && MissedPromises.IsEmpty
         : Verdict != Verdict.Invalid;

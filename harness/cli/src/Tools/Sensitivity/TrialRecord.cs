@@ -3,13 +3,10 @@ using Elastickv.Jepsen.Checker.Verdicts;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>What is kept of a trial in the file of <c>--results</c>.</summary>
-/// <param name="Row">Its row in the matrix.</param>
-/// <param name="Seed">What chance came from.</param>
-/// <param name="Verdict">The answer over all, as files spell it.</param>
-/// <param name="Alarms">The checkers that proved something wrong.</param>
+/// <summary>One trial's entry in the <c>--results</c> file.</summary>
+/// <param name="Alarms">The checkers that found a violation.</param>
 /// <param name="Seconds">From the start of the cluster to the verdict.</param>
-/// <param name="Build">Version and commit that it was made with.</param>
+/// <param name="Build">The suite's version and commit.</param>
 internal sealed record TrialRecord(string Row, ulong Seed, string Verdict, ImmutableArray<string> Alarms, double Seconds, string Build)
 {
     /// <inheritdoc cref="TrialOutcome.MissedPromises"/>
@@ -23,7 +20,7 @@ internal sealed record TrialRecord(string Row, ulong Seed, string Verdict, Immut
             MissedPromises = outcome.MissedPromises,
         };
 
-    /// <summary>The outcome that it tells of, judged by what must be found now.</summary>
+    /// <summary>Restores the outcome, to be evaluated against the trial's current expectations.</summary>
     public TrialOutcome OutcomeOf(Trial trial) =>
         new(trial, VerdictName.Parse(Verdict), Alarms, TimeSpan.FromSeconds(Seconds))
         {

@@ -5,7 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Store;
 
 namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 
-/// <summary>Carries out one trial. What went as expected leaves nothing in the store: hundreds of disks would fill this one.</summary>
+/// <summary>
+/// Runs one sensitivity trial. Runs with the expected, conclusive result are deleted to save disk space.
+/// </summary>
 internal static class TrialRun
 {
     /// <returns>Null if it was stopped.</returns>
