@@ -1,14 +1,14 @@
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>The labels of captures that no plan may use.</summary>
+/// <summary>The disk capture labels that the suite reserves and test plans may not use.</summary>
 public static class CaptureLabel
 {
-    /// <summary>The disks of all nodes, once they were healed, had served and were stopped.</summary>
+    /// <summary>
+    /// The label of the last capture of all disks, taken after the nodes were healed, served requests and stopped.
+    /// </summary>
     public const string Final = "final";
 
-    /// <summary>
-    /// Holds the folder of each program, by the id of its step. No plan can give a capture this label.
-    /// </summary>
+    /// <summary>The reserved label under which each program step's output folder is stored, by step id.</summary>
     internal const string Exports = "_exports";
 
     /// <summary>Holds what each node printed in trial starts and offline commands.</summary>
@@ -20,9 +20,9 @@ public static class CaptureLabel
     /// <summary>Replies, which may hold values but no secret. Paths are relative to the run's folder.</summary>
     internal const string Replies = "_replies";
 
-    /// <summary>Begins the label of a cluster's last capture, before a restored cluster takes its place.</summary>
+    /// <summary>The label prefix of a cluster's last capture before a restored cluster replaces it.</summary>
     public const string Source = "source-at-";
 
-    /// <summary>The folders themselves, of a run that did not come to its final captures.</summary>
+    /// <summary>The label for the nodes' original data folders, when a run ended before its final capture.</summary>
     public const string LeftBehind = "left-behind";
 }

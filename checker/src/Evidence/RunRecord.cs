@@ -6,7 +6,7 @@ using Elastickv.Jepsen.Checker.Histories;
 
 namespace Elastickv.Jepsen.Checker.Evidence;
 
-/// <summary>Everything a run left behind for the checkers: what clients saw, what happened when, and the disks.</summary>
+/// <summary>The evidence that checkers get from a run: the client history, the timeline and the disk images.</summary>
 public sealed record RunRecord
 {
     public required History History { get; init; }
@@ -17,7 +17,7 @@ public sealed record RunRecord
     /// <summary>The nodes of the cluster, by id.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>One image a node and capture.</summary>
+    /// <summary>One disk image per node and capture.</summary>
     public ImmutableArray<DiskImage> Disks { get; init; } = [];
 
     /// <summary>Every value that was written, with the phase at its invocation.</summary>
@@ -26,13 +26,18 @@ public sealed record RunRecord
     /// <summary>The phases in the order in which the run reached them (names as in <see cref="Phase"/>).</summary>
     public ImmutableArray<string> PhasesReached { get; init; } = [];
 
-    /// <summary>Whether what processes print and dump (logs, core dumps) may hold no value either. The specification (§2.8) promises nothing about them; whoever gets a disk reads them all the same.</summary>
+    /// <summary>
+    /// Whether a cleartext value in process logs or core dumps is a violation. Spec §2.8 does not cover them, but they
+    /// are readable on a stolen disk.
+    /// </summary>
     public bool OutputIsInScope { get; init; } = true;
 
     /// <summary>The key-encryption key, 32 bytes; empty when it is not known.</summary>
     public ReadOnlyMemory<byte> Kek { get; init; }
 
-    /// <summary>The key-encryption key that may have replaced it during the run; empty when there is none.</summary>
+    /// <summary>
+    /// The key-encryption key that may have replaced the original during the run; empty if there is none.
+    /// </summary>
     public ReadOnlyMemory<byte> NextKek { get; init; }
 
     /// <summary>The data keys that a key service has unwrapped, by their wrapped form in base64.</summary>
@@ -41,13 +46,15 @@ public sealed record RunRecord
     /// <summary>Whether user data in row keys, which no envelope covers, is a violation.</summary>
     public bool KeysAreInScope { get; init; }
 
-    /// <summary>For a second check by a model whose keys are independent: the keys to check; null for all.</summary>
+    /// <summary>The keys to which a recheck is limited, for models with independent keys; null for all.</summary>
     internal IReadOnlySet<string>? OnlyKeys { get; init; }
 
-    /// <summary>The completions of the failed attempts that a known issue explains, each with its id.</summary>
+    /// <summary>
+    /// Maps the completion index of each failed request that a known issue explains to that issue's id.
+    /// </summary>
     internal ImmutableDictionary<long, string> ExcusedFailures { get; init; } = [];
 
-    /// <summary>The errors that the user's list declares lawful.</summary>
+    /// <summary>The error patterns that the user declares legitimate, each with its category.</summary>
     internal ImmutableArray<(ErrorMeaning Meaning, Regex Pattern)> LawfulErrors { get; init; } = [];
 
     /// <summary>The folders that the user's programs wrote. They are only searched for values and keys.</summary>
@@ -65,17 +72,19 @@ public sealed record RunRecord
     /// <summary>The load of the machine; empty if it was not measured.</summary>
     internal ImmutableArray<MachineLoad> Load { get; init; } = [];
 
-    /// <summary>Tells what an invocation sends; null if the workload is not known.</summary>
+    /// <summary>Maps an invocation to the request that it sends; null if the workload is unknown.</summary>
     internal Func<Operation, ClientRequest>? RequestOf { get; init; }
 
-    /// <summary>Whether the disk checkers list far more than a sample of their findings, so that each can be excused.</summary>
+    /// <summary>
+    /// Whether disk checkers list many more findings than usual, so that each can be matched against known issues.
+    /// </summary>
     internal bool ListsAllFindings { get; init; }
 
     /// <summary>Whether there is any means to unwrap data keys.</summary>
     internal bool CanUnwrap => Kek.Length == KeyWrap.KeySize || !ServiceKeys.IsEmpty;
 
     /// <summary>
-    /// A data key that is wrapped under either KEK or by the key service; null when nothing opens it.
+    /// Unwraps a data key with either KEK or the key service's results. Returns null if none applies.
     /// </summary>
     internal byte[]? Unwrap(ReadOnlySpan<byte> wrapped) =>
         KeyWrap.Unwrap(Kek.Span, wrapped)
