@@ -113,7 +113,7 @@ public class AvoidancePlanTests
         "Unsupported retire-storage-key")]
     [TestCase("power-loss-each-step", "Unavailable power-loss")]
     [TestCase("stale-leader")]
-    public void What_a_node_or_a_machine_lacks_is_known_before_the_run(string scenario, params string[] expected)
+    public void Missing_node_and_machine_capabilities_are_reported_before_the_run(string scenario, params string[] expected)
     {
         var plan = ScenarioCatalogue.All.Single(each => each.Name == scenario).PlanOf(1, Usual);
         var machine = MachineAbilities.OfProcesses with { PowerObstacle = "not root" };

@@ -26,7 +26,7 @@ public class FaultCatalogueTests : FaultFixture
     }
 
     [Test]
-    public void Every_name_and_every_group_means_one_thing()
+    public void Fault_names_and_group_names_are_unique()
     {
         var names = FaultCatalogue.All.Select(fault => fault.Name).Concat(FaultCatalogue.All.Select(fault => fault.Group).Distinct()).ToList();
 
@@ -35,7 +35,7 @@ public class FaultCatalogueTests : FaultFixture
 
     /// <summary>NodeDefectsTests checks the defects that are named.</summary>
     [Test]
-    public void A_fault_names_its_planted_defect_unless_a_test_here_shows_what_it_finds() => Assert.That(
+    public void Every_fault_has_a_planted_defect_or_a_detection_test() => Assert.That(
         FaultCatalogue.All.Where(fault => fault.Proof is null).Select(fault => fault.Name),
         Is.SubsetOf(BiteTests.Names.Concat(ContainerBiteTests.Names).Concat(JudgedFaultTests.Names)));
 }

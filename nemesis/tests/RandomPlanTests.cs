@@ -30,7 +30,7 @@ public class RandomPlanTests
     });
 
     [Test]
-    public void Every_rollout_call_is_met_by_a_fault_within_milliseconds() => ForAnySeed(plan =>
+    public void Every_rollout_call_coincides_with_a_fault_within_milliseconds() => ForAnySeed(plan =>
         plan.Steps.OfType<RolloutStep>().All(rollout =>
             plan.Steps.OfType<FaultBeginStep>().Any(fault =>
                 (rollout.When.During == fault.Id && rollout.When.Delay <= TimeSpan.FromMilliseconds(30))
@@ -38,7 +38,7 @@ public class RandomPlanTests
 
     /// <summary>A wipe, a roll-back, a node restarted twice, a node that leads twice and so two new leaders: what a step has spoilt shows only behind it.</summary>
     [Test]
-    public void Behind_every_step_from_bootstrap_on_there_is_all_that_belongs_there()
+    public void Every_step_from_bootstrap_on_is_followed_by_its_required_faults()
     {
         for (ulong seed = 1; seed <= 200; seed++)
         {
@@ -56,7 +56,7 @@ public class RandomPlanTests
 
     [Test]
     [Category("Slow")]
-    public void Where_time_is_short_it_is_there_in_each_phase()
+    public void A_short_plan_still_has_the_required_faults_in_each_phase()
     {
         for (ulong seed = 1; seed <= 200; seed++)
         {
@@ -80,7 +80,7 @@ public class RandomPlanTests
         PlanTimes.Of(plan).Values.Max() <= plan.Settings.TimeLimit);
 
     [Test]
-    public void Only_faults_of_one_episode_overlap_and_they_hurt_the_same_nodes() => ForAnySeed(plan =>
+    public void Only_faults_of_one_episode_overlap_and_they_target_the_same_nodes() => ForAnySeed(plan =>
     {
         var times = PlanTimes.Of(plan);
         var faults = plan.Steps.OfType<FaultBeginStep>().ToList();
@@ -102,7 +102,7 @@ public class RandomPlanTests
 
     [TestCase("upgrade")]
     [TestCase("incapable-member")]
-    public void What_needs_a_cluster_without_keys_is_over_before_the_bootstrap(string kind)
+    public void Faults_that_need_a_cluster_without_keys_end_before_the_bootstrap(string kind)
     {
         for (ulong seed = 1; seed <= 50; seed++)
         {
@@ -114,13 +114,13 @@ public class RandomPlanTests
     }
 
     [Test]
-    public void The_leader_sleeps_through_an_election_and_wakes_up_alone_at_least_once() => ForAnySeed(plan =>
+    public void The_leader_is_paused_through_an_election_and_resumes_partitioned_at_least_once() => ForAnySeed(plan =>
         plan.Steps.OfType<FaultBeginStep>().Any(step =>
             step.Fault is PartitionLeader && FaultTarget.SameAsFault(step.Fault.Targets[0]) is not null), leastSeconds: 55);
 
     /// <summary>Seed 29 draws such long episodes that they do not fit into 60 s.</summary>
     [TestCase(29u)]
-    public void The_leader_sleeps_as_long_as_ever_where_the_other_faults_are_shortened(uint seed)
+    public void The_leader_pause_keeps_its_length_when_other_faults_are_shortened(uint seed)
     {
         var plan = Generate(seed, Settings);
         var times = PlanTimes.Of(plan);
@@ -240,7 +240,7 @@ public class RandomPlanTests
     }
 
     [Test]
-    public void The_time_limit_that_is_asked_for_is_long_enough()
+    public void The_time_limit_suggested_by_the_error_is_long_enough()
     {
         for (ulong seed = 0; seed < 50; seed++)
         {
@@ -252,7 +252,7 @@ public class RandomPlanTests
 
     /// <summary>All kinds do not fit into one plan: each seed has some of them, and a few seeds have them all.</summary>
     [Test]
-    public void Where_the_choice_is_left_to_the_suite_every_seed_has_a_plan_and_forty_have_every_kind()
+    public void With_default_faults_every_seed_has_a_plan_and_forty_seeds_cover_every_kind()
     {
         var offered = FaultCatalogue.All.RemoveAll(fault => fault.OnlyByName);
         var everything = Settings with { Faults = [.. offered.Select(fault => fault.Name)], TimeLimit = TimeSpan.FromSeconds(120) };
@@ -272,7 +272,7 @@ public class RandomPlanTests
 
     /// <summary>Two leaders with clients of their own are what shows stale reads and lost writes best: no seed goes without.</summary>
     [Test]
-    public void And_in_each_the_leader_sleeps_through_an_election_and_wakes_up_cut_off()
+    public void Every_default_plan_pauses_the_leader_and_resumes_it_partitioned()
     {
         var usual = Settings with { Faults = [.. FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name)], TimeLimit = TimeSpan.FromSeconds(70) };
         for (ulong seed = 1; seed <= 50; seed++)
@@ -285,7 +285,7 @@ public class RandomPlanTests
     /// <summary>What scenarios show best, random plans have, too.</summary>
     [TestCase("clock-jump", "transfer-leader")]
     [TestCase("idle", "reset")]
-    public void Faults_that_find_more_together_are_planned_together(string first, string second)
+    public void Complementary_faults_are_planned_together(string first, string second)
     {
         var plan = Generate(3, Settings with { Faults = [first, second] });
 

@@ -31,11 +31,11 @@ public sealed class ScenarioCatalogueTests : IDisposable
     }
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]
-    public void Its_ids_are_well_formed_if_it_has_any(Scenario scenario) =>
+    public void Scenario_ids_are_unique_and_well_formed(Scenario scenario) =>
         Assert.That(scenario.Ids, Is.Unique.And.All.Match("^[DH]-[0-9]{2,3}$"));
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]
-    public void It_expects_nothing_of_a_checker_that_there_is_not(Scenario scenario) =>
+    public void Scenario_expectations_name_only_existing_checkers(Scenario scenario) =>
         Assert.That(scenario.Expects.SelectMany(expected => expected.Checkers), Is.SubsetOf(Expectation.Always.SelectMany(expected => expected.Checkers).Concat(Own)));
 
     [Test]

@@ -18,7 +18,7 @@ public sealed class StoredPlanTests : IDisposable
     [TestCase("seed-7")]
     [TestCase("seed-1-packets")]
     [TestCase("seed-3-short")]
-    public void A_seed_gives_the_plan_that_it_always_gave(string name)
+    public void A_seed_reproduces_its_stored_plan(string name)
     {
         var stored = Read(name);
 

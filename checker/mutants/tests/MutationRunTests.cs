@@ -28,7 +28,7 @@ public sealed class MutationRunTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Test]
-    public void Each_mutant_meets_its_fate_and_none_is_blamed_for_what_another_left_behind()
+    public void Each_mutant_gets_its_own_status_unaffected_by_earlier_mutants()
     {
         File.WriteAllText(At("reasons.txt"), $"# One.cs\n\n{_mutants[Specimen.Harmless].Id} {_mutants[Specimen.HarmlessAtLoad].Id} {_mutants[Specimen.Wrong].Id} equivalent: it is the same number\n");
 
@@ -49,7 +49,7 @@ public sealed class MutationRunTests : IDisposable
 
     [TestCase(true, 0)]
     [TestCase(false, 1)]
-    public void An_earlier_run_is_believed_only_when_that_is_asked_for(bool survivorsOnly, int code)
+    public void Results_of_an_earlier_run_are_reused_only_on_request(bool survivorsOnly, int code)
     {
         Directory.CreateDirectory(At("out"));
         File.WriteAllText(At("out/outcomes.jsonl"), "{\"Id\":\"half writ");
@@ -64,7 +64,7 @@ public sealed class MutationRunTests : IDisposable
     [TestCase("--area Disks --sample many", "'many'")]
     [TestCase("--area Disks --filter (", "Invalid pattern")]
     [TestCase("--area Disks --filter ^Nobody", "has \"^Nobody\" in its name")]
-    public void Wrong_input_is_told_in_one_line(string arguments, string expected)
+    public void Invalid_arguments_give_a_single_line_error(string arguments, string expected)
     {
         var (code, told) = Run(arguments.Split(' '));
 
@@ -73,7 +73,7 @@ public sealed class MutationRunTests : IDisposable
     }
 
     [Test]
-    public void A_line_that_is_no_reason_is_named()
+    public void An_invalid_line_in_the_reasons_file_is_reported_with_its_number()
     {
         File.WriteAllText(At("reasons.txt"), "\n0123abcd boring: who cares\n");
 

@@ -9,7 +9,7 @@ public sealed class EveryOrderTests
     private const int Histories = 2_000;
 
     [Test]
-    public void It_agrees_with_the_oracle()
+    public void Exhaustive_search_agrees_with_the_oracle()
     {
         var valid = 0;
         for (var seed = 0; seed < Histories; seed++)
@@ -24,7 +24,7 @@ public sealed class EveryOrderTests
     }
 
     [Test]
-    public void It_counts_what_it_tried()
+    public void Exhaustive_search_counts_its_steps()
     {
         var everyOrder = new EveryOrder(CallTable.Pair(new HistoryBuilder().Write(1, 0, 1).Read(1, 2, 3).ToHistory()));
 

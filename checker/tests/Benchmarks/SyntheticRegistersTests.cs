@@ -17,7 +17,7 @@ public sealed class SyntheticRegistersTests
     }
 
     [Test]
-    public void The_shares_are_as_asked_for()
+    public void Operation_ratios_match_the_settings()
     {
         var calls = Calls(new(1) { Operations = 1000, ReadShare = 0.2, CasShare = 0.25, IndeterminateShare = 0.25 });
 
@@ -36,7 +36,7 @@ public sealed class SyntheticRegistersTests
             Is.EquivalentTo(Enumerable.Range(1, last)));
 
     [Test]
-    public void A_lone_client_finds_what_it_left()
+    public void A_single_client_reads_its_own_last_write()
     {
         var register = OperationValue.Nil;
         foreach (var call in Calls(new(1) { Operations = 100, Clients = 1, CasShare = 0.5 }))
@@ -49,7 +49,7 @@ public sealed class SyntheticRegistersTests
     }
 
     [Test]
-    public void A_write_without_outcome_retires_its_process_and_may_take_effect()
+    public void An_indeterminate_write_retires_its_process_and_may_take_effect()
     {
         var calls = Calls(new(1) { Operations = 200, Clients = 1, IndeterminateShare = 1 });
         var writes = calls.Where(call => !call.IsRead).ToList();
@@ -69,7 +69,7 @@ public sealed class SyntheticRegistersTests
     }
 
     [Test]
-    public void Where_values_repeat_a_new_process_reads_stale_in_the_end()
+    public void With_repeated_values_a_new_process_appends_the_stale_read()
     {
         var events = new SyntheticRegisters(1) { Operations = 50, DistinctValues = 3, PlantStaleRead = true }.Make().ToList();
 
@@ -84,7 +84,7 @@ public sealed class SyntheticRegistersTests
             Is.EqualTo(new[] { "1 Invoke cas [1 3]", "2 Invoke cas [2 4]", "3 Invoke cas [3 5]", "4 Invoke cas [4 3]" }));
 
     [Test]
-    public void What_a_failed_compare_and_set_wanted_to_leave_is_never_read()
+    public void The_new_value_of_a_failed_cas_is_never_read()
     {
         var calls = Calls(new(1) { Operations = 100, CasShare = 1 });
         var failed = calls.Where(call => call.Outcome == OperationType.Fail).Select(call => call.Value[1]).ToList();
@@ -94,7 +94,7 @@ public sealed class SyntheticRegistersTests
     }
 
     [Test]
-    public void Among_many_clients_writes_without_outcome_are_slow_to_take_effect()
+    public void With_many_clients_indeterminate_writes_take_effect_slowly()
     {
         var calls = Calls(new(1) { Operations = 400, Clients = 20, IndeterminateShare = 1 });
         Assert.That(calls.Where(call => call.IsRead).DistinctBy(call => call.Value).Count(), Is.InRange(2, 25), "one at every twentieth of 200 reads");

@@ -35,7 +35,7 @@ public sealed class SyntheticTransactionsTests
     }
 
     [Test]
-    public void Under_snapshots_writers_may_fail_and_then_leave_nothing()
+    public void Under_snapshot_isolation_writers_may_fail_without_effect()
     {
         var calls = Calls(new(1) { Transactions = 100, Clients = 4, ActiveKeys = 1, MaxLength = 1, Snapshots = true });
         var failed = calls.Where(call => call.Outcome == OperationType.Fail).SelectMany(Steps).ToList();
@@ -45,7 +45,7 @@ public sealed class SyntheticTransactionsTests
     }
 
     [Test]
-    public void A_transaction_without_outcome_retires_its_process_and_may_take_effect()
+    public void An_indeterminate_transaction_retires_its_process_and_may_take_effect()
     {
         var calls = Calls(new(1) { Transactions = 200, Clients = 1, ActiveKeys = 1, MaxLength = 1, IndeterminateShare = 0.3 });
         var unknown = calls.Where(call => call.Outcome == OperationType.Info).ToList();

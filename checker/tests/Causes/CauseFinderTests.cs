@@ -15,7 +15,7 @@ internal sealed class CauseFinderTests
     private const long Second = 1_000_000_000;
 
     [Test]
-    public void Of_one_key_only_the_strongest_mechanism_is_named_and_counts_the_others()
+    public void Findings_on_one_key_are_grouped_under_the_strongest_failure_mode()
     {
         var causes = Find(
             new("stale-read", "r1 went back") { Key = "r1", Time = 9 * Second },
@@ -30,7 +30,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void Names_what_was_done_to_the_cluster_when_it_first_showed()
+    public void A_cause_names_the_faults_that_preceded_its_first_finding()
     {
         Assert.That(Find(new Finding("stale-read", "") { Key = "r1", Time = 6 * Second })[0].After, Is.EqualTo("reset n2 (since 5.0 s) and bootstrap (over at 3.0 s)"));
         Assert.That(Find(new Finding("stale-read", "") { Key = "r1", Time = 9 * Second })[0].After, Is.EqualTo("reset n2 (over at 7.0 s) and bootstrap (over at 3.0 s)"));
@@ -38,7 +38,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void The_operation_that_completes_the_proof_says_when_it_showed()
+    public void A_cause_takes_its_time_from_the_operation_that_completes_the_proof()
     {
         Assert.That(Find(new Finding("stale-read", "") { Key = "r1", Operations = [0, 2, 1] })[0].Time, Is.EqualTo(6 * Second));
     }
@@ -53,7 +53,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void Where_nodes_hold_different_data_that_explains_what_clients_saw_but_no_write_that_stands_twice_or_is_lost()
+    public void Diverged_replicas_explain_client_anomalies_but_not_duplicate_or_lost_writes()
     {
         var causes = Find(
             new("stale-read", "r1 went back") { Key = "r1", Time = 9 * Second },
@@ -72,11 +72,11 @@ internal sealed class CauseFinderTests
     [TestCase("G1a", "failed-write-applied")]
     [TestCase("duplicate-elements", "write-twice")]
     [TestCase("garbage-read", "future-value")]
-    public void Anomalies_of_transactions_have_a_mechanism(string kind, string mechanism) =>
+    public void Transaction_anomalies_map_to_a_failure_mode(string kind, string mechanism) =>
         Assert.That(Find(new Finding(kind, "") { Key = "l1" }).Single().Mechanism, Is.EqualTo(mechanism));
 
     [Test]
-    public void Nodes_that_refuse_for_the_same_reason_are_one_cause_and_explain_why_nobody_serves()
+    public void Startup_refusals_with_the_same_error_are_one_cause_that_includes_the_outage()
     {
         var causes = Find(
             new("refused-without-cause", "n1 at 26.7 s: requested index 934 is unavailable") { Node = "n1", Time = 26 * Second },
@@ -91,7 +91,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void A_node_that_halts_ends_and_refuses_to_start_with_the_same_words_has_one_cause()
+    public void A_halt_an_exit_and_a_startup_refusal_with_the_same_error_are_one_cause()
     {
         const string Words = "raft envelope unwrap failed; halting apply: encryption: envelope shorter than header+tag: 9 bytes, want at least 34";
 
@@ -115,7 +115,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void Different_last_words_are_different_causes()
+    public void Different_error_signatures_are_different_causes()
     {
         var causes = Find(
             new("died", "n1 ended: panic: nil") { Node = "n1", Variant = "panic: nil" },
@@ -125,7 +125,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void One_node_that_is_gone_does_not_excuse_the_others()
+    public void One_dead_node_does_not_explain_the_outage_of_another()
     {
         var causes = Find(new("died", "n1 ended") { Node = "n1" }, new("not-live", "n1 does not serve") { Node = "n1" }, new("not-live", "n3 does not serve") { Node = "n3" });
 
@@ -133,7 +133,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void A_node_that_halted_and_lives_on_is_explained_by_its_log()
+    public void A_halted_node_that_keeps_running_gets_its_cause_from_its_log()
     {
         const string Log = "2026/12/01 16:24:56 Found 0 WALs\n2026/12/01 16:24:58 ERROR halting apply err=\"unknown key_id\\n(1) stack\"\n2026/12/01 16:24:59 panic: later\n";
 
@@ -146,13 +146,13 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void What_a_node_that_serves_once_wrote_to_its_log_is_no_cause()
+    public void An_old_error_in_the_log_of_a_serving_node_is_not_a_cause()
     {
         Assert.That(FindWith([("n3", "panic: recovered\n")], new Finding("stale-read", "") { Key = "r1" }).Select(cause => cause.Mechanism), Is.EqualTo(new[] { "stale-read" }));
     }
 
     [Test]
-    public void Doubts_are_causes_only_where_nothing_is_proven()
+    public void Inconclusive_findings_are_causes_only_when_there_is_no_violation()
     {
         var doubt = new CheckResult("b", Verdict.Unknown, [new Finding("no-keys", "no sidecar") { IsDoubt = true }], ImmutableSortedDictionary<string, long>.Empty);
         var proof = new CheckResult("a", Verdict.Invalid, [new Finding("canary-leak", "r1 in clear")], ImmutableSortedDictionary<string, long>.Empty);
@@ -162,21 +162,21 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void A_doubt_counts_to_a_violation_of_its_kind_and_is_none_itself()
+    public void An_inconclusive_finding_is_counted_under_a_violation_of_its_kind_or_dropped()
     {
         var causes = Find(new("canary-leak", ""), new("canary-leak", "") { IsDoubt = true }, new("no-keys", "") { IsDoubt = true });
         Assert.That(causes.Select(cause => (cause.Mechanism, cause.Findings)), Is.EqualTo(new[] { ("cleartext", 2) }));
     }
 
     [Test]
-    public void A_halt_is_named_even_where_only_a_doubt_led_to_it()
+    public void A_halt_is_reported_even_if_its_node_has_only_an_inconclusive_finding()
     {
         var causes = FindWith([("n3", "panic: nil\n")], new("not-read", "") { Node = "n3", IsDoubt = true }, new("canary-leak", ""));
         Assert.That(causes.Select(cause => cause.Mechanism), Is.EquivalentTo(new[] { "cleartext", "node-halted" }));
     }
 
     [Test]
-    public void Without_a_quorum_a_node_is_still_explained_by_its_own_end()
+    public void Without_a_quorum_a_node_outage_is_still_attributed_to_its_own_exit()
     {
         var causes = Find(
             new("died", "panic") { Node = "n1", Variant = "panic" },
@@ -186,14 +186,14 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void Two_stale_keys_may_have_met_one_node_by_chance() =>
+    public void Two_stale_keys_on_one_node_are_not_enough_to_report_a_lagging_node() =>
         Assert.That(Find(new("stale", "") { Key = "r1", Node = "n2" }, new("stale", "") { Key = "r2", Node = "n2" }).Single().Mechanism, Is.EqualTo("stale-read"));
 
     [Test]
-    public void An_anomaly_need_not_be_of_one_key() => Assert.That(Find(new Finding("G0-process", "")).Single().Mechanism, Is.EqualTo("not-atomic"));
+    public void An_anomaly_without_a_key_is_classified() => Assert.That(Find(new Finding("G0-process", "")).Single().Mechanism, Is.EqualTo("not-atomic"));
 
     [Test]
-    public void A_finding_that_tells_its_time_is_believed() => Assert.That(Find(new Finding("stale", "") { Time = 1, Operations = [0] })[0].Time, Is.EqualTo(1));
+    public void The_explicit_time_of_a_finding_overrides_that_of_its_operations() => Assert.That(Find(new Finding("stale", "") { Time = 1, Operations = [0] })[0].Time, Is.EqualTo(1));
 
     [TestCase(2, 1)]
     [TestCase(3, 2)]
@@ -206,7 +206,7 @@ internal sealed class CauseFinderTests
     }
 
     [Test]
-    public void A_run_that_knows_no_nodes_has_none_that_are_gone()
+    public void A_run_without_nodes_reports_missing_final_reads_as_not_serving()
     {
         var result = new CheckResult("a", Verdict.Unknown, [new("no-final-reads", "")], ImmutableSortedDictionary<string, long>.Empty);
         Assert.That(CauseFinder.Find(Run([]) with { Nodes = [] }, [result]).Single().Mechanism, Is.EqualTo("not-serving"));

@@ -93,7 +93,7 @@ public sealed class ClientCauseTests
 
     [TestCase("n2", 1)]
     [TestCase("n3", 2)]
-    public void A_counter_written_beside_a_repeated_write_met_the_same_retry(string node, int causes)
+    public void A_wrong_counter_is_grouped_with_a_duplicate_write_that_shared_its_retry(string node, int causes)
     {
         var run = new RunSketch();
         run.Found(

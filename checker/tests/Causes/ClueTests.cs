@@ -10,7 +10,7 @@ public sealed class ClueTests
     [TestCase(0, 5L)]
     [TestCase(1, 7L)]
     [TestCase(2, null)]
-    public void Only_an_operation_of_the_history_tells_the_time(long index, long? time) =>
+    public void A_finding_gets_a_time_only_from_an_operation_in_the_history(long index, long? time) =>
         Assert.That(
             new Clue(
                 new HistoryBuilder().Read(1, 5, 7).ToRun(),

@@ -23,7 +23,7 @@ public sealed class ImplicationRulesTests
         "key-missing n1 r25",
         "sidecar-differs n2 active.storage",
         "sidecar-not-as-logged n1 active")]
-    public void Findings_that_one_of_them_implies_are_one_cause(string signature, params string[] findings)
+    public void Findings_implied_by_another_finding_share_its_cause(string signature, params string[] findings)
     {
         var causes = Run(findings).Causes();
 

@@ -81,7 +81,7 @@ public sealed class NodeCauseTests
 
     [TestCase(1, "2026/12/25 18:14:47 flag --raftJoinMembers requires --raftJoinAsLearner")]
     [TestCase(2, "    \tthe last line of the usage text")]
-    public void Wrong_flags_of_the_suite_are_no_finding_against_the_node(int code, string message)
+    public void Invalid_flags_passed_by_the_suite_make_the_verdict_unknown(int code, string message)
     {
         var run = new RunSketch().Refuse(4, "n1", message, StartReason.Newcomer, code).Event(5, RunEventKind.Healed, "healed");
         run.Call(6, "n2", "write", "r1");
@@ -137,7 +137,7 @@ public sealed class NodeCauseTests
     }
 
     [Test]
-    public void What_a_node_does_without_its_sidecar_is_listed_under_its_start()
+    public void Findings_on_a_node_started_without_its_sidecar_are_grouped_under_that_start()
     {
         var run = new RunSketch().Start(3, "n2", StartReason.WipedSidecar).Exit(4, "n2", NoSidecar).Refuse(5, "n2", NoSidecar)
             .Found("envelopes", OnDisk("clear-after-cutover", "n2"), new("clear-after-cutover", "40 more") { Node = "n2" });
@@ -236,7 +236,7 @@ public sealed class NodeCauseTests
             Is.EqualTo(["node-down: decrypt it: unknown key_id"]));
 
     [Test]
-    public void A_newcomer_without_keys_explains_why_the_founders_halt()
+    public void A_new_member_without_keys_explains_halts_of_the_initial_members()
     {
         var run = new RunSketch().Start(3, "n3", StartReason.Newcomer).Exit(6, "n1", "raft envelope decode: got 9 bytes")
             .Found("disks", OnDisk("sidecar-missing", "n3"));

@@ -15,7 +15,7 @@ public sealed class PrecedentTests
         Assert.That(At(second, Begin(1, 1), End(2, 1), Begin(4, 2), End(4, 2), Begin(6, 3)), Is.EqualTo(expected));
 
     [Test]
-    public void The_end_of_another_fault_of_its_name_is_not_its_own() =>
+    public void A_fault_is_not_ended_by_another_fault_with_the_same_name() =>
         Assert.That(At(4, Begin(1, 1), Begin(2, 2), End(3, 1), End(5, 2)), Is.EqualTo("kill n2 (since 2.0 s)"));
 
     private static string? At(int second, params RunEvent[] timeline) => Precedent.Of([.. timeline], second * 1_000_000_000L);

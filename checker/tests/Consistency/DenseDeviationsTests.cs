@@ -14,7 +14,7 @@ public sealed class DenseDeviationsTests
 
     [TestCase("wrapped", "redis", ExpectedResult = "HINCRBY is not rejected")]
     [TestCase("batch", "sqs", ExpectedResult = Order)]
-    public string A_recorded_difference_has_its_name(string cut, string model) =>
+    public string Each_recorded_deviation_is_classified_by_name(string cut, string model) =>
         Check(model, LoggedRun.ReadHistory(cut));
 
     [Test]

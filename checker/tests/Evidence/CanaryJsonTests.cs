@@ -17,7 +17,7 @@ public sealed class CanaryJsonTests
     }
 
     [Test]
-    public void Without_a_type_of_its_own_it_is_a_string() =>
+    public void A_canary_without_a_type_defaults_to_string() =>
         Assert.That(Parse("""{"other":{"type":"list"},"phase":"p","key":"k","value":"","acked":true}""").Type, Is.EqualTo(CanaryType.Text));
 
     [Test]
@@ -25,7 +25,7 @@ public sealed class CanaryJsonTests
         Assert.That(() => Parse($"{{\"{name}\":[]}}"), Throws.TypeOf<FormatException>().With.Message.StartsWith($"\"{name}\" is n"));
 
     [Test]
-    public void Four_properties_must_be_there([Values("phase", "key", "value", "acked")] string name) =>
+    public void Phase_key_value_and_acked_are_required([Values("phase", "key", "value", "acked")] string name) =>
         Assert.That(
             () => Parse("""{"phase":"p","key":"k","value":"","acked":true}""".Replace(name, "other", StringComparison.Ordinal)),
             Throws.TypeOf<FormatException>().With.Message.EqualTo("\"phase\", \"key\", \"value\" or \"acked\" is missing"));

@@ -8,5 +8,5 @@ public sealed class CanaryTypeTests
     public void Collections_hold_parts([Values("list", "hash", "stream", "object", "message")] string type) => Assert.That(CanaryType.IsPart(type), Is.True);
 
     [Test]
-    public void Anything_else_is_a_whole_value([Values("string", "never-heard-of")] string type) => Assert.That(CanaryType.IsPart(type), Is.False);
+    public void Strings_and_unknown_types_are_whole_values([Values("string", "never-heard-of")] string type) => Assert.That(CanaryType.IsPart(type), Is.False);
 }

@@ -15,10 +15,10 @@ public sealed class CaptureMomentsTests
         Assert.That(Of(new(time, kind, "early", [], null), new(10, RunEventKind.Healed, "", [], null)).IsDuringTheRun(Early), Is.EqualTo(expected));
 
     [Test]
-    public void Without_healing_every_capture_is() => Assert.That(Of(new RunEvent(99, RunEventKind.Capture, "early", [], null)).IsDuringTheRun(Early), Is.True);
+    public void Without_healing_every_capture_is_during_the_run() => Assert.That(Of(new RunEvent(99, RunEventKind.Capture, "early", [], null)).IsDuringTheRun(Early), Is.True);
 
     [Test]
-    public void The_last_image_tells_which_capture_is_the_last()
+    public void The_last_disk_image_determines_the_last_capture()
     {
         Assert.That((Of().IsLast(Early), Of().IsLast("late")), Is.EqualTo((false, true)));
         Assert.That(new CaptureMoments(TestRun.Of([], [])).IsLast("late"), Is.False);

@@ -15,6 +15,6 @@ public sealed class KeyRetirementTests
     [TestCase(RunEventKind.RolloutEnd, "retire-raft", null, true)]
     [TestCase(RunEventKind.RolloutEnd, "rewrite", "unavailable", true)]
     [TestCase(RunEventKind.RolloutAttempt, "retire-raft", "unavailable", true)]
-    public void Unless_that_step_ended_as_unavailable(string kind, string name, string? detail, bool expected) =>
+    public void A_retirement_step_that_was_unavailable_does_not_count(string kind, string name, string? detail, bool expected) =>
         Assert.That(KeyRetirement.IsIn([new(1, RunEventKind.RolloutBegin, "retire-raft", [], null), new(2, kind, name, [], detail)]), Is.EqualTo(expected));
 }

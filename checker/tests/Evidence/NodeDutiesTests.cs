@@ -19,7 +19,7 @@ public sealed class NodeDutiesTests
     }
 
     [Test]
-    public void What_was_left_behind_or_never_healed_is_not()
+    public void Leftover_or_unhealed_images_are_not_settled()
     {
         var left = Final with { Label = CaptureLabel.LeftBehind };
 
@@ -36,12 +36,12 @@ public sealed class NodeDutiesTests
     [TestCase(10, RunEventKind.Note, RunNote.NotCaughtUp, "n1", "the node was still behind its leader")]
     [TestCase(9, RunEventKind.Note, RunNote.NotCaughtUp, "n1", null)]
     [TestCase(11, RunEventKind.Note, RunNote.NotCaughtUp, "n2", null)]
-    public void Only_what_happened_to_its_node_excuses_an_image(long time, string kind, string name, string? node, string? why) =>
+    public void Only_events_on_its_own_node_make_an_image_unsettled(long time, string kind, string name, string? node, string? why) =>
         Assert.That(Of(Healed with { Time = 1 }, new(time, kind, name, node is null ? [] : [node], null), Healed).WhyUnsettled(Final), Is.EqualTo(why));
 
     [TestCase("n1", null)]
     [TestCase("n2", "the node was not running when all faults were healed")]
-    public void A_node_at_rest_ran_when_everything_was_healed(string running, string? why) =>
+    public void A_node_is_settled_only_if_it_was_running_at_healing(string running, string? why) =>
         Assert.That(Of(Healed with { Nodes = [running] }).WhyUnsettled(Final), Is.EqualTo(why));
 
     private static NodeDuties Of(params RunEvent[] timeline) =>

@@ -27,14 +27,14 @@ public sealed class NotedSidecarTests
     [TestCase("n1: 1=3, 2=0; applied 365", "[1, 3] [2, 0]", 365UL)]
     [TestCase("n1: 1=3", "[1, 3]", null)]
     [TestCase("n1: x=1, 2=65536, 3, 4=5; applied x", "[4, 5]", null)]
-    public void What_can_be_understood_of_it_is_read(string detail, string epochs, ulong? applied)
+    public void The_valid_parts_of_a_sidecar_note_are_parsed(string detail, string epochs, ulong? applied)
     {
         var noted = NotedSidecar.In([Note(detail)], RunNote.SidecarLost).Single();
         Assert.That((noted.RaftId, string.Join(' ', noted.Epochs), noted.Applied), Is.EqualTo(("n1", epochs, applied)));
     }
 
     [Test]
-    public void Other_events_tell_of_none()
+    public void Other_events_yield_no_noted_sidecar()
     {
         RunEvent[] others = [Note(null), Note("n1"), Note("n1: 1=3") with { Name = RunNote.SidecarRebuilt }, Note("n1: 1=3") with { Kind = RunEventKind.FaultBegin }];
         Assert.That(NotedSidecar.In(others, RunNote.SidecarLost), Is.Empty);

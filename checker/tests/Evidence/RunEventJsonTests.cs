@@ -29,7 +29,7 @@ public sealed class RunEventJsonTests
     public void Nodes_are_a_list() => Assert.That(() => Parse("""{"nodes":"n1"}"""), Throws.TypeOf<FormatException>().With.Message.EqualTo("\"nodes\" is not a list"));
 
     [Test]
-    public void Three_properties_must_be_there([Values("time", "kind", "name")] string name) =>
+    public void Time_kind_and_name_are_required([Values("time", "kind", "name")] string name) =>
         Assert.That(
             () => Parse("""{"time":1,"kind":"note","name":"a"}""".Replace(name, "other", StringComparison.Ordinal)),
             Throws.TypeOf<FormatException>().With.Message.EqualTo("\"time\", \"kind\" or \"name\" is missing"));

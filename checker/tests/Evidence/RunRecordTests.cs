@@ -6,12 +6,12 @@ namespace Elastickv.Jepsen.Checker.Tests.Evidence;
 public sealed class RunRecordTests
 {
     [Test]
-    public void What_processes_print_counts_unless_somebody_says_otherwise() => Assert.That(TestRun.Of([], []).OutputIsInScope, Is.True);
+    public void Process_output_is_in_scope_by_default() => Assert.That(TestRun.Of([], []).OutputIsInScope, Is.True);
 
     [TestCase(1, true)]
     [TestCase(2, true)]
     [TestCase(3, false)]
-    public void Either_kek_opens_a_data_key(byte kek, bool opens)
+    public void Either_KEK_unwraps_a_data_key(byte kek, bool opens)
     {
         var run = TestRun.Of([], []) with { Kek = Key(1), NextKek = Key(2) };
         Assert.That(run.Unwrap(Sealer.Wrap(Key(kek), Key(9), new byte[12])), Is.EqualTo(opens ? Key(9) : null));

@@ -7,7 +7,7 @@ public sealed class TouchedClocksTests
     private const long Second = 1_000_000_000;
 
     [Test]
-    public void Clocks_are_trusted_until_the_first_that_somebody_sets()
+    public void Clocks_are_trusted_until_the_first_clock_change()
     {
         var kill = new RunEvent(Second, RunEventKind.FaultBegin, "kill", ["n1"], null);
         var node = new RunEvent(9 * Second, RunEventKind.FaultBegin, "clock-jump", ["n1"], null);

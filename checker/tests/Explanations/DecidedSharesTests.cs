@@ -22,7 +22,7 @@ public sealed class DecidedSharesTests
     }
 
     [Test]
-    public void A_weakened_read_is_excused_only_in_a_workload_with_a_violation()
+    public void A_weakened_read_counts_as_explained_only_in_a_workload_with_a_violation()
     {
         Assert.That(Count(Result(Stale))[0], Is.EqualTo(new DecidedShare("c", "reads", 2, 1, 1, 0) { Loose = 2 }));
         Assert.That(Count(Result(Stale with { Operations = [11] }))[0].Excused, Is.Zero);
@@ -46,7 +46,7 @@ public sealed class DecidedSharesTests
     [TestCase(null, 2, "mostly-excused?")]
     [TestCase(null, 1, "")]
     [TestCase("final", 2, "")]
-    public void A_workload_is_not_tested_if_most_of_its_reads_were_excused(string? capture, int reads, string kinds)
+    public void A_workload_is_not_tested_if_known_issues_explain_most_of_its_reads(string? capture, int reads, string kinds)
     {
         var (evidence, workloads) = Create(Result());
         var context = new ExplanationContext(evidence, new("K-1", "K-1", []));

@@ -20,14 +20,14 @@ public sealed class ExplanationDraftTests
         Is.EqualTo(label));
 
     [Test]
-    public void A_bug_that_once_showed_without_a_fault_needs_none() => Assert.That(
+    public void A_draft_has_no_trigger_if_the_bug_once_occurred_without_a_fault() => Assert.That(
         ReadStale("kill", 40).Explain([.. Draft(ReadStale("pause", 14.5), ReadStale("pause", 8))]).Labels(),
         Is.EqualTo("known"));
 
     [TestCase("r", StaleRead, "known")]
     [TestCase("r", SecondWrite, "known new")]
     [TestCase("other", StaleRead, "known new")]
-    public void Only_an_excused_read_proves_nothing_against_a_disk(string key, long proof, string labels)
+    public void A_disk_finding_is_known_only_if_the_read_that_it_cites_is_explained(string key, long proof, string labels)
     {
         var run = ReadStale("pause", 14.5);
         var row = new Finding("stale-value", "") { Key = key, Capture = CaptureLabel.Final, Operations = [0, proof] };

@@ -13,7 +13,7 @@ public sealed class HistoryEditorTests
     private static readonly List<Attempt> Attempts = Attempt.Pair(Run.History, ClientRequest.Of);
 
     [Test]
-    public void Every_correction_raises_the_version_and_an_excuse_is_no_edit()
+    public void Every_correction_raises_the_version_but_an_exemption_is_not_counted_as_an_edit()
     {
         var editor = new HistoryEditor(Run.History);
         Action[] changes =
@@ -33,7 +33,7 @@ public sealed class HistoryEditorTests
     [TestCase("a", 2, ExpectedResult = 6)]
     [TestCase("a", 3, ExpectedResult = 8)]
     [TestCase("b", 2, ExpectedResult = 8)]
-    public int Only_later_additions_of_the_key_are_taken_back(string key, long after)
+    public int RemoveAdded_removes_only_later_additions_of_the_key(string key, long after)
     {
         var editor = new HistoryEditor(Run.History);
         editor.Add(Run.History[2], Run.History[3]);

@@ -36,7 +36,7 @@ public sealed class IssueReportTests
     [TestCase("n1", "disk failed", ExpectedResult = "known")]
     [TestCase("n2", "disk failed", ExpectedResult = "known new")]
     [TestCase("n1", "cipher: message authentication failed", ExpectedResult = "known new")]
-    public string A_known_stop_hides_only_other_words_of_its_own_node(string node, string error)
+    public string A_known_stop_hides_only_differently_worded_errors_of_its_own_node(string node, string error)
     {
         var sketch = new RunSketch().Exit(40, "n1", "it is known")
             .Log(node, "2026/01/01 00:00:00 ready", $"2026/01/01 00:00:05 shutting down due to error err=\"{error}\"");
@@ -67,7 +67,7 @@ public sealed class IssueReportTests
         .Outcome.Declined.Length;
 
     [Test]
-    public void A_stop_says_what_it_lacks([Values] bool isTriggered)
+    public void A_known_stop_reports_its_missing_trigger_or_evidence([Values] bool isTriggered)
     {
         var verdict = new RunSketch().Start(isTriggered ? 9 : 1, "n1").Exit(10, "n1", "known").Explain(
             new NodeDownExplanation
@@ -86,7 +86,7 @@ public sealed class IssueReportTests
     [TestCase("locked", 1, 20, false)]
     [TestCase("other", 4, 20, false)]
     [TestCase("other", 4, 5, true)]
-    public void A_sign_of_failures_lies_within_the_trigger(string error, int start, int election, bool isSign)
+    public void A_failure_is_a_sign_of_an_issue_only_within_the_trigger_window(string error, int start, int election, bool isSign)
     {
         var entry = new FailuresExplanation("locked")
         {
@@ -101,7 +101,7 @@ public sealed class IssueReportTests
     }
 
     [Test]
-    public void A_sign_on_the_disks_names_the_sum_of_what_was_corrected()
+    public void A_sign_on_the_disks_reports_the_total_of_corrected_operations()
     {
         var context = new RunSketch().Run.ApplyEntry(Excuse("other"));
         context.HasSign = true;
@@ -116,7 +116,7 @@ public sealed class IssueReportTests
     [TestCase(false, false, ExpectedResult = 1)]
     [TestCase(true, false, ExpectedResult = 0)]
     [TestCase(false, true, ExpectedResult = 0)]
-    public int Requests_are_the_trigger_only_of_failures_without_another(bool needsStart, bool needsFault) =>
+    public int Requests_count_as_the_trigger_only_for_failures_without_another_trigger(bool needsStart, bool needsFault) =>
         Fail("other").Run.ApplyEntry(new FailuresExplanation("locked")
         {
             When = needsStart ? new(TriggerEvent.Start) : null,
@@ -139,7 +139,7 @@ public sealed class IssueReportTests
     }
 
     [Test]
-    public void A_quarantine_takes_anomalies_and_missing_witnesses_and_nothing_else()
+    public void A_quarantine_covers_only_anomalies_and_missing_witnesses()
     {
         var first = Result(Stale, Reused) with
         {

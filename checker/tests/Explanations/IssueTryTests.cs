@@ -9,14 +9,14 @@ public sealed class IssueTryTests
 {
     [TestCase("^ok write ", ExpectedResult = 10)]
     [TestCase("^ok read ", ExpectedResult = 0)]
-    public int Only_matching_operations_are_tries(string pattern) => Count(
+    public int Only_matching_operations_count_as_attempts(string pattern) => Count(
         new RunSketch().Calls(1, 2, "n1", "write").Calls(2, 3, "n1", "read", "ERR unknown command"),
         new IssueTry { Operation = pattern });
 
     [TestCase(1, ExpectedResult = 1)]
     [TestCase(6, ExpectedResult = 0)]
     [TestCase(11, ExpectedResult = 1)]
-    public int A_write_between_the_two_events_spoils_a_try(int second)
+    public int A_write_between_the_two_events_invalidates_an_attempt(int second)
     {
         var sketch = new RunSketch()
             .Event(5, RunEventKind.NodeStart, StartReason.Newcomer, "n1", new NodeStarted(StartResult.Ready))
@@ -32,7 +32,7 @@ public sealed class IssueTryTests
     [TestCase("read", NodeRole.Follower, ExpectedResult = 10)]
     [TestCase("read", NodeRole.Leader, ExpectedResult = 20)]
     [TestCase("write", NodeRole.Follower, ExpectedResult = 0)]
-    public int A_try_needs_its_command_and_role(string command, NodeRole role) => Count(
+    public int An_attempt_must_match_the_command_and_node_role(string command, NodeRole role) => Count(
         new RunSketch().Elect(1, "n1").Calls(20, 22, "n1", "read").Calls(22, 23, "n2", "read"),
         new IssueTry { Operation = "^ok ", Commands = [command], Through = role });
 
@@ -51,7 +51,7 @@ public sealed class IssueTryTests
     }
 
     [Test]
-    public void An_empty_try_is_refused() =>
+    public void An_empty_attempt_definition_is_rejected() =>
         Assert.That(() => new IssueTry().Validate(_ => []), Throws.TypeOf<FormatException>());
 
     private static int Count(RunSketch sketch, IssueTry what) => Explaining

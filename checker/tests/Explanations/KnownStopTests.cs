@@ -100,7 +100,7 @@ public sealed class KnownStopTests
     [TestCase("node-down: panic: index out of range in kv.f", ExpectedResult = true)]
     [TestCase("node-down: panic: index out of range in rawkv.f", ExpectedResult = false)]
     [TestCase("node-down: data race in kv.f", ExpectedResult = false)]
-    public bool A_function_stands_only_for_its_own_panics(string signature) =>
+    public bool A_listed_function_matches_only_its_own_panics(string signature) =>
         new NodeDownExplanation { PanicIn = ["kv.e", "kv.f"] }.Lists(signature);
 
     [TestCase(0UL, 20, "new")]

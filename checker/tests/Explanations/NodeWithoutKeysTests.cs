@@ -56,7 +56,7 @@ public sealed class NodeWithoutKeysTests
     [TestCase("unknown key_id", true, ExpectedResult = "known")]
     [TestCase("unknown key_id", false, ExpectedResult = "new")]
     [TestCase("no disk", true, ExpectedResult = "new")]
-    public string Without_a_capture_only_its_own_error_tells_that_a_newcomer_lacked_keys(string error, bool hasKeys) =>
+    public string Without_a_capture_only_its_own_error_shows_that_a_new_member_lacked_keys(string error, bool hasKeys) =>
         new RunSketch().Step(2, "bootstrap", hasKeys ? 1 : null).Start(5, "n2", StartReason.Newcomer)
             .Exit(6, "n2", error)
             .Explain(new MissingKeysExplanation(new(TriggerEvent.Start))).Labels();
@@ -78,7 +78,7 @@ public sealed class NodeWithoutKeysTests
         }) is not null;
 
     [Test]
-    public void Results_after_it_has_led_are_not_tested()
+    public void Results_after_a_node_without_keys_became_leader_are_not_tested()
     {
         var sketch = new RunSketch().Step(2, "enable-raft-envelope").Start(5, "n2", StartReason.DroppedFlags)
             .Elect(6, "n2");

@@ -46,7 +46,7 @@ public sealed class OutageExplanationTests
     [TestCase(2, "known new")]
     [TestCase(9, "known")]
     [TestCase(70, "known new")]
-    public void It_may_also_refuse_a_sidecar_that_the_suite_rebuilt_meanwhile(int time, string labels) => Assert.That(
+    public void A_halted_node_may_also_refuse_a_sidecar_rebuilt_while_it_was_down(int time, string labels) => Assert.That(
         new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(3, "n2", "already bootstrapped")
             .Event(time, RunEventKind.Note, RunNote.SidecarRebuilt, "n2").Refuse(60, "n2", "bad sidecar").Explain(Halt)
             .Labels(),
@@ -61,7 +61,7 @@ public sealed class OutageExplanationTests
     [TestCase("nonce-reused", "n2", 9, 25, 50, "known new")]
     [TestCase("not-live", "n2", 60, 25, 50, "known new")]
     [TestCase("not-live", "n2", 60, 25, 10, "known")]
-    public void Only_its_absence_follows_from_a_stop(
+    public void A_known_stop_explains_only_the_unavailability_of_its_node(
         string kind, string node, int time, int again, int healed, string labels)
     {
         var sketch = new RunSketch().Fault(1, 2, "admin-twice", "n1").Exit(3, "n2", "already bootstrapped")
@@ -75,7 +75,7 @@ public sealed class OutageExplanationTests
     [TestCase("no primary", "no reason to say \"no-leader\" then; \"means\"")]
     [TestCase("primary (n1)", "is a regular expression")]
     [TestCase("no master", "no master does not match: no primary (n1)")]
-    public void A_reworded_error_that_does_not_help_says_why(string pattern, string reason)
+    public void An_allowed_error_pattern_that_does_not_apply_reports_why(string pattern, string reason)
     {
         var entry = new LawfulErrorExplanation(pattern, ErrorMeaning.NoLeader);
         var run = new RunSketch().Elect(1, "n1").Calls(2, 3, "n1", "write")
@@ -129,7 +129,7 @@ public sealed class OutageExplanationTests
 
     [TestCase("barrier is shut", "known")]
     [TestCase("disk is sad", "known new")]
-    public void An_excuse_of_an_earlier_leader_does_not_decide_liveness(string error, string labels)
+    public void Explained_failures_under_an_earlier_leader_do_not_decide_liveness(string error, string labels)
     {
         var clients = new ClientsSetUp(ImmutableSortedDictionary<string, SetupResult>.Empty);
         var sketch = new RunSketch().Event(4, RunEventKind.Healed, "healed")
@@ -145,7 +145,7 @@ public sealed class OutageExplanationTests
     }
 
     [Test]
-    public void An_outage_after_a_successful_write_is_another()
+    public void An_outage_after_a_successful_write_is_a_new_finding()
     {
         var sketch = new RunSketch().Fault(1, 2, "admin-cut-short", "n1").Elect(2.5, "n1").Calls(3, 4, "n3", "read")
             .Calls(4, 10, "n3", "write", "barrier is shut").Calls(10, 11, "n3", "write")

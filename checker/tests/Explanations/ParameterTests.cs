@@ -66,7 +66,7 @@ public sealed class ParameterTests
     [TestCase(null, "'operation':''", "'operation' matches")]
     [TestCase(null, "'when':{'event':'step'},'through':'leader'", "need its 'operation'")]
     [TestCase(null, "'when':{'event':'step'},'no-write-since':{'event':'log'}", "belong together")]
-    public void An_explanation_or_try_is_validated(string? kind, string fields, string? error)
+    public void Explanation_and_attempt_parameters_are_validated(string? kind, string fields, string? error)
     {
         Assert.That(
             Validate,

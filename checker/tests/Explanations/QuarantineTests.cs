@@ -25,7 +25,7 @@ public sealed class QuarantineTests
     }
 
     [Test]
-    public void Other_checkers_still_decide() =>
+    public void A_quarantine_does_not_cover_other_checkers() =>
         Assert.That(Check("durable", [Area], Lost).Labels(), Is.EqualTo("new"));
 
     [Test]
@@ -40,7 +40,7 @@ public sealed class QuarantineTests
     }
 
     [Test]
-    public void An_explanation_comes_first()
+    public void An_explanation_takes_precedence_over_a_quarantine()
     {
         var exact = new ExplainedIssue("K-2", "K-2", [new FindingsExplanation { Signature = ["write-lost"] }]);
 
@@ -54,7 +54,7 @@ public sealed class QuarantineTests
     [TestCase("not-reached", ExpectedResult = "K-1")]
     [TestCase("unreadable", ExpectedResult = null)]
     [TestCase("control-dark", ExpectedResult = null)]
-    public string? Only_doubts_that_lost_writes_cause_belong_to_the_issue(string kind) =>
+    public string? Only_inconclusive_findings_caused_by_lost_writes_belong_to_the_issue(string kind) =>
         Check("envelopes", [Area], Lost, new Finding(kind, "") { Key = "d0", IsDoubt = true })
             .Remaining.Single().Findings.Single(finding => finding.Kind == kind).Issue;
 

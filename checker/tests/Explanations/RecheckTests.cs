@@ -23,7 +23,7 @@ public sealed class RecheckTests
 
     [TestCase(true, ExpectedResult = new[] { 3, 4, 5, 6, 7 })]
     [TestCase(false, ExpectedResult = new[] { 6, 7 })]
-    public int[] An_edit_concerns_anomalies_and_an_excuse_only_failures(bool edits)
+    public int[] An_edit_rechecks_anomalies_and_an_exemption_rechecks_only_failures(bool edits)
     {
         var asked = new List<int>();
         Check(Results, edits, place =>
@@ -40,7 +40,7 @@ public sealed class RecheckTests
 
     [TestCase(null, ExpectedResult = "new")]
     [TestCase("final", ExpectedResult = "known new")]
-    public string A_finding_on_another_node_is_another_one_only_on_a_disk(string? capture) => Check(
+    public string The_node_distinguishes_findings_only_when_they_are_on_a_disk(string? capture) => Check(
         [Result(Stale with { Capture = capture })], edits: true,
         _ => Result(Stale with { Capture = capture, Node = "n2" })).Labels();
 

@@ -30,7 +30,7 @@ public sealed class SecondCheckTests
     }
 
     [Test]
-    public void A_check_that_fails_has_explained_nothing([Values("checker-failed", "malformed-history")] string kind)
+    public void A_failed_recheck_leaves_the_finding_new([Values("checker-failed", "malformed-history")] string kind)
     {
         var verdict = Check(Result(Stale), Old, _ => Result(new Finding(kind, "why") { IsDoubt = true }));
 
@@ -54,7 +54,7 @@ public sealed class SecondCheckTests
     }
 
     [Test]
-    public void An_excused_sample_is_checked_in_full_and_listed_in_short()
+    public void An_explained_sample_triggers_a_full_check_with_a_shortened_listing()
     {
         var all = Result([.. Enumerable.Repeat(Row, 25), .. Enumerable.Repeat(Row with { Kind = "key-leak" }, 30)]);
 

@@ -73,7 +73,7 @@ public sealed class StaleReadsTests
 
     [TestCase(1, false)]
     [TestCase(3, true)]
-    public void The_verdict_counts_what_was_excused_and_a_mostly_excused_workload_is_not_tested(int stale, bool isMost)
+    public void Explained_reads_are_counted_and_a_mostly_explained_workload_is_not_tested(int stale, bool isMost)
     {
         var sketch = Deposed("pause", "n1");
         for (var read = 0; read < stale; read++)

@@ -60,7 +60,7 @@ public sealed class TriggerBoundsTests
 
     [TestCase("n1", ExpectedResult = 1)]
     [TestCase("n2", ExpectedResult = 0)]
-    public int A_failure_that_stops_no_writes_is_excused_only_on_its_node(string node)
+    public int A_failure_that_stops_no_writes_is_explained_only_on_its_node(string node)
     {
         var sketch = new RunSketch().Start(4, "n1");
         sketch.Call(5, node, "write", "k", "shut");
@@ -105,7 +105,7 @@ public sealed class TriggerBoundsTests
     [TestCase("write", null, 6, ExpectedResult = 1)]
     [TestCase("write", "refused", 5, ExpectedResult = 1)]
     [TestCase("read", null, 5, ExpectedResult = 1)]
-    public int Only_a_write_between_its_two_events_spoils_a_try(string function, string? error, int second)
+    public int Only_a_write_between_its_two_events_invalidates_an_attempt(string function, string? error, int second)
     {
         var sketch = new RunSketch().Elect(4, "n1").Start(6, "n1");
         sketch.Call(second, "n1", function, "k", error);

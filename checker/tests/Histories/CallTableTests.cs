@@ -8,19 +8,19 @@ public sealed class CallTableTests
     [TestCase("read", 5, null, null)]
     [TestCase("write", 5, null, 5)]
     [TestCase("dequeue", null, 7, 7)]
-    public void What_a_call_did_is_said_by_its_completion_unless_it_is_a_command(string function, int? asked, int? answered, int? expected)
+    public void A_call_takes_its_value_from_the_completion_unless_it_is_a_command(string function, int? asked, int? answered, int? expected)
     {
         var table = CallTable.Pair(new HistoryBuilder().Add(function, "x", Value(asked), Value(answered), 0, 1, OperationType.Ok, null).ToHistory());
         Assert.That(table[0].Value, Is.EqualTo(Value(expected)));
     }
 
     [Test]
-    public void A_command_that_completes_with_another_value_is_no_history() => Assert.That(
+    public void A_command_that_completes_with_another_value_is_malformed() => Assert.That(
         () => CallTable.Pair(new HistoryBuilder().Add("write", "x", 1, 2, 0, 1, OperationType.Ok, null).ToHistory()),
         Throws.TypeOf<MalformedHistoryException>().With.Message.Contains("a write of 1 completes with 2"));
 
     [Test]
-    public void A_completion_on_another_key_is_no_history()
+    public void A_completion_on_another_key_is_malformed()
     {
         var history = new HistoryBuilder().Read(1, 0, 1).ToHistory();
         Assert.That(() => CallTable.Pair([history[0], history[1] with { Key = "y" }]), Throws.TypeOf<MalformedHistoryException>().With.Message.Contains("on key x"));
@@ -61,7 +61,7 @@ public sealed class CallTableTests
 
     [TestCase(OperationType.Invoke, "operation 1: process 7 invokes an operation before its previous one has completed")]
     [TestCase(OperationType.Ok, "operation 1: process 7 invoked read and completes write")]
-    public void What_cannot_follow_is_named(OperationType type, string message) =>
+    public void An_event_that_cannot_follow_the_invocation_is_rejected_with_the_reason(OperationType type, string message) =>
         Assert.That(() => CallTable.Pair([Event(0, 7, OperationType.Invoke, "read"), Event(1, 7, type, "write")]), Throws.Exception.With.Message.EqualTo(message));
 
     [Test]
@@ -72,7 +72,7 @@ public sealed class CallTableTests
     }
 
     [Test]
-    public void A_transaction_that_does_not_say_what_it_read_may_have_taken_effect()
+    public void A_transaction_that_completes_without_its_reads_is_indeterminate()
     {
         var steps = OperationValue.Parse("[[:r 1 nil]]");
         var call = CallTable.Pair([Event(0, 1, OperationType.Invoke, "txn") with { Value = steps }, Event(1, 1, OperationType.Ok, "txn")])[0];
@@ -81,14 +81,14 @@ public sealed class CallTableTests
     }
 
     [Test]
-    public void A_read_of_several_keys_completes_with_the_same()
+    public void A_multi_key_read_must_complete_with_the_same_keys()
     {
         var history = new HistoryBuilder().Add("read", null, OperationValue.Parse("[[:x nil]]"), OperationValue.Parse("[[:y 1]]"), 0, 1, OperationType.Ok, null);
         Assert.That(() => CallTable.Pair(history.ToHistory()), Throws.TypeOf<MalformedHistoryException>());
     }
 
     [Test]
-    public void Where_time_does_not_count_each_completion_alone_is_a_call()
+    public void A_completion_without_an_invocation_is_a_call_only_if_real_time_is_not_needed()
     {
         var table = new CallTable(HistoryNeeds.OnlyProcess) { Event(0, 1, OperationType.Ok, "read", 5), Event(1, 1, OperationType.Ok, "read", 6) };
 

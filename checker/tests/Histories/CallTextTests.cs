@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories;
 public sealed class CallTextTests
 {
     [Test]
-    public void A_call_is_named_with_its_node_and_a_doubt_of_its_outcome() =>
+    public void Call_text_includes_the_node_and_marks_an_unknown_outcome() =>
         Assert.That(
             CallTable.Pair(new HistoryBuilder().Read(5, 0, 1, node: "n1").UnknownWrite(6, 2, 3).ToHistory()).Select(call => CallText.Of(call)),
             Is.EqualTo(new[] { "#1 (read 5 by process 0 at n1)", "#3 (write 6 by process 1, outcome unknown)" }));
@@ -16,6 +16,6 @@ public sealed class CallTextTests
     public void A_value_is_cut_after_64_characters(int length, string end) => Assert.That(CallText.Shorten(new string('a', length)), Is.EqualTo(new string('a', 64) + end));
 
     [Test]
-    public void The_outcome_of_a_call_that_failed_is_known() =>
+    public void Call_text_marks_a_failed_call() =>
         Assert.That(CallText.Of(CallTable.Pair(new HistoryBuilder().FailedWrite(6, 0, 1).ToHistory())[0]), Is.EqualTo("#1 (write 6 by process 0, failed)"));
 }

@@ -18,7 +18,7 @@ public sealed class HistoryFileTests
     public void Operations_read_back_as_they_were_written() => Assert.That(Read(Written(Samples)), Is.EqualTo(Samples));
 
     [Test]
-    public void The_line_is_the_documented_one() => Assert.That(
+    public void A_written_line_matches_the_documented_format() => Assert.That(
         Encoding.UTF8.GetString(Written(Samples.AsSpan(0, 1))),
         Is.EqualTo("""{"index":0,"time":12,"process":3,"type":"invoke","f":"write","key":"r1","value":"vä\"l\n","node":"n1"}""" + "\n"));
 

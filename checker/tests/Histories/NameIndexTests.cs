@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories;
 public sealed class NameIndexTests
 {
     [Test]
-    public void Names_keep_their_numbers_while_it_grows()
+    public void Names_keep_their_numbers_as_the_index_grows()
     {
         var index = new NameIndex();
         var names = Enumerable.Range(0, 300).Select(number => Encoding.UTF8.GetBytes($"{new string('k', number % 20)}{number}")).ToList();

@@ -18,17 +18,17 @@ public sealed class NamelessCallsTests
 
     [TestCase("serializable", Verdict.Invalid)]
     [TestCase("snapshot-isolation", Verdict.Valid)]
-    public void Without_invocations_models_without_time_decide(string consistency, Verdict expected) =>
+    public void Models_that_ignore_real_time_give_a_verdict_without_invocations(string consistency, Verdict expected) =>
         Assert.That(Check("rw-register", Skew, consistency), Is.EqualTo(expected));
 
     [Test]
-    public void Where_time_counts_they_are_missed() => Assert.That(() => Check("rw-register", Skew, "strict-serializable"), Throws.InstanceOf<FormatException>());
+    public void Missing_invocations_are_rejected_by_a_real_time_model() => Assert.That(() => Check("rw-register", Skew, "strict-serializable"), Throws.InstanceOf<FormatException>());
 
     [Test]
-    public void Where_the_process_counts_it_is_missed() => Assert.That(() => Check("rw-register", Skew, "strong-session-serializable"), Throws.InstanceOf<FormatException>());
+    public void Missing_processes_are_rejected_by_a_session_model() => Assert.That(() => Check("rw-register", Skew, "strong-session-serializable"), Throws.InstanceOf<FormatException>());
 
     [Test]
-    public void A_completion_finds_its_invocation_by_what_was_done() => Assert.That(
+    public void A_completion_without_a_process_is_matched_by_function_and_value() => Assert.That(
         Check(
             "comments",
             """
@@ -43,12 +43,12 @@ public sealed class NamelessCallsTests
         Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void Two_invocations_that_it_could_complete_are_an_error() => Assert.That(
+    public void A_completion_that_matches_two_invocations_is_rejected() => Assert.That(
         () => Check("register", "{:type :invoke :f :read}\n{:type :invoke :f :read}\n{:type :ok :f :read :value 1}\n"),
         Throws.InstanceOf<FormatException>().With.Message.Contains("several invocations"));
 
     [Test]
-    public void Key_and_value_tell_which_invocation_is_completed_and_each_is_so_once()
+    public void Completions_are_matched_by_key_and_value_and_each_invocation_only_once()
     {
         Operation[] invocations = [Write("x", 1), Write("y", 1), Write("x", 2)];
         Operation[] completions = [Write(null, 2), Write("y", 1), Write("x", 1), Write("x", 1)];
@@ -60,7 +60,7 @@ public sealed class NamelessCallsTests
     }
 
     [Test]
-    public void Who_needs_processes_is_told_that_one_is_missing() =>
+    public void A_missing_process_is_rejected_when_processes_are_required() =>
         Assert.That(
             () => new NamelessCalls(HistoryNeeds.All).Identify(Write("x", 1)),
             Throws.Exception.With.Message.Match(@"operation 0:.*no process"));

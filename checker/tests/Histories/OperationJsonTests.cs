@@ -24,7 +24,7 @@ public sealed class OperationJsonTests
     public void Whole_numbers_are_numbers_and_objects_are_pairs(string json, string value) => Assert.That(Read(json), Is.EqualTo(OperationValue.Parse(value)));
 
     [Test]
-    public void Words_are_quoted_where_json_lacks_them() => Assert.That(Written("[true 1.5 :a 1.5M nil]"), Is.EqualTo("""[true,1.5,":a","1.5M",null]"""));
+    public void Words_that_are_not_JSON_literals_are_written_quoted() => Assert.That(Written("[true 1.5 :a 1.5M nil]"), Is.EqualTo("""[true,1.5,":a","1.5M",null]"""));
 
     private static string Written(string value)
     {

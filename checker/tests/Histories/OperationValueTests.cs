@@ -18,18 +18,18 @@ public sealed class OperationValueTests
     }
 
     [Test]
-    public void Hashes_tell_most_values_of_a_kind_apart([Values("*", "[1 *]", "[:a *]", ":k*", "k*")] string form)
+    public void Similar_values_mostly_have_distinct_hashes([Values("*", "[1 *]", "[:a *]", ":k*", "k*")] string form)
     {
         var hashes = Enumerable.Range(0, 50).Select(i => OperationValue.Parse(form.Replace("*", $"{i}", StringComparison.Ordinal)).GetHashCode());
         Assert.That(hashes.ToHashSet(), Has.Count.GreaterThan(45));
     }
 
     [Test]
-    public void People_may_leave_quotes_out_and_say_null() =>
+    public void Parse_accepts_unquoted_strings_and_null() =>
         Assert.That((OperationValue.Parse("abc"), OperationValue.Parse("null")), Is.EqualTo((OperationValue.Of("abc"), OperationValue.Nil)));
 
     [Test]
-    public void Two_values_are_not_one() => Assert.That(() => OperationValue.Parse("1 2"), Throws.TypeOf<FormatException>().With.Message.EqualTo("something follows it"));
+    public void Parse_rejects_a_trailing_second_value() => Assert.That(() => OperationValue.Parse("1 2"), Throws.TypeOf<FormatException>().With.Message.EqualTo("something follows it"));
 
     [Test]
     public void A_list_is_the_same_however_it_was_made()

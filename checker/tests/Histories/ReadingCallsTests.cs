@@ -17,7 +17,7 @@ public sealed class ReadingCallsTests
     [TestCase("txn", "[[] 1]", false, false)]
     [TestCase("txn", "[]", false, false)]
     [TestCase("txn", "nil", false, false)]
-    public void A_call_may_change_the_state_and_may_show_it(string function, string text, bool onlyReads, bool shows)
+    public void Calls_are_classified_by_whether_they_only_read_and_whether_they_observe_state(string function, string text, bool onlyReads, bool shows)
     {
         var value = OperationValue.Parse(text);
         Assert.That((ReadingCalls.OnlyReads(function, value), ReadingCalls.Shows(function, value)), Is.EqualTo((onlyReads, shows)));

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories;
 public sealed class RecentTextsTests
 {
     [Test]
-    public void Most_texts_that_return_soon_are_the_same_copy([Values("*", "*v", "value-*", "a longer value *")] string form)
+    public void Most_recently_repeated_strings_share_one_instance([Values("*", "*v", "value-*", "a longer value *")] string form)
     {
         var recent = new RecentTexts();
         var texts = Enumerable.Range(10, 50).Select(number => form.Replace("*", $"{number}", StringComparison.Ordinal)).ToList();

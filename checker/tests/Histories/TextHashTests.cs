@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories;
 public sealed class TextHashTests
 {
     [Test]
-    public void Every_byte_and_the_length_count_in_the_upper_half()
+    public void Every_byte_and_the_length_affect_the_upper_half_of_the_hash()
     {
         var texts = new List<byte[]>();
         for (var length = 0; length < 20; length++)

@@ -34,26 +34,26 @@ public sealed class ValueScannerTests
     [TestCase("-1")]
     [TestCase("true")]
     [TestCase("[1,2")]
-    public void Anything_else_is_left_alone(string text)
+    public void The_scanner_declines_unsupported_values(string text)
     {
         var at = 0;
         Assert.That(new ValueScanner().TryScan(System.Text.Encoding.UTF8.GetBytes(text), ref at, out _), Is.False);
     }
 
     [Test]
-    public void Broken_lists_are_left_alone([Values("", "[", "[1,", "[01]", "[1.5]", "[1 2]", "[null\"a\"]", "[[1,]]", "[9999999999999999999]")] string text) =>
+    public void The_scanner_declines_malformed_lists([Values("", "[", "[1,", "[01]", "[1.5]", "[1 2]", "[null\"a\"]", "[[1,]]", "[9999999999999999999]")] string text) =>
         Assert.That(Scan(text), Is.Null);
 
     [TestCase(32, true)]
     [TestCase(33, false)]
-    public void Deep_lists_are_left_alone(int depth, bool isRead) => Assert.That(Scan(new string('[', depth) + new string(']', depth)).HasValue, Is.EqualTo(isRead));
+    public void The_scanner_declines_deeply_nested_lists(int depth, bool isRead) => Assert.That(Scan(new string('[', depth) + new string(']', depth)).HasValue, Is.EqualTo(isRead));
 
     [Test]
     public void Lists_of_numbers_may_be_long() =>
         Assert.That(Scan($"[{string.Join(',', Enumerable.Range(0, 200))}]")!.Value.ToString(), Is.EqualTo($"[{string.Join(' ', Enumerable.Range(0, 200))}]"));
 
     [Test]
-    public void Inner_lists_that_return_are_the_same_copy()
+    public void Repeated_inner_lists_share_memory()
     {
         var lists = Scan("[[1,2],[1,2]]")!.Value;
         Assert.That(lists[0].Numbers.Overlaps(lists[1].Numbers), Is.True);

@@ -11,13 +11,13 @@ public sealed class WordTests
     public void Only_a_keyword_has_a_name(string text, string? name) => Assert.That(new Word(text).Name, Is.EqualTo(name));
 
     [Test]
-    public void Json_says_booleans_and_numbers_without_quotes([Values("true", "false", "1.5", "-0.5", "1E+30", "99999999999999999999")] string text) =>
+    public void Booleans_and_numbers_are_JSON_literals([Values("true", "false", "1.5", "-0.5", "1E+30", "99999999999999999999")] string text) =>
         Assert.That(new Word(text).IsJson, Is.True);
 
     [Test]
-    public void Other_words_need_them([Values(":a", "a1", "1.5M", "-")] string text) => Assert.That(new Word(text).IsJson, Is.False);
+    public void Other_words_are_not_JSON_literals([Values(":a", "a1", "1.5M", "-")] string text) => Assert.That(new Word(text).IsJson, Is.False);
 
     [Test]
-    public void Digits_at_both_ends_make_no_number([Values("1/3", "09", "10.0.0.1", "2026-01-01", "1a2")] string text) =>
+    public void Text_that_only_starts_and_ends_with_digits_is_not_a_number([Values("1/3", "09", "10.0.0.1", "2026-01-01", "1a2")] string text) =>
         Assert.That((new Word(text).IsJson, OperationValue.Parse(text)), Is.EqualTo((false, OperationValue.Of(text))));
 }

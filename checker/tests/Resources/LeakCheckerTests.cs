@@ -28,7 +28,7 @@ public sealed class LeakCheckerTests
     [TestCase(new long[] { 100, 120, 130, 135, 138, 138, 138 }, ExpectedResult = "Level")]
     [TestCase(new long[] { 100, 110, 120, 130, 140, 150, 100 }, ExpectedResult = "Level")]
     [TestCase(new long[] { 100, 100, 100, 900, 900, 900, 900 }, ExpectedResult = "Level")]
-    public string The_trend_is_that_of_what_is_never_released(long[] values) =>
+    public string The_trend_follows_resources_that_are_never_released(long[] values) =>
         LeakRule.Goroutines.FindTrend(values).ToString();
 
     [TestCase(50UL, ExpectedResult = Verdict.Invalid)]

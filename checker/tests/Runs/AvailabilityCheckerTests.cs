@@ -22,7 +22,7 @@ public sealed class AvailabilityCheckerTests
 
     [TestCase("n2", Verdict.Valid)]
     [TestCase("n3", Verdict.Invalid)]
-    public void A_node_whose_exit_is_noticed_late_was_down_since_its_last_answer(string exited, Verdict verdict)
+    public void A_node_whose_exit_is_detected_late_counts_as_down_since_its_last_response(string exited, Verdict verdict)
     {
         var sketch = Healthy().Calls(20, 40, "n2", "read", "not sent: connect: timeout").Calls(40, 41, "n3", "read")
             .Event(41, RunEventKind.NodeExit, ExitReason.Host, exited, new NodeExited(255, ""));
@@ -95,7 +95,7 @@ public sealed class AvailabilityCheckerTests
     [TestCase("kill", "n2", 38, Verdict.Valid)]
     [TestCase("kill", "n1 n3", 38, Verdict.Valid)]
     [TestCase("partition-one-way", "n3", 38, Verdict.Valid)]
-    public void A_connected_majority_owes_service(string fault, string nodes, int end, Verdict verdict)
+    public void A_connected_majority_must_serve_requests(string fault, string nodes, int end, Verdict verdict)
     {
         var sketch = Healthy().Calls(20, end, "n2", "write", "NOTLEADER leader not found");
         foreach (var node in nodes.Split(' '))
@@ -106,7 +106,7 @@ public sealed class AvailabilityCheckerTests
 
     [TestCase(32, Verdict.Valid)]
     [TestCase(44, Verdict.Invalid)]
-    public void With_several_groups_a_majority_owes_service_once_all_had_time_to_elect(int end, Verdict verdict)
+    public void With_several_groups_a_majority_must_serve_once_all_had_time_to_elect(int end, Verdict verdict)
     {
         var sketch = Healthy().Fault(20, 45, "kill", "n3").Calls(20, end, "n2", "write", "NOTLEADER leader not found")
             .Event(22, RaftObserved.Kind, GroupLeaderSeen.Name, "n1", new GroupLeaderSeen(2));

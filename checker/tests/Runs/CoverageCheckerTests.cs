@@ -23,7 +23,7 @@ public class CoverageCheckerTests
     }
 
     [Test]
-    public void What_the_machine_or_the_node_cannot_do_is_listed_and_no_doubt()
+    public void Unavailable_faults_are_counted_and_leave_the_run_valid()
     {
         var result = Check(
             new RunEvent(1, RunEventKind.Note, RunNote.FaultUnavailable, ["n1"], "f1 slow-link: the kernel has no netem"),
@@ -39,7 +39,7 @@ public class CoverageCheckerTests
     }
 
     [Test]
-    public void Faults_that_met_nothing_to_hurt_are_counted_by_kind()
+    public void Faults_without_effect_are_counted_by_kind()
     {
         var result = Check(
             new RunEvent(1, RunEventKind.Note, RunNote.FaultWithoutEffect, [], "f1 pause: no leader, so there is nobody to hurt"),
@@ -54,7 +54,7 @@ public class CoverageCheckerTests
     }
 
     [Test]
-    public void A_capture_for_which_no_node_was_down_is_counted_and_no_doubt()
+    public void A_skipped_capture_is_counted_and_leaves_the_run_valid()
     {
         var result = Check(new RunEvent(1, RunEventKind.Note, RunNote.CaptureSkipped, ["n1"], "f1-kill: it was not down"));
 
@@ -63,7 +63,7 @@ public class CoverageCheckerTests
 
     [TestCase(RunNote.CaptureGivenUp, "f2-kill: it was not done when the fault was to end")]
     [TestCase(RunNote.CaptureIncomplete, "f3-pause: files that n2 has deleted and holds open: exit 1")]
-    public void A_disk_during_a_fault_that_was_not_seen_or_not_whole_makes_the_run_unknown(string note, string detail)
+    public void A_failed_or_partial_capture_during_a_fault_makes_the_run_unknown(string note, string detail)
     {
         var result = Check(new RunEvent(2, RunEventKind.Note, note, ["n2"], detail));
 
@@ -77,7 +77,7 @@ public class CoverageCheckerTests
 
     [TestCase(RunNote.CutShort, "stopped the run after 12.3 s, before its plan had finished")]
     [TestCase(RunNote.Abandoned, "aborted the run after 12.3 s")]
-    public void A_run_that_a_person_ended_is_unknown_and_says_so(string note, string expected)
+    public void A_run_stopped_by_the_user_is_unknown_with_the_reason(string note, string expected)
     {
         var result = Check(new RunEvent(12_300_000_000, RunEventKind.Note, note, [], "healing"));
 
@@ -115,7 +115,7 @@ public class CoverageCheckerTests
     }
 
     [Test]
-    public void A_fault_that_was_planned_and_not_done_is_a_doubt()
+    public void A_planned_fault_that_was_dropped_makes_the_run_unknown()
     {
         var result = Check(new RunEvent(1, RunEventKind.Note, RunNote.FaultDropped, [], "f7 kill: the time was up"));
 
@@ -127,7 +127,7 @@ public class CoverageCheckerTests
     }
 
     [Test]
-    public void Every_gap_is_a_doubt_of_its_own_kind()
+    public void Each_coverage_gap_has_its_own_kind_of_inconclusive_finding()
     {
         var result = Check(
             new(0, RunEventKind.Unseen, "live", [], "a folder"),

@@ -16,7 +16,7 @@ public sealed class DurabilityAgreementTests
     private static readonly int Histories = Thoroughness.Of(100_000);
 
     [Test]
-    public void It_agrees_with_every_order_of_writes()
+    public void The_durability_checker_agrees_with_brute_force()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>
@@ -34,7 +34,7 @@ public sealed class DurabilityAgreementTests
 
     /// <summary>One write after the other, and in the end one node has forgotten the last of them.</summary>
     [Test]
-    public void A_forgotten_write_is_always_found()
+    public void A_lost_write_is_always_detected()
     {
         for (var writes = 1; writes < 20; writes++)
         {

@@ -46,15 +46,15 @@ public sealed class DurabilityCheckerTests
         Expect(Verdict.Valid, null, Run().UnknownWrite(1, 0, 1).Write(2, 2, 3).Read(1, 101, 102, node: "n1").Read(1, 103, 104, node: "n2"));
 
     [Test]
-    public void A_value_nobody_wrote_is_garbage() =>
+    public void A_final_value_that_was_never_written_is_a_garbage_read() =>
         Expect(Verdict.Invalid, "garbage-read", Run().Write(1, 0, 1).Read(9, 101, 102, node: "n1").Read(1, 103, 104, node: "n2"));
 
     [Test]
-    public void Only_writes_acknowledged_before_the_read_are_owed() =>
+    public void Only_writes_acknowledged_before_the_read_must_be_visible() =>
         Expect(Verdict.Valid, null, Run().Write(1, 0, 1).Write(2, 101, 110).Read(1, 102, 103, node: "n1").Read(2, 104, 105, node: "n2"));
 
     [Test]
-    public void A_node_from_which_a_key_was_not_read_makes_it_unknown()
+    public void A_key_without_a_final_read_from_some_node_makes_the_verdict_unknown()
     {
         var result = Check(Run().Write(1, 0, 1).Read(1, 50, 51, node: "n2").Read(1, 101, 102, node: "n1"));
         Assert.That((result.Verdict, result.Findings.Single().Kind, result.Findings.Single().Node), Is.EqualTo((Verdict.Unknown, "not-read", "n2")));
@@ -65,11 +65,11 @@ public sealed class DurabilityCheckerTests
         Expect(Verdict.Invalid, "lost-write", Run().Write(1, 0, 1).Read(OperationValue.Nil, 101, 102, node: "n1"));
 
     [Test]
-    public void Without_final_reads_nothing_is_known() =>
+    public void A_run_without_final_reads_is_unknown() =>
         Expect(Verdict.Unknown, "no-final-reads", new HistoryBuilder().Nodes("n1").Write(1, 0, 1).Read(1, 2, 3, node: "n1"));
 
     [Test]
-    public void Without_writes_nothing_is_known() => Expect(Verdict.Unknown, "no-keys", Run().Read(OperationValue.Nil, 101, 102, node: "n1"));
+    public void A_run_without_writes_is_unknown() => Expect(Verdict.Unknown, "no-keys", Run().Read(OperationValue.Nil, 101, 102, node: "n1"));
 
     [Test]
     public void Random_histories_agree_with_the_definition()
@@ -114,7 +114,7 @@ public sealed class DurabilityCheckerTests
         Expect(Verdict.Valid, null, Run().Nodes("n1").Write(OperationValue.Of(1, 2), 0, 1).Read(OperationValue.Of(1, 2), 101, 102, node: "n1"));
 
     [Test]
-    public void What_cannot_be_judged_says_why()
+    public void A_run_that_cannot_be_checked_reports_the_reason()
     {
         HistoryBuilder[] runs = [new(), Run().Nodes(), Run().Write(1, 1, 0)];
 
@@ -128,7 +128,7 @@ public sealed class DurabilityCheckerTests
     }
 
     [Test]
-    public void A_node_that_was_not_read_stays_a_doubt_beside_a_violation() => Assert.That(
+    public void An_unread_node_stays_inconclusive_next_to_a_violation() => Assert.That(
         Check(Run().Write(1, 0, 1).Read(OperationValue.Nil, 101, 102, node: "n1")).Findings.Select(finding => finding.IsDoubt), Is.EqualTo([false, true]));
 
     private static bool IsLost(Call[] calls, long from)

@@ -66,7 +66,7 @@ public class FaultCoverageTests
         Is.EqualTo("Unknown | plan-stuck  | NotReached kill, NotReached pause"));
 
     [Test]
-    public void What_is_avoided_or_does_not_apply_is_listed_and_no_doubt() => Assert.That(
+    public void Avoided_and_inapplicable_items_are_listed_and_leave_the_run_valid() => Assert.That(
         Check(
             Plan(isScenario: true, Kill) with { Avoided = [new AvoidedSubject("SCAN", "never sent")] },
             Seen(Kill) with { Caveat = "no handler" }),

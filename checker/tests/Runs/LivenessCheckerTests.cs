@@ -33,11 +33,11 @@ public sealed class LivenessCheckerTests
         Expect(Verdict.Unknown, "not-tried", Run().Write(1, 10, 20, node: "n1").Write(2, 110, 120, node: "n2"));
 
     [Test]
-    public void Tries_that_end_before_the_limit_prove_nothing() =>
+    public void Attempts_that_end_before_the_timeout_are_inconclusive() =>
         Expect(Verdict.Unknown, "not-tried", Run().Write(1, 110, 120, node: "n1").FailedWrite(2, 120, 130, node: "n2"));
 
     [Test]
-    public void Too_few_nodes_to_agree_on_a_write_are_proof_before_the_limit()
+    public void Without_a_quorum_nodes_are_not_live_even_before_the_timeout()
     {
         var run = Run().FailedWrite(1, 110, 120, node: "n1").FailedWrite(2, 120, 130, node: "n2").ToRun();
         var few = new RunEvent(101, RunEventKind.Note, RunNote.NoMajority, [], "of 2 nodes 1 ran");
@@ -48,7 +48,7 @@ public sealed class LivenessCheckerTests
     }
 
     [Test]
-    public void A_first_try_after_the_limit_proves_nothing() =>
+    public void A_first_attempt_after_the_timeout_is_inconclusive() =>
         Expect(Verdict.Unknown, "not-tried", Run().Write(1, 110, 120, node: "n1").Write(2, 1110, 1120, node: "n2"));
 
     [TestCase(true, true, Verdict.Valid)]
@@ -65,13 +65,13 @@ public sealed class LivenessCheckerTests
     }
 
     [Test]
-    public void Without_healing_nothing_is_known() => Expect(Verdict.Unknown, "not-healed", new HistoryBuilder().Nodes("n1").Write(1, 0, 1, node: "n1"));
+    public void A_run_without_healing_is_unknown() => Expect(Verdict.Unknown, "not-healed", new HistoryBuilder().Nodes("n1").Write(1, 0, 1, node: "n1"));
 
     [Test]
-    public void Without_nodes_nothing_is_known() => Expect(Verdict.Unknown, "no-nodes", new HistoryBuilder().At(1, RunEventKind.Healed));
+    public void A_run_without_nodes_is_unknown() => Expect(Verdict.Unknown, "no-nodes", new HistoryBuilder().At(1, RunEventKind.Healed));
 
     [Test]
-    public void Each_node_is_told_with_how_it_was_tried()
+    public void Each_finding_describes_the_write_attempts_through_its_node()
     {
         const long Second = 1_000_000_000;
         var run = new HistoryBuilder().Nodes("quick", "late", "never", "idle", "after", "before").At(Second, RunEventKind.Healed)
@@ -95,7 +95,7 @@ public sealed class LivenessCheckerTests
     }
 
     [Test]
-    public void What_cannot_be_judged_says_why()
+    public void A_run_that_cannot_be_checked_reports_the_reason()
     {
         HistoryBuilder[] runs = [new(), Run().Nodes(), Run().Write(1, 1, 0)];
 
@@ -109,7 +109,7 @@ public sealed class LivenessCheckerTests
 
     [TestCase(RunNote.NoMajority, "n1 acknowledged no write after all faults were healed: of 3 nodes 1 ran.")]
     [TestCase(RunNote.Commit, "Write attempts through n1 ended before the 0.333 s limit.")]
-    public void A_try_that_nobody_saw_end_proves_something_only_without_a_majority(string note, string message)
+    public void An_attempt_that_never_completed_is_a_violation_only_without_a_majority(string note, string message)
     {
         var run = Run().Nodes("n1").Write(1, 110, 120, node: "n1").ToRun();
         run = run with { History = new History([run.History[0]]), Timeline = [.. run.Timeline, new(101, RunEventKind.Note, note, [], "of 3 nodes 1 ran")] };
@@ -128,7 +128,7 @@ public sealed class LivenessCheckerTests
     }
 
     [Test]
-    public void A_node_that_was_not_tried_stays_a_doubt_beside_a_violation() => Assert.That(
+    public void An_untried_node_stays_inconclusive_next_to_a_violation() => Assert.That(
         Check(Run().UnknownWrite(1, 120, 1200, node: "n1")).Findings.Select(finding => (finding.Node, finding.IsDoubt)), Is.EqualTo([("n1", false), ("n2", true)]));
 
     private static HistoryBuilder Run() => new HistoryBuilder().Nodes("n1", "n2").At(100, RunEventKind.Healed);

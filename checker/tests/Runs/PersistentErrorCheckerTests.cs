@@ -33,7 +33,7 @@ public sealed class PersistentErrorCheckerTests
     [TestCase("NoSuchKey: object not found")]
     [TestCase("ERR unsupported command 'BLPOP'")]
     [TestCase("EVAL found not enough money")]
-    public void Proper_answers_and_timeouts_are_no_violation(string error) => AssertValid(Load(new RunSketch(), 1, 20, "write", error));
+    public void Expected_errors_and_timeouts_are_not_violations(string error) => AssertValid(Load(new RunSketch(), 1, 20, "write", error));
 
     [Test]
     public void Errors_during_a_fault_are_no_violation() =>
@@ -44,7 +44,7 @@ public sealed class PersistentErrorCheckerTests
         AssertValid(Load(new RunSketch().Exit(1, "n1", "gone").Exit(1, "n3", "gone"), 1, 11, "read", Opaque));
 
     [Test]
-    public void Errors_beside_a_spoilt_disk_are_no_violation() =>
+    public void Errors_after_disk_corruption_are_not_violations() =>
         AssertValid(Load(new RunSketch().Start(1, "n1", StartReason.SpoiltDisk), 1, 11, "read", Invalid));
 
     [Test]

@@ -23,7 +23,7 @@ public class RefusalCheckerTests
 
     [TestCase(StartReason.WipedSidecar, "its sidecar removed")]
     [TestCase(StartReason.OlderSidecar, "an older sidecar")]
-    public void A_node_that_starts_in_spite_of_it_is_a_violation(string reason, string said)
+    public void Starting_with_tampered_files_is_a_violation(string reason, string said)
     {
         var result = Check(Tampered(reason), Start(reason, "ready"));
 
@@ -42,7 +42,7 @@ public class RefusalCheckerTests
         Tampered(StartReason.ForgedSidecar) with { Detail = way }, Start(StartReason.ForgedSidecar, "ready")).Verdict;
 
     [Test]
-    public void The_finding_says_which_of_several_things_was_wrong()
+    public void The_finding_names_the_kind_of_tampering()
     {
         var result = Check(Tampered(StartReason.WrongKek) with { Detail = "31 bytes" }, Start(StartReason.WrongKek, "ready"));
 
@@ -67,7 +67,7 @@ public class RefusalCheckerTests
     }
 
     [Test]
-    public void A_node_that_was_told_to_end_itself_may_do_so_before_it_serves() =>
+    public void A_node_with_a_kill_switch_may_exit_before_serving() =>
         Assert.That(Check(Start(StartReason.KillSwitch, "refused: exit 137: "), Start(StartReason.Restart, "ready")).Verdict, Is.EqualTo(Verdict.Valid));
 
     [TestCase(StartReason.Restart)]
@@ -76,7 +76,7 @@ public class RefusalCheckerTests
         Assert.That(Check(Start(reason, "refused: exit 1: no")).Findings.Single().Kind, Is.EqualTo("refused-without-cause"));
 
     [Test]
-    public void A_node_that_ends_by_itself_is_a_violation()
+    public void An_unexpected_exit_is_a_violation()
     {
         var result = Check(Start(StartReason.First, "ready"), new RunEvent(3_000_000_000, RunEventKind.NodeExit, "unrequested", ["n3"], "exit 1: halting apply"));
 
@@ -88,7 +88,7 @@ public class RefusalCheckerTests
     }
 
     [Test]
-    public void A_node_that_somebody_else_killed_leaves_the_question_open()
+    public void A_node_killed_externally_makes_the_verdict_unknown()
     {
         var result = Check(Start(StartReason.First, "ready"), new RunEvent(3_000_000_000, RunEventKind.NodeExit, "unrequested", ["n3"], "exit 137: "));
 
@@ -97,28 +97,28 @@ public class RefusalCheckerTests
 
     [TestCase("exit 137: ")]
     [TestCase("exit 255: ")]
-    public void A_node_whose_host_went_down_has_done_nothing_wrong(string exit) => Assert.That(
+    public void An_exit_caused_by_a_host_failure_is_valid(string exit) => Assert.That(
         Check(Start(StartReason.First, "ready"), new RunEvent(3_000_000_000, RunEventKind.NodeExit, ExitReason.Host, ["n3"], exit), Start(StartReason.Restart, "ready")).Verdict,
         Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void A_node_whose_disk_is_spoilt_may_refuse_and_end() => Assert.That(
+    public void A_node_with_a_corrupted_disk_may_refuse_to_start_or_exit() => Assert.That(
         Check(Start(StartReason.SpoiltDisk, "refused: exit 1: entries were lost"), new RunEvent(3_000_000_000, RunEventKind.NodeExit, ExitReason.Excused, ["n2"], "exit 1: no space left")).Verdict,
         Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void Tampering_that_no_start_answers_leaves_the_question_open() =>
+    public void Tampering_without_a_later_start_makes_the_verdict_unknown() =>
         Assert.That(Check(Start(StartReason.First, "ready"), Tampered(StartReason.WipedSidecar)).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [Test]
-    public void A_start_that_neither_answers_nor_exits_leaves_the_question_open() =>
+    public void A_start_that_neither_responds_nor_exits_makes_the_verdict_unknown() =>
         Assert.That(Check(Start(StartReason.Restart, StartOutcome.Silent)).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [Test]
-    public void Without_any_start_nothing_was_looked_at() => Assert.That(Check().Verdict, Is.EqualTo(Verdict.Unknown));
+    public void A_run_without_any_node_start_is_unknown() => Assert.That(Check().Verdict, Is.EqualTo(Verdict.Unknown));
 
     [Test]
-    public void Violations_are_told_before_what_is_left_open() =>
+    public void Violations_are_listed_before_inconclusive_findings() =>
         Assert.That(VerifiedText.Told(Check(Everything())).ToString(), Is.EqualTo("""
             refusals Invalid
             deaths 2, refusals 1, starts 4, tampered-starts 2
@@ -134,7 +134,7 @@ public class RefusalCheckerTests
             """));
 
     [Test]
-    public void Events_that_name_no_node_are_judged_all_the_same() =>
+    public void Events_without_a_node_are_still_checked() =>
         Assert.That(Check([.. Everything().Select(happened => happened with { Nodes = [] })]).Findings.Select(finding => finding.Node), Is.EqualTo(new string?[8]));
 
     [Test]
@@ -149,11 +149,11 @@ public class RefusalCheckerTests
     }
 
     [Test]
-    public void An_empty_timeline_says_what_it_lacks() =>
+    public void An_empty_timeline_reports_that_no_node_started() =>
         Assert.That(Check().Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-starts", "The timeline records no node start.") }));
 
     [Test]
-    public void A_silent_start_stays_a_doubt_beside_a_violation() => Assert.That(
+    public void An_unresponsive_start_stays_inconclusive_next_to_a_violation() => Assert.That(
         Check(Start(StartReason.Restart, StartOutcome.Silent), Start(StartReason.WipedSidecar, StartOutcome.Ready)).Findings.Select(finding => finding.IsDoubt), Is.EqualTo([false, true]));
 
     private static RunEvent[] Everything() =>

@@ -43,7 +43,7 @@ public class RolloutCheckerTests
         Assert.That(Check(End("one", "done: through n1")).Findings.Single().Message, Does.Contain("step two").And.Contain("not reached"));
 
     [Test]
-    public void In_a_released_run_a_step_that_the_node_lacks_is_neither_owed_nor_done()
+    public void In_an_older_run_an_unavailable_step_is_neither_required_nor_counted_as_done()
     {
         var attempt = new RunEvent(0, RunEventKind.RolloutAttempt, "two", [], "done");
 

@@ -22,7 +22,7 @@ public sealed class ServiceLimitsTests
 
     [TestCase(19, "")]
     [TestCase(20, "mostly-refused?")]
-    public void Lawful_refusals_must_not_be_nearly_all(int count, string kinds) =>
+    public void Allowed_rejections_must_not_make_up_nearly_all_requests(int count, string kinds) =>
         Check(new AvailabilityChecker(ClientRequest.Of), RunScript.Repeat("write n1 {0} {0} GivenUp", count))
             .AssertKinds(kinds);
 
@@ -57,7 +57,7 @@ public sealed class ServiceLimitsTests
     [TestCase("kill n3 1 121; behind n3 130 185", "not-caught-up?")]
     [TestCase("applied n1 9 9 n1,n2; applied n2 9 9 n1,n2; applied n3 9", "")]
     [TestCase("applied n1 9 9 n1; applied n2 9 9 n1,n2; applied n3 9 9 n1,n2", "members-differ")]
-    public void Replicas_must_move_and_agree_on_the_members(string script, string kinds) =>
+    public void Replicas_must_make_progress_and_agree_on_the_members(string script, string kinds) =>
         Check(new ProgressChecker(), script).AssertKinds(kinds);
 
     private static CheckResult Check(IChecker checker, string script) =>

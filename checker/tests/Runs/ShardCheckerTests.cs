@@ -12,7 +12,7 @@ public sealed class ShardCheckerTests
     [TestCase(new[] { 2, 3 }, true, ExpectedResult = Verdict.Invalid)]
     [TestCase(new[] { 2 }, false, ExpectedResult = Verdict.Valid)]
     [TestCase(new[] { 2 }, null, ExpectedResult = Verdict.Valid)]
-    public Verdict Refused_writes_are_a_violation_only_if_one_leader_cures_them(int[] refused, bool? servedTogether) =>
+    public Verdict Refused_writes_are_a_violation_only_if_they_succeed_under_a_single_leader(int[] refused, bool? servedTogether) =>
         Check(RunEvent.Of(1, RunEventKind.Note, "scatter-leaders", ["n1"], new GroupsProbed([.. refused], servedTogether))).Verdict;
 
     [Test]
@@ -26,7 +26,7 @@ public sealed class ShardCheckerTests
     }
 
     [Test]
-    public void A_run_without_a_probe_says_so() =>
+    public void A_run_without_a_probe_lists_shards_as_not_tested() =>
         Assert.That(Check().NotTested.Select(gap => gap.Name), Is.EqualTo(["shards"]));
 
     private static CheckResult Check(params RunEvent[] timeline) =>

@@ -21,10 +21,10 @@ public sealed class StatsCheckerTests
     }
 
     [Test]
-    public void Without_a_completed_write_it_is_unknown() => Expect("no-writes", new HistoryBuilder().Read(1, 0, 1).UnknownWrite(1, 2, 3));
+    public void A_run_without_a_completed_write_is_unknown() => Expect("no-writes", new HistoryBuilder().Read(1, 0, 1).UnknownWrite(1, 2, 3));
 
     [Test]
-    public void Without_a_completed_read_it_is_unknown() => Expect("no-reads", new HistoryBuilder().Write(1, 0, 1));
+    public void A_run_without_a_completed_read_is_unknown() => Expect("no-reads", new HistoryBuilder().Write(1, 0, 1));
 
     [TestCase(1, 19, Verdict.Valid)]
     [TestCase(1, 20, Verdict.Unknown)]
@@ -40,7 +40,7 @@ public sealed class StatsCheckerTests
     }
 
     [Test]
-    public void An_empty_history_lacks_both() =>
+    public void An_empty_history_reports_no_reads_and_no_writes() =>
         Assert.That(VerifiedText.Told(Check(new HistoryBuilder())).ToString(), Is.EqualTo("""
             stats Unknown
             operations 0

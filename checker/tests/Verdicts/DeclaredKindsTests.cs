@@ -22,7 +22,7 @@ public sealed class DeclaredKindsTests
     }.OfType<string>())).AssertSnapshot();
 
     [Test]
-    public void Mechanisms_are_clauses_that_a_report_can_join() => Assert.That(
+    public void Failure_mode_descriptions_are_clauses_without_a_final_period() => Assert.That(
         Mechanisms.SelectMany(one => new[] { one.What, one.Expected }).OfType<string>(),
         Is.All.Match(@"^\S.*[^.\s]$"));
 

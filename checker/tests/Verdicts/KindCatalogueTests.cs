@@ -12,7 +12,7 @@ public sealed class KindCatalogueTests
         Is.EquivalentTo(KindCatalogue.Tables));
 
     [Test]
-    public void Nothing_excuses_a_kind_that_is_not_declared()
+    public void An_undeclared_kind_cannot_be_quarantined()
     {
         var kind = KindCatalogue.Of("from-another-checker");
 

@@ -15,11 +15,11 @@ public sealed class RunVerdictTests
     [TestCase(new[] { Verdict.Valid, Verdict.Valid }, Verdict.Valid)]
     [TestCase(new[] { Verdict.Valid, Verdict.Unknown }, Verdict.Unknown)]
     [TestCase(new[] { Verdict.Invalid, Verdict.Unknown }, Verdict.Invalid)]
-    public void The_most_severe_answer_is_the_verdict(Verdict[] answers, Verdict expected) =>
+    public void The_most_severe_result_is_the_verdict(Verdict[] answers, Verdict expected) =>
         Assert.That(RunVerdict.Judge(Nothing, answers.Select(answer => new Answering(() => answer)), CancellationToken.None).Verdict, Is.EqualTo(expected));
 
     [Test]
-    public void A_checker_that_breaks_down_does_not_silence_the_others()
+    public void A_checker_that_throws_does_not_stop_the_others()
     {
         var verdict = RunVerdict.Judge(Nothing, [new Answering(() => throw new InvalidOperationException("boom")), new Answering(() => Verdict.Invalid)], CancellationToken.None);
         Assert.Multiple(() =>
@@ -58,18 +58,18 @@ public sealed class RunVerdictTests
     [TestCase("")]
     [TestCase("[]")]
     [TestCase("{\"results\":[{}]}")]
-    public void Anything_else_is_bad_input(string text) =>
+    public void Text_that_is_not_a_verdict_is_rejected_as_malformed(string text) =>
         Assert.That(() => VerdictFile.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "v"), Throws.TypeOf<MalformedInputException>());
 
     [Test]
-    public void A_breakdown_is_a_doubt()
+    public void A_checker_exception_is_an_inconclusive_finding()
     {
         var finding = RunVerdict.Judge(Nothing, [new Answering(() => throw new InvalidOperationException("boom"))], CancellationToken.None).Results[0].Findings[0];
         Assert.That((finding.Kind, finding.IsDoubt), Is.EqualTo(("checker-failed", true)));
     }
 
     [Test]
-    public void Concurrent_checkers_keep_their_places()
+    public void Results_of_concurrent_checkers_keep_their_order()
     {
         IChecker[] checkers =
         [

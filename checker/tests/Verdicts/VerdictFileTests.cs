@@ -37,7 +37,7 @@ public sealed class VerdictFileTests
 
     [TestCase("""{"results":[{"checker":null}]}""", "\"checker\" is null")]
     [TestCase("""{"results":[{"checker":"a","verdict":"fine"}]}""", "\"fine\" is not a verdict")]
-    public void What_is_wrong_is_named(string text, string reason) =>
+    public void A_malformed_verdict_is_rejected_with_the_reason(string text, string reason) =>
         Assert.That(() => Read(text), Throws.TypeOf<MalformedInputException>().With.Message.EqualTo($"test: is not a verdict: {reason}"));
 
     private static RunVerdict Read(string text) => VerdictFile.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");

@@ -7,5 +7,5 @@ public sealed class ClusterNetworkTests
     /// <summary>The last is kept for documentation (RFC 5737): no machine has it.</summary>
     [TestCase("127.0.0.1", ExpectedResult = true)]
     [TestCase("192.0.2.1", ExpectedResult = false)]
-    public bool A_machine_knows_its_own_addresses(string address) => ClusterNetwork.IsOwn(IPAddress.Parse(address));
+    public bool IsOwn_recognizes_local_addresses(string address) => ClusterNetwork.IsOwn(IPAddress.Parse(address));
 }

@@ -4,7 +4,7 @@ public sealed class ElastickvClusterBuilderTests
 {
     [TestCase(0)]
     [TestCase(ElastickvClusterBuilder.MaxNodes + 1)]
-    public void A_number_of_nodes_that_no_cluster_has_is_refused(int count) =>
+    public void An_out_of_range_node_count_is_rejected(int count) =>
         Assert.That(() => new ElastickvClusterBuilder("image").WithNodes(count), Throws.TypeOf<ArgumentOutOfRangeException>());
 
     [Test]

@@ -11,10 +11,10 @@ public sealed class ImageCommandTests
 
     [TestCase("/app")]
     [TestCase("exec /app")]
-    public void A_shell_passes_them_on(string script) =>
+    public void A_shell_command_forwards_the_flags(string script) =>
         Assert.That(ImageCommand.ProgramOf([""], ["/bin/sh", "-c", script]), Is.EqualTo(["/bin/sh", "-c", "exec /app \"$@\"", "node"]));
 
     [Test]
-    public void An_image_with_neither_is_refused() =>
+    public void An_image_without_an_entry_point_or_command_is_rejected() =>
         Assert.That(() => ImageCommand.ProgramOf([], null), Throws.TypeOf<ElastickvException>());
 }

@@ -10,7 +10,7 @@ public sealed class ImageUserTests
     [TestCase("1000", 1000, 0)]
     [TestCase("1000:1001", 1000, 1001)]
     [TestCase("node:6", 65532, 6)]
-    public void A_user_is_two_numbers(string user, int uid, int gid) =>
+    public void An_image_user_resolves_to_a_uid_and_gid(string user, int uid, int gid) =>
         Assert.That(ImageUser.Parse(user, Passwd, ""), Is.EqualTo(new ImageUser(uid, gid)));
 
     [Test]
@@ -19,6 +19,6 @@ public sealed class ImageUserTests
 
     [TestCase("nobody")]
     [TestCase("node:wheel")]
-    public void An_unknown_name_is_the_images_fault(string user) =>
+    public void An_unknown_user_name_is_rejected(string user) =>
         Assert.That(() => ImageUser.Parse(user, Passwd, Group), Throws.TypeOf<ElastickvException>().With.Message.Contains(user));
 }

@@ -7,7 +7,7 @@ public sealed class NodeFlagsTests
     private static readonly NodePlace Second = new("n2", IPAddress.Parse("10.0.0.2"), [("n1", IPAddress.Parse("10.0.0.1")), ("n2", IPAddress.Parse("10.0.0.2"))]);
 
     [Test]
-    public void A_node_is_told_its_own_address_and_those_of_all() =>
+    public void Node_flags_contain_its_own_address_and_those_of_all_peers() =>
         Assert.That(string.Join(' ', NodeFlags.Of(Second, new ClusterConfiguration { Image = "image" })), Is.EqualTo(
             "--raftId n2 --address 10.0.0.2:50051 --redisAddress 10.0.0.2:6379 --metricsAddress 127.0.0.1:9090"
             + " --raftDataDir /var/lib/elastickv/data/raft"

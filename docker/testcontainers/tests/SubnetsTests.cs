@@ -9,7 +9,7 @@ public sealed class SubnetsTests
     [TestCase(0, "10.192.0.0/24")]
     [TestCase(300, "10.193.44.0/24")]
     [TestCase(64 * 256 - 1, "10.255.255.0/24")]
-    public void A_number_is_a_range(int number, string range) => Assert.That(new Subnets(number).Range, Is.EqualTo(range));
+    public void A_subnet_number_maps_to_its_address_range(int number, string range) => Assert.That(new Subnets(number).Range, Is.EqualTo(range));
 
     [Test]
     public void Nodes_have_fixed_addresses_beside_the_gateway()
@@ -22,7 +22,7 @@ public sealed class SubnetsTests
 
     [Test]
     [Category("Slow")]
-    public void Every_try_is_another_range() =>
+    public void Successive_candidates_are_distinct_subnets() =>
         Prop.ForAll(ArbMap.Default.ArbFor<uint>(), start => Subnets.From(start, 20).Select(subnet => subnet.Range).Distinct().Count() == 20)
             .QuickCheckThrowOnFailure();
 }

@@ -17,7 +17,7 @@ public sealed class CommandLineTests : IDisposable
     [TestCase("judge", "")]
     [TestCase("judge", "store/latest", "--no-such-option")]
     [TestCase("judge", "no/such/folder")]
-    public async Task Bad_input_is_one_line_and_254(params string[] args)
+    public async Task Bad_input_prints_one_line_and_exits_with_254(params string[] args)
     {
         var code = await CommandLine.RunAsync(args, _output, _error);
 
@@ -43,11 +43,11 @@ public sealed class CommandLineTests : IDisposable
     [TestCase("clean --frob", "--frob")]
     [TestCase("scenario", "scenario --help")]
     [TestCase("canary VALUE", "--plan")]
-    public async Task A_command_line_that_cannot_be_read_is_answered_in_words_of_its_own(string line, string reason) =>
+    public async Task An_unparsable_command_line_is_rejected_with_a_specific_reason(string line, string reason) =>
         (await CommandLineRun.OfAsync(line.Split(' ', StringSplitOptions.RemoveEmptyEntries))).IsBadInput(reason);
 
     [Test]
-    public async Task A_folder_for_the_bench_that_is_not_there_is_not_made()
+    public async Task A_missing_benchmark_folder_is_rejected_and_not_created()
     {
         var folder = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters;
 public sealed class CaptureFolderTests
 {
     [Test]
-    public async Task A_whole_capture_stays()
+    public async Task A_completed_capture_is_kept()
     {
         using var folder = new TestFolder();
 
@@ -15,7 +15,7 @@ public sealed class CaptureFolderTests
     }
 
     [Test]
-    public void Half_a_capture_is_removed()
+    public void An_interrupted_capture_is_removed()
     {
         using var folder = new TestFolder();
 

@@ -21,7 +21,7 @@ public class LifeOutputTests
             Is.EqualTo(Logged.TakeLast(LifeOutput.LinesBeforeReport).Append(first).Concat(Stack.Take(LifeOutput.ReportLines - 1))));
 
     [Test]
-    public void A_report_that_the_node_outlived_does_not_hide_its_end() =>
+    public void A_recovered_panic_does_not_hide_the_last_log_lines() =>
         Assert.That(LifeOutput.Of(["panic: recovered", .. Logged]), Is.EqualTo(Logged.TakeLast(LifeOutput.TailLines)));
 
     [TestCase("flag provided but not defined: -nope", true)]
@@ -29,7 +29,7 @@ public class LifeOutputTests
     [TestCase("2026/01/02 03:04:05 flag --raftJoinMembers cannot be combined with raft bootstrap flags", true)]
     [TestCase("2026/01/02 03:04:05 encryption: --encryption-enabled is set but no KEK source (--kekFile) was provided", false)]
     [TestCase("panic: tocommit(9) is out of range [lastIndex(0)]", false)]
-    public void Rejected_flags_are_told_from_other_refusals(string line, bool isRejection) =>
+    public void Rejected_flags_are_distinguished_from_other_startup_errors(string line, bool isRejection) =>
         Assert.That(
             FlagRejection.Find("n1", new NodeExit(2, false, "usage") { Output = LifeOutput.Of([line, .. Stack.Take(5)]) })?.Reason,
             Is.EqualTo(isRejection ? line : null));

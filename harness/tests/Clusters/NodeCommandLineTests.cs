@@ -48,12 +48,12 @@ public sealed class NodeCommandLineTests
     [TestCase("stale-read")]
     [TestCase("ack-before-commit")]
     [TestCase(null)]
-    public void A_defect_that_the_help_lists_is_taken(string? defect) =>
+    public void A_defect_listed_in_the_help_is_accepted(string? defect) =>
         Assert.That(() => new NodeCommandLine("  -defect string\n    \tplant a defect: stale-read, ack-before-commit\n", resyncs: true).RequireDefect(defect, "node"), Throws.Nothing);
 
     [TestCase("  -defect string\n    \tplant a defect: stale-read, ack-before-commit\n", "stale", "node has no defect named stale")]
     [TestCase("  -address string\n", "stale-read", "node has no planted defects")]
-    public void Any_other_defect_is_refused(string help, string defect, string reason) =>
+    public void A_defect_not_listed_in_the_help_is_rejected(string help, string defect, string reason) =>
         Assert.That(() => new NodeCommandLine(help, resyncs: true).RequireDefect(defect, "node"), Throws.TypeOf<ClusterException>().With.Message.Contains(reason));
 
     [Test]
@@ -82,7 +82,7 @@ public sealed class NodeCommandLineTests
     }
 
     [Test]
-    public void What_is_tuned_is_a_variable_and_nothing_else()
+    public void Only_tuned_settings_become_environment_variables()
     {
         var tuning = new NodeTuning { SnapshotCount = 500, ElectionTimeout = TimeSpan.FromSeconds(0.3) };
 
@@ -94,7 +94,7 @@ public sealed class NodeCommandLineTests
     }
 
     [Test]
-    public void A_killed_node_has_no_debugger_sockets_to_leave_behind() =>
+    public void Runtime_diagnostics_are_disabled_for_nodes() =>
         Assert.That(NodeCommandLine.Environment(NodeTuning.Default)["DOTNET_EnableDiagnostics"], Is.EqualTo("0"));
 
     [TestCase("  -raftJoinAsLearner\n", true)]

@@ -12,7 +12,7 @@ public sealed class RepeatTests
     private int _asked;
 
     [Test]
-    public async Task Asks_until_an_answer_will_do()
+    public async Task UntilAsync_polls_until_the_result_is_accepted()
     {
         var answer = await PassingAsync(Repeat.UntilAsync(AskAsync, count => count == 3, Pause, Timeout.InfiniteTimeSpan, _time, CancellationToken.None));
 
@@ -20,7 +20,7 @@ public sealed class RepeatTests
     }
 
     [Test]
-    public async Task A_rejected_answer_is_not_disposed()
+    public async Task A_rejected_result_is_not_disposed()
     {
         await using var answer = new MemoryStream();
 
@@ -37,7 +37,7 @@ public sealed class RepeatTests
     }
 
     [Test]
-    public async Task Ends_with_the_last_answer_when_the_limit_has_passed()
+    public async Task UntilAsync_returns_the_last_result_on_timeout()
     {
         var answer = await PassingAsync(Repeat.UntilAsync(AskAsync, _ => false, Pause, TimeSpan.FromSeconds(5), _time, CancellationToken.None));
 
@@ -45,7 +45,7 @@ public sealed class RepeatTests
     }
 
     [Test]
-    public async Task A_question_that_fails_is_not_asked_again()
+    public async Task UntilAsync_does_not_retry_after_an_exception()
     {
         await Assert.ThrowsAsync<IOException>(() => Repeat.UntilAsync(_ => FailAsync(), Pause, Timeout.InfiniteTimeSpan, _time, CancellationToken.None));
 
@@ -54,7 +54,7 @@ public sealed class RepeatTests
 
     [TestCase(4, 4)]
     [TestCase(2, 2)]
-    public async Task Tries_as_often_as_it_may(int tries, int asked)
+    public async Task TryAsync_retries_up_to_the_attempt_limit(int tries, int asked)
     {
         await Assert.ThrowsAsync<IOException>(() => PassingAsync(Repeat.TryAsync(_ => FailAsync(), failure => failure is IOException, tries, Pause, _time, CancellationToken.None)));
 
@@ -62,7 +62,7 @@ public sealed class RepeatTests
     }
 
     [Test]
-    public async Task What_does_not_pass_ends_it()
+    public async Task TryAsync_does_not_retry_a_permanent_failure()
     {
         await Assert.ThrowsAsync<IOException>(() => Repeat.TryAsync(_ => FailAsync(), failure => failure is FormatException, 4, Pause, _time, CancellationToken.None));
 
@@ -70,7 +70,7 @@ public sealed class RepeatTests
     }
 
     [Test]
-    public async Task The_caller_may_give_up_in_a_pause()
+    public async Task Cancellation_interrupts_the_delay_between_attempts()
     {
         using var stop = new CancellationTokenSource();
         var asking = Repeat.UntilAsync(AskAsync, _ => false, Pause, Timeout.InfiniteTimeSpan, _time, stop.Token);

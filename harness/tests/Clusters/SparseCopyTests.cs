@@ -38,7 +38,7 @@ public sealed class SparseCopyTests
     }
 
     [Test]
-    public void A_file_that_is_gone_is_said_to_be()
+    public void Copying_a_missing_file_throws_FileNotFoundException()
     {
         using var folder = new TestFolder();
         Assert.That(() => SparseCopy.CopyAsync(folder.At("gone"), folder.At("copy"), default), Throws.TypeOf<FileNotFoundException>());

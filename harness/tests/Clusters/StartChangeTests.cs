@@ -13,7 +13,7 @@ public class StartChangeTests
         Assert.That(new StartChange { Without = ["encryption-enabled", "kekFile"] }.Apply(Line), Is.EqualTo(["--raftId", "n1", "--raftBootstrap", "--encryptionSidecarPath", "keys.json"]));
 
     [Test]
-    public void Who_joins_names_the_members_and_founds_nothing() =>
+    public void A_joining_node_gets_join_members_instead_of_bootstrap_flags() =>
         Assert.That(
             new StartChange { Joins = true }.Apply(["--raftId", "n1", "--raftBootstrapMembers", "n1=a:1,n2=b:1", "--raftBootstrap", "--kekFile", "kek"]),
             Is.EqualTo(["--raftId", "n1", "--raftJoinMembers", "n1=a:1,n2=b:1", "--kekFile", "kek"]));
@@ -29,7 +29,7 @@ public class StartChangeTests
     }
 
     [Test]
-    public void A_node_with_another_id_is_that_to_itself_and_among_the_members()
+    public void Changing_the_node_id_also_renames_it_in_the_member_list()
     {
         var node = NodeCommandLineTests.Settings;
         var renamed = new StartChange { Id = "somebody" }.Apply(node);

@@ -7,11 +7,11 @@ public class StartReadinessTests
 {
     [TestCase(false, false)]
     [TestCase(true, true)]
-    public async Task The_grpc_port_alone_will_do_for_a_newcomer_only(bool joins, bool isReady) =>
+    public async Task Only_a_joining_node_is_ready_with_just_its_gRPC_port(bool joins, bool isReady) =>
         Assert.That(await WithClosedClientPort(joins, isWiped: true, TimeProvider.System).IsReadyAsync(default), Is.EqualTo(isReady));
 
     [Test]
-    public async Task A_member_with_join_flags_need_not_open_its_client_port_in_the_end()
+    public async Task A_member_with_join_flags_eventually_counts_as_ready_without_its_client_port()
     {
         var time = new FastTime(100);
         var readiness = WithClosedClientPort(joins: true, isWiped: false, time);

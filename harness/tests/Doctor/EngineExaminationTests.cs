@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 public sealed class EngineExaminationTests
 {
     [Test]
-    public async Task A_real_engine_is_examined_down_to_its_kernel_and_nothing_is_left()
+    public async Task The_preflight_check_probes_a_real_engine_and_leaves_no_container()
     {
         using var engine = await RealEngine.ConnectAsync();
 
@@ -34,7 +34,7 @@ public sealed class EngineExaminationTests
     }
 
     [Test]
-    public async Task An_image_of_another_build_is_told_with_the_remedy()
+    public async Task An_image_from_another_build_is_reported_with_the_remedy()
     {
         using var engine = await RealEngine.ConnectAsync();
 

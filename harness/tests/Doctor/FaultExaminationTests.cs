@@ -8,7 +8,7 @@ public sealed class FaultExaminationTests
 {
     [TestCase(true)]
     [TestCase(false)]
-    public void What_cannot_be_done_is_named_with_reason_and_remedy(bool delays)
+    public void An_unsupported_fault_is_listed_with_its_reason_and_remedy(bool delays)
     {
         var findings = FaultExamination.Examine([new FakeKill(), new FakeDelay()], new MachineAbilities(Delays: delays, Packets: true)).ToList();
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Doctor;
 public sealed class MachineExaminationTests
 {
     [Test]
-    public void A_binary_that_is_there_is_good()
+    public void An_existing_binary_passes_the_preflight_check()
     {
         var binary = Examine(Environment.ProcessPath!).First(examination => examination.Subject == "node binary");
 
@@ -13,7 +13,7 @@ public sealed class MachineExaminationTests
     }
 
     [Test]
-    public void A_binary_that_is_not_there_is_missing_and_the_remedy_is_named()
+    public void A_missing_binary_is_reported_with_the_remedy()
     {
         var binary = Examine("/no/such/node").First(examination => examination.Subject == "node binary");
 
@@ -22,7 +22,7 @@ public sealed class MachineExaminationTests
     }
 
     [Test]
-    public void A_store_that_does_not_exist_yet_is_judged_by_the_disk_that_it_would_be_on() =>
+    public void The_disk_of_a_store_is_checked_even_before_the_store_exists() =>
         Assert.That(Examine("/no/such/node").Select(examination => examination.Subject), Has.Some.EqualTo("disk of /no/such/store"));
 
     [Test]
@@ -37,7 +37,7 @@ public sealed class MachineExaminationTests
     [TestCase(3L << 30, Grade.Good)]
     [TestCase(1L << 30, Grade.Limited)]
     [TestCase(1L << 20, Grade.Missing)]
-    public void An_amount_is_enough_or_just_enough_or_too_little(long bytes, Grade grade)
+    public void A_resource_amount_gets_a_status_and_a_remedy_unless_it_is_sufficient(long bytes, Grade grade)
     {
         var examination = MachineExamination.Amount("memory", bytes, 512 << 20, 2L << 30, "buy more");
 

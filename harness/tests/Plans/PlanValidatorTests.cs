@@ -57,7 +57,7 @@ public class PlanValidatorTests
     [TestCase("..")]
     [TestCase("a/b")]
     [TestCase("f1\n")]
-    public void A_label_that_is_no_folder_is_refused(string label) =>
+    public void A_label_that_is_not_a_valid_folder_name_is_rejected(string label) =>
         Refuses(Of(Kill("f1", "leader"), Capture("f1", label), End("f1")), "invalid label");
 
     [TestCase("final")]

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs;
 internal sealed class ElectionTimesTests
 {
     [Test]
-    public void The_median_of_three_stands_for_nodes_that_are_started_alike()
+    public void The_median_of_three_elections_is_reused_for_nodes_with_the_same_tuning()
     {
         var (times, tuning) = (new ElectionTimes(), new NodeTuning());
         foreach (var seconds in (int[])[9, 4, 3])

@@ -110,7 +110,7 @@ public class RunnerTests
     }
 
     [Test]
-    public async Task Every_stage_is_told_as_it_begins()
+    public async Task Every_stage_is_reported_in_order()
     {
         await RunnerOf(PlanGenerator.Generate(5, PlanSample.Settings, PlanSample.Faults)).RunAsync(Interruption.None);
 
@@ -119,7 +119,7 @@ public class RunnerTests
 
     [TestCase(false, typeof(NodeFlagsException))]
     [TestCase(true, typeof(ClusterException))]
-    public void Flags_that_one_node_rejects_are_an_error_of_whoever_chose_them(bool areUsers, Type error)
+    public void The_error_for_rejected_flags_depends_on_whether_the_user_supplied_them(bool areUsers, Type error)
     {
         _cluster.MemoryNodes[1].FirstStartFails = "flag provided but not defined: -nope";
         var settings = PlanSample.Settings with { NodeArgs = areUsers ? ["--nope"] : [] };

@@ -57,7 +57,7 @@ public class DiskDamageTests
 
     [TestCase(DamageKind.Zeroed, 2)]
     [TestCase(DamageKind.CutOff, 1)]
-    public void It_can_be_zeros_instead_or_the_end_of_the_file(DamageKind kind, int places)
+    public void Damage_can_also_zero_the_ciphertext_or_truncate_the_file(DamageKind kind, int places)
     {
         byte[] store = [.. Sealed, .. Clear, .. Sealed];
         var image = new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", store)]);
@@ -93,7 +93,7 @@ public class DiskDamageTests
 
     /// <summary>A damaged journal would only be left out.</summary>
     [Test]
-    public void What_lies_in_the_journal_of_a_database_is_damaged_in_the_database()
+    public void Rows_in_the_SQLite_journal_are_damaged_in_the_database_file()
     {
         var folder = Directory.CreateTempSubdirectory();
         var path = Path.Combine(folder.FullName, "rows");
@@ -113,7 +113,7 @@ public class DiskDamageTests
     }
 
     [Test]
-    public void A_store_in_clear_stays_as_it_is() =>
+    public void A_cleartext_store_is_not_damaged() =>
         Assert.That(DiskDamage.Do(new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", Clear)]), Place.Store, DamageKind.Flipped).Places, Is.Zero);
 
     private static DiskFile File(string path, byte[] content) => new(path, content.Length, () => new MemoryStream(content));

@@ -10,7 +10,7 @@ public class TornRecordTests
     private static readonly byte[] Log = Convert.FromHexString("1800000000000000080210DACDCBBE041A0E0800100218072206010101010101");
 
     [Test]
-    public void The_log_keeps_its_entries_and_ends_as_a_crash_leaves_it([Values(0, 8192)] int preallocated)
+    public void A_torn_record_keeps_the_log_entries_and_looks_like_a_crash([Values(0, 8192)] int preallocated)
     {
         var torn = TornRecord.Append(Image([.. Log, .. new byte[preallocated]]))!;
         var log = new WalLog(torn);

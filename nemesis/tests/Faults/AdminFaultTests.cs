@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 public class AdminFaultTests : FaultFixture
 {
     [Test]
-    public async Task The_next_step_is_taken_twice_at_once_and_again()
+    public async Task AdminTwice_sends_the_next_step_three_times()
     {
         await BeginAsync(On("n1", new AdminTwice()));
 
@@ -17,7 +17,7 @@ public class AdminFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_call_that_is_cut_short_has_its_patience_and_its_answer_is_told()
+    public async Task AdminCutShort_reports_its_deadline_and_the_response()
     {
         Control.Trouble.Enqueue((new GrpcException(GrpcStatus.DeadlineExceeded, "too late"), After: true));
 
@@ -27,7 +27,7 @@ public class AdminFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_follower_that_accepts_a_step_is_put_on_record()
+    public async Task The_responses_of_followers_to_a_misdirected_step_are_recorded()
     {
         Control.Trouble.Enqueue((new GrpcException(GrpcStatus.FailedPrecondition, "not leader"), After: false));
 
@@ -37,7 +37,7 @@ public class AdminFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task Every_forged_call_is_made_and_its_answer_put_on_record()
+    public async Task Every_forged_call_is_sent_and_its_response_is_recorded()
     {
         await BeginAsync(On("n1", new AdminForged()));
 

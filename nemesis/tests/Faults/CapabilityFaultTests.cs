@@ -13,7 +13,7 @@ public class CapabilityFaultTests : FaultFixture
 
     [TestCase(true, AdminAnswer.Refused)]
     [TestCase(false, AdminAnswer.Accepted)]
-    public async Task A_bootstrap_beside_a_node_without_a_kek_is_put_on_record(bool isRefused, string answer)
+    public async Task The_response_to_a_bootstrap_with_a_member_that_has_no_KEK_is_recorded(bool isRefused, string answer)
     {
         var node = Cluster.MemoryNodes[1];
         await node.WipeAsync(CancellationToken.None);
@@ -30,7 +30,7 @@ public class CapabilityFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task Once_there_are_keys_no_bootstrap_is_asked_for()
+    public async Task No_bootstrap_is_attempted_once_keys_exist()
     {
         var fault = On("n2", new IncapableMember());
         await BeginAsync(fault);
@@ -42,7 +42,7 @@ public class CapabilityFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task Who_joins_without_a_kek_all_the_same_is_found_and_removed_again()
+    public async Task A_new_member_accepted_without_a_KEK_is_recorded_and_removed()
     {
         await BeginAsync(On("n2", new IncapableNewcomer()));
 
@@ -56,7 +56,7 @@ public class CapabilityFaultTests : FaultFixture
 
     /// <summary>Both ids give the same 16 bits, which are all that a nonce has of them.</summary>
     [Test]
-    public async Task Who_joins_with_the_nonces_of_another_has_an_id_of_the_same_last_bits()
+    public async Task A_colliding_new_member_has_a_different_id_with_the_same_short_id()
     {
         await BeginAsync(On("n2", new IncapableNewcomer { Way = IncapableNewcomer.Colliding }));
 
@@ -66,7 +66,7 @@ public class CapabilityFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task Whom_nobody_reaches_does_not_run_while_it_asks()
+    public async Task An_unreachable_new_member_is_not_started_during_the_join_request()
     {
         await BeginAsync(On("n2", new IncapableNewcomer { Way = IncapableNewcomer.Silent }));
 

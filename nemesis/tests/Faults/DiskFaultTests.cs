@@ -33,7 +33,7 @@ public class DiskFaultTests : FaultFixture
 
     /// <summary>Whoever is elected then remembers nothing of the node, and cannot tell that it lacks something.</summary>
     [Test]
-    public async Task A_node_that_does_not_cease_to_lead_keeps_its_disk()
+    public async Task A_leader_that_does_not_step_down_keeps_its_disk()
     {
         Control.HandsOver = false;
         var fault = On("n1", new DiskRollback());
@@ -46,7 +46,7 @@ public class DiskFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_node_is_asked_to_lead_before_and_after_its_disk_goes_back()
+    public async Task Leadership_is_transferred_to_a_node_before_and_after_its_disk_rollback()
     {
         var fault = On("n2", new DiskRollback { Leads = true });
         await BeginAsync(fault);
@@ -106,7 +106,7 @@ public class DiskFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task Where_there_is_nothing_to_flip_that_is_told()
+    public async Task Corruption_without_encrypted_values_is_noted_as_having_no_effect()
     {
         await BeginAsync(On("n2", new Corrupt()));
 

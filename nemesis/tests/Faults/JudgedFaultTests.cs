@@ -22,7 +22,7 @@ public class JudgedFaultTests : FaultFixture
     public static IEnumerable<string> Names => [.. Misstarts.Concat(Calls).Select(fault => fault.Name), new KillAtStep().Name, new WriteError().Name];
 
     [Test]
-    public async Task A_node_that_starts_where_it_must_refuse_is_found([ValueSource(nameof(Misstarts))] Fault fault, [Values] bool isSound)
+    public async Task A_start_that_should_have_been_refused_is_a_violation([ValueSource(nameof(Misstarts))] Fault fault, [Values] bool isSound)
     {
         Cluster.Abilities = Cluster.Abilities with { ReplacesKek = true };
         Cluster.MemoryNodes[1].IgnoresSidecar = !isSound;
@@ -36,7 +36,7 @@ public class JudgedFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_leader_that_does_what_it_must_refuse_is_found([ValueSource(nameof(Calls))] Fault fault, [Values] bool isSound)
+    public async Task Accepting_a_forbidden_admin_call_is_a_violation([ValueSource(nameof(Calls))] Fault fault, [Values] bool isSound)
     {
         if (fault is IncapableMember)
             await Cluster.MemoryNodes[1].WipeAsync(default);
@@ -52,7 +52,7 @@ public class JudgedFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_node_that_cannot_start_on_what_a_kill_left_is_found([Values] bool isSound)
+    public async Task A_node_that_cannot_restart_after_a_kill_is_a_violation([Values] bool isSound)
     {
         Cluster.Abilities = Cluster.Abilities with { KillsItself = true };
         var fault = On("n2", new KillAtStep { Step = 3 });

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 public class KeyFaultTests : FaultFixture
 {
     [Test]
-    public async Task A_node_gets_the_next_kek_beside_the_first_and_then_alone_once_the_first_opens_nothing()
+    public async Task A_node_restarts_with_both_KEKs_and_then_with_only_the_new_one()
     {
         Cluster.Abilities = Cluster.Abilities with { ReplacesKek = true };
 
@@ -22,7 +22,7 @@ public class KeyFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_node_that_takes_one_kek_only_is_left_alone_and_that_is_told()
+    public async Task The_fault_has_no_effect_on_a_node_that_supports_only_one_KEK()
     {
         await BeginAsync(On("n2", new NewKek()));
 
@@ -33,7 +33,7 @@ public class KeyFaultTests : FaultFixture
     [TestCase(AdminEarly.Retirement, "retire 1", true)]
     [TestCase(AdminEarly.Rewrap, "rewrap", true)]
     [TestCase(AdminEarly.Retirement, "retire 1", false)]
-    public async Task A_leader_that_does_what_must_wait_is_found(string way, string call, bool isRefused)
+    public async Task The_response_to_a_premature_key_operation_is_recorded(string way, string call, bool isRefused)
     {
         for (var answer = 0; isRefused && answer < 1_000; answer++)
             Control.Trouble.Enqueue((new GrpcException(GrpcStatus.FailedPrecondition, "rewrite first"), After: false));

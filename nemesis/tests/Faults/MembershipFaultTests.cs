@@ -41,7 +41,7 @@ public class MembershipFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_node_is_somebody_else_for_a_while_and_then_itself_again()
+    public async Task A_renamed_member_gets_its_own_id_back_when_the_fault_is_healed()
     {
         var fault = On("n2", new RenameMember());
 
@@ -54,7 +54,7 @@ public class MembershipFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task An_answer_that_is_lost_does_not_change_the_group_twice()
+    public async Task A_lost_response_does_not_repeat_a_membership_change()
     {
         Control.Trouble.Enqueue((new GrpcException(GrpcStatus.DeadlineExceeded, "too late"), After: true));
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Nemesis.Tests.Faults;
 public class ProcessFaultTests : FaultFixture
 {
     [Test]
-    public async Task A_crash_loop_kills_as_often_as_it_says()
+    public async Task A_crash_loop_kills_the_configured_number_of_times()
     {
         var fault = On("n2", new CrashLoop { Times = 4 });
 
@@ -20,7 +20,7 @@ public class ProcessFaultTests : FaultFixture
 
     [TestCase(true)]
     [TestCase(false)]
-    public async Task A_power_loss_that_lost_nothing_counts_as_not_done(bool loses)
+    public async Task A_power_loss_that_lost_nothing_is_noted_as_having_no_effect(bool loses)
     {
         Cluster.MemoryNodes[1].LosesPower = loses;
 
@@ -30,7 +30,7 @@ public class ProcessFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_drifting_clock_goes_away_from_the_right_time_and_is_right_in_the_end()
+    public async Task Clock_drift_grows_steadily_and_is_reset_on_healing()
     {
         var fault = On("n2", new ClockDrift { Seconds = -2 });
 
@@ -44,7 +44,7 @@ public class ProcessFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_strobing_clock_is_right_in_the_end()
+    public async Task A_strobing_clock_is_reset_on_healing()
     {
         var fault = On("n2", new ClockStrobe { Seconds = 5 });
 

@@ -19,7 +19,7 @@ public class SidecarFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_sidecar_that_the_node_has_only_just_got_is_wiped_once_it_must_miss_it()
+    public async Task A_new_sidecar_is_wiped_only_after_it_has_settled()
     {
         var fault = On("n2", new WipeSidecar());
         var before = Events.Clock.Elapsed;

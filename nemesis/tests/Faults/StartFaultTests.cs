@@ -16,7 +16,7 @@ public class StartFaultTests : FaultFixture
     ];
 
     [TestCaseSource(nameof(Ways))]
-    public async Task A_sound_node_refuses_once_and_runs_again_with_what_it_had(Fault way)
+    public async Task A_correct_node_refuses_once_and_restarts_with_its_original_sidecar(Fault way)
     {
         var fault = On("n2", way);
         var before = await Cluster.Nodes[1].ReadSidecarAsync(CancellationToken.None);
@@ -34,7 +34,7 @@ public class StartFaultTests : FaultFixture
     }
 
     [TestCaseSource(nameof(Ways))]
-    public async Task A_node_that_starts_all_the_same_is_found(Fault way)
+    public async Task A_start_despite_misconfiguration_is_recorded(Fault way)
     {
         Cluster.MemoryNodes[1].IgnoresSidecar = true;
         var fault = On("n2", way);

@@ -23,7 +23,7 @@ public class UpgradeTests : FaultFixture
     }
 
     [Test]
-    public async Task A_node_with_keys_is_left_alone_and_that_is_told()
+    public async Task The_upgrade_fault_has_no_effect_on_a_node_with_keys()
     {
         await BeginAsync(On("n2", new Upgrade()));
 

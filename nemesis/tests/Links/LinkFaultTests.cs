@@ -21,7 +21,7 @@ public class LinkFaultTests : FaultFixture
     [TestCase("packet-loss", "lossy")]
     [TestCase("packet-duplication", "doubling")]
     [TestCase("slow-link", "slow")]
-    public async Task What_is_done_to_packets_is_done_both_ways(string kind, string how)
+    public async Task Packet_faults_apply_in_both_directions(string kind, string how)
     {
         await BeginAsync(On("n1", FaultCatalogue.All.Named(kind).PlanEpisode(new Chance(3, new SeededRandom(1))).Parts[0].Fault));
 
@@ -31,7 +31,7 @@ public class LinkFaultTests : FaultFixture
     [TestCase("packet-loss", false, true)]
     [TestCase("packet-duplication", false, true)]
     [TestCase("slow-link", true, false)]
-    public void What_links_do_not_allow_is_said_and_not_tried(string kind, bool streams, bool packetsWithoutDelay)
+    public void A_link_fault_is_unsupported_on_machines_without_the_capability(string kind, bool streams, bool packetsWithoutDelay)
     {
         Assert.That(On("n1", FaultCatalogue.All.Named(kind)).ObstacleOn(MachineAbilities.OfProcesses) is null, Is.EqualTo(streams));
         Assert.That(On("n1", FaultCatalogue.All.Named(kind)).ObstacleOn(new MachineAbilities(Delays: false, Packets: true)) is null, Is.EqualTo(packetsWithoutDelay));
@@ -66,7 +66,7 @@ public class LinkFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task A_partition_tells_how_much_it_dropped()
+    public async Task A_partition_reports_the_dropped_packets_and_bytes()
     {
         var partition = On("n1", new PartitionHalves());
         Cluster.MemoryNetwork.Traffic = [new LinkTraffic("n1", "n2", 0, 100, 0, 0) { DroppedPackets = 3 }];
@@ -98,7 +98,7 @@ public class LinkFaultTests : FaultFixture
     [TestCase(900ul, 1000ul, "fault-without-effect")]
     [TestCase(899ul, 898ul, "fault-without-effect")]
     [Category("Slow")]
-    public async Task Whether_a_snapshot_came_is_put_on_record(ulong logged, ulong snapshotAfterwards, string note)
+    public async Task Snapshot_lag_records_whether_a_snapshot_was_installed(ulong logged, ulong snapshotAfterwards, string note)
     {
         var fault = On("n2", new SnapshotLag());
         await BeginAsync(fault);

@@ -9,7 +9,7 @@ public class NodeFaultTests : FaultFixture
     [TestCase("kill", "kill", NodeState.Stopped)]
     [TestCase("restart", "stop", NodeState.Stopped)]
     [TestCase("pause", "pause", NodeState.Paused)]
-    public async Task A_node_is_hurt_as_the_name_says(string kind, string call, NodeState state)
+    public async Task Each_node_fault_makes_its_call_and_leaves_the_expected_state(string kind, string call, NodeState state)
     {
         await BeginAsync(On("n2", FaultCatalogue.All.Named(kind)));
 
@@ -21,7 +21,7 @@ public class NodeFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task The_leader_is_asked_to_hand_over()
+    public async Task TransferLeader_requests_a_leadership_transfer()
     {
         await BeginAsync(On("n1", new TransferLeader()));
 
@@ -29,7 +29,7 @@ public class NodeFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task The_leader_hands_over_to_the_next_one_that_runs_and_gets_it_back()
+    public async Task TransferBack_moves_leadership_to_the_next_running_node_and_back()
     {
         await Cluster.Nodes[1].KillAsync(default);
         var fault = On("n1", new TransferBack());
@@ -44,7 +44,7 @@ public class NodeFaultTests : FaultFixture
     }
 
     [Test]
-    public async Task That_it_does_not_lead_again_is_told()
+    public async Task TransferBack_reports_when_the_node_does_not_regain_leadership()
     {
         var fault = On("n1", new TransferBack());
         await BeginAsync(fault);

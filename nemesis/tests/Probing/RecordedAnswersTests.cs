@@ -31,7 +31,7 @@ public sealed class RecordedAnswersTests
     }
 
     [Test]
-    public void No_guard_can_stand_in_for_another()
+    public void The_refusal_of_one_guard_does_not_satisfy_another()
     {
         var refusals = Recordings["start"].Where(one => one.Outcome == "kept").ToList();
         var pairs = from one in refusals
@@ -56,7 +56,7 @@ public sealed class RecordedAnswersTests
         Assert.That(Check(Recordings["read"].First() with { Text = reply }), Is.EqualTo(outcome));
 
     [Test]
-    public void The_start_of_a_tampered_node_is_checked_by_its_way()
+    public void A_refusal_is_checked_against_the_kind_of_tampering()
     {
         var wrongKey = Recordings["start"].Single(one => one.Probe.EndsWith("(another key)", StringComparison.Ordinal));
         var refusal = new NodeStarted(StartResult.Refused) { ExitCode = 1, Message = wrongKey.Text };

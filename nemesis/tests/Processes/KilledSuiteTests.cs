@@ -29,7 +29,7 @@ public class KilledSuiteTests
             : null;
 
     [TestCaseSource(nameof(Faults))]
-    public async Task Nothing_is_left_of_a_suite_that_was_killed_amid_a_fault_once_the_next_begins(string fault)
+    public async Task The_next_run_cleans_up_after_a_suite_that_was_killed_during_a_fault(string fault)
     {
         var folder = Directory.CreateTempSubdirectory("jepsen-test-").FullName;
         Directory.CreateDirectory(Path.Combine(folder, "tmp"));

@@ -38,7 +38,7 @@ public class BiteTests
     /// <summary>On a busy machine clients may miss the moment; what a fault can never find, it does not find at the third time either.</summary>
     [TestCaseSource(nameof(Names))]
     [Retry(3)]
-    public async Task A_fault_finds_what_it_is_for(string name)
+    public async Task Each_fault_exposes_its_target_bug(string name)
     {
         var (flaw, fault) = Bites[name];
 
@@ -47,10 +47,10 @@ public class BiteTests
 
     /// <summary>Without the fault nobody would know.</summary>
     [Test]
-    public async Task Nothing_is_found_where_nothing_happens([Values] Flaw flaw) => await IsValidAsync(flaw);
+    public async Task A_buggy_node_is_valid_without_faults([Values] Flaw flaw) => await IsValidAsync(flaw);
 
     [Test]
-    public async Task A_sound_node_goes_through_all_of_them() => await IsValidAsync(Flaw.None, [.. Bites.Values.Select(bite => bite.Fault with { })]);
+    public async Task A_correct_node_is_valid_under_all_faults() => await IsValidAsync(Flaw.None, [.. Bites.Values.Select(bite => bite.Fault with { })]);
 
     private static async Task IsValidAsync(Flaw flaw, params Fault[] faults)
     {

@@ -58,7 +58,7 @@ public sealed class ContainerBiteTests
     /// <summary>On a busy machine clients may miss the moment; what a fault can never find, it does not find at the third time either.</summary>
     [TestCaseSource(nameof(Names))]
     [Retry(3)]
-    public async Task A_fault_finds_what_it_is_for(string name)
+    public async Task Each_container_fault_exposes_its_target_bug(string name)
     {
         var (flaw, fault) = Bites[name];
 
@@ -72,10 +72,10 @@ public sealed class ContainerBiteTests
     [TestCase(Flaw.Unflushed)]
     [TestCase(Flaw.Overfull)]
     [TestCase(Flaw.Hasty)]
-    public async Task Nothing_is_found_where_nothing_happens(Flaw flaw) => IsValid(await RunAsync(flaw));
+    public async Task A_buggy_node_is_valid_without_faults(Flaw flaw) => IsValid(await RunAsync(flaw));
 
     [Test]
-    public async Task A_sound_node_goes_through_all_of_them() => IsValid(await RunAsync(Flaw.None, [.. Bites.Values.Select(bite => bite.Fault)]));
+    public async Task A_correct_node_is_valid_under_all_container_faults() => IsValid(await RunAsync(Flaw.None, [.. Bites.Values.Select(bite => bite.Fault)]));
 
     private static void IsValid(RunVerdict verdict) =>
         Assert.That(verdict.Verdict, Is.EqualTo(Verdict.Valid), string.Join('\n', verdict.Results.SelectMany(result => result.Findings.Select(finding => $"{result.Checker}: {finding.Message}"))));

@@ -65,7 +65,7 @@ public sealed class WitnessTests : IDisposable
 
     [TestCaseSource(nameof(Names))]
     [Category("Slow")]
-    public async Task Its_no_op_version_is_not(string name)
+    public async Task A_fault_replaced_by_a_no_op_is_not_witnessed(string name)
     {
         var fault = Sample(name);
 
@@ -76,7 +76,7 @@ public sealed class WitnessTests : IDisposable
 
     [TestCaseSource(nameof(Physical))]
     [Category("Slow")]
-    public async Task Nor_is_it_where_the_driver_silently_does_nothing(string name)
+    public async Task A_fault_that_the_driver_silently_ignores_is_not_witnessed(string name)
     {
         _cluster.IsInert = true;
 

@@ -8,7 +8,7 @@ public sealed class AwsCallTests
 {
     [TestCase(typeof(TimeoutException))]
     [TestCase(typeof(TaskCanceledException))]
-    public async Task What_took_too_long_may_have_happened_whoever_notices(Type error)
+    public async Task Every_kind_of_timeout_is_indeterminate(Type error)
     {
         var outcome = await AwsCall.AskAsync<OperationType>(
             TimeSpan.FromMinutes(1), _ => throw (Exception)Activator.CreateInstance(error)!, trouble => JsonOutcome.Of(trouble, isRead: false), CancellationToken.None);

@@ -8,7 +8,7 @@ public class CanaryCodecTests
 {
     [Test]
     [Category("Slow")]
-    public void What_went_in_comes_out() => Prop.ForAll(
+    public void Canary_content_round_trips() => Prop.ForAll(
         ArbMap.Default.ArbFor<ulong>(), ArbMap.Default.ArbFor<(long Operation, int Key, byte Phase, int Process)>(), (seed, raw) =>
     {
         using var codec = new CanaryCodec(seed);
@@ -39,7 +39,7 @@ public class CanaryCodecTests
     [TestCase("CNRY")]
     [TestCase("CNRYAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA")]
     [TestCase("CNRY!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!")]
-    public void What_is_no_canary_is_not_taken_for_one(string text)
+    public void Text_that_is_not_a_canary_decodes_to_null(string text)
     {
         using var codec = new CanaryCodec(1);
 
@@ -47,7 +47,7 @@ public class CanaryCodecTests
     }
 
     [Test]
-    public void A_canary_of_another_seed_is_not_taken_for_ones_own()
+    public void A_canary_of_another_seed_decodes_to_null()
     {
         using var one = new CanaryCodec(1);
         using var two = new CanaryCodec(2);

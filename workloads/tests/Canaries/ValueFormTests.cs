@@ -19,7 +19,7 @@ public class ValueFormTests
     private static IEnumerable<ValueShape> Sized => Enum.GetValues<ValueShape>().Where(shape => shape != ValueShape.Odd);
 
     [Test]
-    public void A_value_has_its_size_and_is_known_by_its_canary([ValueSource(nameof(Sized))] ValueShape shape, [Values(0, 47, 48, 500, 1 << 20)] int size)
+    public void A_padded_value_has_its_size_and_strips_back_to_its_canary([ValueSource(nameof(Sized))] ValueShape shape, [Values(0, 47, 48, 500, 1 << 20)] int size)
     {
         var form = new ValueForm(size, shape);
 
@@ -34,7 +34,7 @@ public class ValueFormTests
     }
 
     [Test]
-    public void A_value_that_comes_back_changed_is_no_canary([Values] ValueShape shape)
+    public void A_modified_value_is_not_stripped_to_its_canary([Values] ValueShape shape)
     {
         var form = new ValueForm(500, shape);
         var value = form.Fill(Canary);
@@ -61,7 +61,7 @@ public class ValueFormTests
     }
 
     [Test]
-    public void Text_is_text()
+    public void The_text_shape_pads_with_lowercase_letters_and_spaces()
     {
         var value = Encoding.ASCII.GetString(new ValueForm(300, ValueShape.Text).Fill(Canary));
 

@@ -17,7 +17,7 @@ public class DynamoTableTests
     private static readonly ImmutableArray<KeyValuePair<string, string>> One = [new("d1", "x")];
 
     [Test]
-    public async Task A_request_whose_answer_is_cut_off_is_sent_once_and_its_end_is_unknown([Values] bool isReset, [Values] bool isTransaction)
+    public async Task A_request_whose_response_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset, [Values] bool isTransaction)
     {
         using var node = new CutHttpNode(isReset, "{}");
         await using var table = new DynamoTable(node.Address, Limit);
@@ -32,7 +32,7 @@ public class DynamoTableTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_request_that_finds_no_connection_has_failed()
+    public async Task A_request_that_cannot_connect_is_a_definite_failure()
     {
         using var nobody = new Socket(SocketType.Stream, ProtocolType.Tcp);
         nobody.Bind(new IPEndPoint(IPAddress.Loopback, 0));
@@ -48,7 +48,7 @@ public class DynamoTableTests
     [TestCase(400, "NOTLEADER not leader", OperationType.Info)]
     [TestCase(500, "Internal error", OperationType.Info)]
     [TestCase(503, "unavailable", OperationType.Info)]
-    public void An_answered_error_means(int status, string message, OperationType write)
+    public void An_error_response_maps_to_the_expected_write_outcome_and_fails_a_read(int status, string message, OperationType write)
     {
         var error = new AmazonDynamoDBException(message, ErrorType.Unknown, "Code", "id", (HttpStatusCode)status);
 

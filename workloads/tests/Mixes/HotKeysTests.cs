@@ -34,7 +34,7 @@ public class HotKeysTests
     }
 
     [Test]
-    public void A_key_with_many_unknown_ends_retires()
+    public void A_key_with_many_indeterminate_operations_is_retired()
     {
         var keys = new HotKeys(new SeededRandom(1));
         for (var i = 0; i < 10; i++)
@@ -44,7 +44,7 @@ public class HotKeysTests
     }
 
     [Test]
-    public void An_unknown_end_on_a_retired_key_changes_nothing()
+    public void An_indeterminate_operation_on_a_retired_key_changes_nothing()
     {
         var keys = new HotKeys(new SeededRandom(1));
 

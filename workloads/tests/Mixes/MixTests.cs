@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Mixes;
 public class MixTests
 {
     [Test]
-    public async Task What_the_nodes_do_not_speak_is_left_out()
+    public async Task Unsupported_workloads_are_skipped()
     {
         using var mix = Mix(StreamsWorkload.Kind, RegistersWorkload.Kind);
 
@@ -37,7 +37,7 @@ public class MixTests
     }
 
     [Test]
-    public void Where_nothing_only_reads_keys_are_used_as_long_as_elsewhere()
+    public void A_workload_without_pure_reads_does_not_use_up_keys_faster_on_a_read_lane()
     {
         using var mix = Mix(QueuesWorkload.Kind);
 
@@ -47,7 +47,7 @@ public class MixTests
     }
 
     [Test]
-    public void Nodes_that_speak_nothing_of_it_are_an_error()
+    public void A_mix_with_no_supported_workload_is_an_error()
     {
         using var mix = Mix(StreamsWorkload.Kind);
 
@@ -70,7 +70,7 @@ public class MixTests
     }
 
     [Test]
-    public void Every_letter_and_name_is_taken_once()
+    public void Workload_letters_and_names_are_unique()
     {
         Assert.That(WorkloadCatalogue.All.Append(SpareWorkload.Kind).Select(kind => kind.Letter), Is.Unique);
         Assert.That(WorkloadCatalogue.All.Select(kind => kind.Name), Is.Unique);
@@ -79,7 +79,7 @@ public class MixTests
     [TestCase("register", "unknown")]
     [TestCase("registers,registers", "twice")]
     [TestCase("", "unknown")]
-    public void A_list_that_cannot_be_meant_is_refused(string names, string reason) =>
+    public void An_invalid_workload_list_is_rejected(string names, string reason) =>
         Assert.That(() => WorkloadCatalogue.Find(names), Throws.TypeOf<PlanException>().With.Message.Contains(reason));
 
     private static Mix Mix(params WorkloadKind[] kinds) => new([.. kinds], 7, _ => new MemoryConnection(new SilentRedis(), new LateCommands(new SeededRandom(7)), new SeededRandom(7)));

@@ -22,7 +22,7 @@ public sealed class RedisSessionTests
     }
 
     [Test]
-    public async Task A_node_that_stays_busy_ends_the_operation_with_its_own_words()
+    public async Task A_node_that_stays_busy_fails_the_operation_with_its_error_text()
     {
         var completion = await SendAsync(new Refusing(Busy, int.MaxValue), TimeSpan.FromMilliseconds(50));
 
@@ -36,7 +36,7 @@ public sealed class RedisSessionTests
     [TestCase("ERR unsupported command 'INCR'", OperationType.Fail, false)]
     [TestCase("ERR EXEC read fence route changed after ambiguous dispatch", OperationType.Info, false)]
     [TestCase("ERR something new", OperationType.Info, false)]
-    public async Task Any_other_error_is_final(string error, OperationType type, bool onlyAtLeader)
+    public async Task Errors_other_than_busy_are_not_retried(string error, OperationType type, bool onlyAtLeader)
     {
         var completion = await SendAsync(new Refusing(error, times: 1), TimeSpan.FromMinutes(1));
 

@@ -11,7 +11,7 @@ public class RivalTests
     [TestCase("dynamodb-model")]
     [TestCase("s3-model")]
     [TestCase("sqs-model")]
-    public void Some_writes_of_shared_keys_have_a_rival_with_other_values(string workload)
+    public void Some_writes_of_shared_keys_have_a_competing_write_with_other_values(string workload)
     {
         using var mix = new Mix([.. WorkloadCatalogue.KindsToRun(workload)], 1, _ => null!);
         var races = new List<(Invocation First, Invocation Second)>();

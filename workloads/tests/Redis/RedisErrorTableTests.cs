@@ -35,18 +35,18 @@ public sealed class RedisErrorTableTests
     [TestCase("WRONGTYPE Operation against a key holding the wrong kind of value", OperationType.Fail)]
     [TestCase("NOPROTO unsupported protocol version", OperationType.Fail)]
     [TestCase("NOSCRIPT No matching script", OperationType.Fail)]
-    public void A_write_that_was_answered_with_an_error_is(string error, OperationType expected) =>
+    public void Each_error_maps_to_the_expected_write_outcome(string error, OperationType expected) =>
         Assert.That(RedisErrorTable.Find(error).Write, Is.EqualTo(expected));
 
     [Test]
-    public void A_read_that_was_answered_with_any_error_failed()
+    public void Any_error_fails_a_read()
     {
         foreach (var rule in RedisErrorTable.Rules.Add(RedisErrorTable.Unknown))
             Assert.That(rule.Read, Is.EqualTo(OperationType.Fail), rule.Text);
     }
 
     [Test]
-    public void Every_rule_decides_for_its_own_text()
+    public void No_rule_is_shadowed_by_an_earlier_one()
     {
         // A rule behind a wider one would never be reached.
         foreach (var rule in RedisErrorTable.Rules.Where(rule => !rule.Text.StartsWith("ERR ", StringComparison.Ordinal)))

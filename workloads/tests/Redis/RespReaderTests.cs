@@ -47,10 +47,10 @@ public sealed class RespReaderTests
     [TestCase("$999999999999\r\n")]
     [TestCase("$1\r\nab\r\n")]
     [TestCase("*1\r\n*1\r\n*1\r\n*1\r\n*1\r\n*1\r\n*1\r\n*1\r\n*1\r\n:1\r\n")]
-    public void Refuses_what_is_no_reply(string wire) => Assert.Throws<RespProtocolException>(() => Read(wire));
+    public void A_malformed_reply_is_rejected(string wire) => Assert.Throws<RespProtocolException>(() => Read(wire));
 
     [Test]
-    public void Any_bytes_come_back_out_of_a_bulk_string() =>
+    public void Arbitrary_bytes_round_trip_through_a_bulk_string() =>
         Prop.ForAll<byte[]>(content =>
         {
             byte[] wire = [.. Encoding.ASCII.GetBytes($"${content.Length}\r\n"), .. content, .. "\r\n"u8];

@@ -49,7 +49,7 @@ public sealed class RegisterClientTests : IDisposable
     [TestCase("-raft engine: envelope cutover in progress\r\n", OperationType.Fail)]
     [TestCase(":1\r\n", OperationType.Info)]
     [TestCase("$-1\r\n", OperationType.Info)]
-    public async Task A_write_that_is_not_acknowledged_is_what_the_outcome_table_says(string reply, OperationType type)
+    public async Task An_unacknowledged_write_gets_its_outcome_from_the_error_table(string reply, OperationType type)
     {
         var completion = await ExchangeAsync(Write, Set, reply);
 
@@ -62,11 +62,11 @@ public sealed class RegisterClientTests : IDisposable
 
     [TestCase("-x: failed integrity check (GCM tag mismatch)\r\n", OperationType.Fail)]
     [TestCase("+what\r\n", OperationType.Info)]
-    public async Task A_read_that_shows_nothing_is_never_taken_for_a_missing_value(string reply, OperationType type) =>
+    public async Task A_failed_read_is_never_treated_as_a_missing_value(string reply, OperationType type) =>
         Assert.That((await ExchangeAsync(Read, Get, reply)).Type, Is.EqualTo(type));
 
     [Test]
-    public async Task A_connection_that_is_lost_makes_the_client_useless()
+    public async Task A_lost_connection_makes_the_client_unusable()
     {
         await using var client = Client();
         var running = client.InvokeAsync(Write, CancellationToken.None);

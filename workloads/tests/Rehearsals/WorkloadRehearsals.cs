@@ -121,7 +121,7 @@ public class WorkloadRehearsals
     ];
 
     [Test]
-    public async Task A_sound_store_is_valid(
+    public async Task A_correct_store_is_valid(
         [ValueSource(nameof(Kinds))] WorkloadKind kind, [ValueSource(nameof(Seeds))] ulong seed)
     {
         var result = await Rehearsal.RunAsync(new MemoryRedis(), seed, kind);
@@ -130,7 +130,7 @@ public class WorkloadRehearsals
     }
 
     [Test]
-    public async Task Check_judges_the_recorded_history_alone_as_the_documentation_says([ValueSource(nameof(Kinds))] WorkloadKind kind)
+    public async Task The_documented_check_command_accepts_the_recorded_history([ValueSource(nameof(Kinds))] WorkloadKind kind)
     {
         var recorded = new MemoryStream();
         var history = new HistoryWriter(recorded);
@@ -150,7 +150,7 @@ public class WorkloadRehearsals
     private static IEnumerable<string> Names => Mistakes.Select(mistake => $"{mistake}");
 
     [TestCaseSource(nameof(Names))]
-    public async Task A_wrong_store_is_found(string name)
+    public async Task A_buggy_store_is_invalid(string name)
     {
         var mistake = Mistakes.Single(mistake => $"{mistake}" == name);
 
@@ -171,7 +171,7 @@ public class WorkloadRehearsals
 
     /// <summary>A new workload must show what it can find.</summary>
     [Test]
-    public void Every_workload_has_wrong_stores() =>
+    public void Every_workload_has_at_least_two_buggy_stores() =>
         Assert.That(Kinds.Where(kind => Mistakes.Count(mistake => mistake.Kind == kind) < 2).Select(kind => kind.Name), Is.Empty);
 
     [Test]

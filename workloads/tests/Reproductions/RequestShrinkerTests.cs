@@ -27,7 +27,7 @@ public sealed class RequestShrinkerTests
     ];
 
     [Test]
-    public async Task A_wrong_answer_shrinks_to_the_requests_that_it_needs() => Assert.That(
+    public async Task A_wrong_response_shrinks_to_the_requests_that_cause_it() => Assert.That(
         await ShrinkAsync(() => new Counters { KeepsDeleted = true }),
         Is.EqualTo(["INCR y7.b", "DEL y7.b", "GET y7.b"]));
 
@@ -45,7 +45,7 @@ public sealed class RequestShrinkerTests
         Assert.That(await ShrinkAsync(() => new Counters()), Is.Null);
 
     [Test]
-    public async Task What_a_second_node_does_not_repeat_is_not_reported()
+    public async Task A_failure_that_does_not_reproduce_on_a_second_node_is_not_reported()
     {
         var nodes = 0;
 

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Requests;
 internal sealed class GeneralFormsTests
 {
     [Test]
-    public void Each_case_meets_each_state() => Assert.That(
+    public void Each_case_is_combined_with_each_state() => Assert.That(
         Draw("redis", "first F\nstate s S\ncase A\nthen B\ncase C\nlast L")
             .Select(one => string.Concat(one.Requests.Select(row => row.Operation))),
         Is.EquivalentTo(["FABL", "FCL", "FSABL", "FSCL"]));
@@ -20,7 +20,7 @@ internal sealed class GeneralFormsTests
         string.Join(' ', ReadBack.AddTo(Draw(protocol, rows).Single()).Requests.Skip(1).Select(row => row.Operation));
 
     [Test]
-    public void A_start_lacks_each_flag_but_never_an_address_or_its_folder()
+    public void Restart_variants_omit_each_flag_except_addresses_and_directories()
     {
         var table = Draw("admin", "first START 1 1\ncase RESTART without ${flag}")[0].Table;
 

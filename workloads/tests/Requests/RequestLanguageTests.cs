@@ -43,7 +43,7 @@ internal sealed class RequestLanguageTests
     [TestCase("EVAL s 0 a ; b")]
     [TestCase("GET k #why")]
     [TestCase("GET ${{a}|b}")]
-    public void A_sign_in_a_table_stays_data_and_gets_a_warning(string row)
+    public void An_operator_in_a_table_row_is_sent_as_data_with_a_warning(string row)
     {
         var reader = ReadTable($"any {row}");
 
@@ -55,7 +55,7 @@ internal sealed class RequestLanguageTests
     [TestCase("GET k||GET k")]
     [TestCase("GET k;")]
     [TestCase("~GET k => 1")]
-    public void A_sign_that_does_nothing_in_a_reproduction_gets_a_warning(string row) =>
+    public void An_operator_without_effect_in_a_reproduction_gets_a_warning(string row) =>
         Assert.That(ReadFile(row).Warnings.Single(), Does.StartWith("mine:1: "));
 
     [Test]
@@ -72,7 +72,7 @@ internal sealed class RequestLanguageTests
     [TestCase("in-multi SLEEP 1")]
     [TestCase("route nowhere")]
     [TestCase("any GET k")]
-    public void A_mistake_is_refused_by_its_line(string row) =>
+    public void A_malformed_row_is_rejected_with_its_line_number(string row) =>
         Assert.That(Assert.Throws<MalformedInputException>(() => ReadFile(row))?.Line, Is.EqualTo(1));
 
     [TestCase("maybe GET k => 1", """{"error":"ERR"}""", ExpectedResult = Verdict.Valid)]
@@ -80,7 +80,7 @@ internal sealed class RequestLanguageTests
     [TestCase("GET k => \"${fill:3}\"", "\"abc\"", ExpectedResult = Verdict.Valid)]
     [TestCase("pin v = \"\\xff \"\nGET k => \"${v}\"", "\"ÿ \"", ExpectedResult = Verdict.Valid)]
     [TestCase("""GET k => exactly {"a":1}""", """{"a":1,"b":2}""", ExpectedResult = Verdict.Invalid)]
-    public Verdict A_reply_is_judged(string text, string reply) =>
+    public Verdict A_reply_gets_the_verdict_that_its_row_specifies(string text, string reply) =>
         ReadFile(text).DrawRound(1)[0].Judge(JsonNode.Parse(reply), "x");
 
     [Test]

@@ -10,7 +10,7 @@ public sealed class LargeBodyTests
     private static readonly string Canaries = new string('a', CanaryCodec.TextLength) + new string('b', CanaryCodec.TextLength);
 
     [Test]
-    public void An_intact_body_is_its_canaries()
+    public void An_intact_body_shortens_back_to_its_canaries()
     {
         var parts = Body.Expand(Canaries);
 
@@ -19,7 +19,7 @@ public sealed class LargeBodyTests
     }
 
     [Test]
-    public void Chunks_that_are_swapped_stale_or_missing_show()
+    public void Swapped_stale_or_missing_chunks_are_detected()
     {
         var body = string.Concat(Body.Expand(Canaries));
         var older = string.Concat(Body.Expand("c" + Canaries[1..]));

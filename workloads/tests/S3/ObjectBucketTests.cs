@@ -16,7 +16,7 @@ public class ObjectBucketTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     [Test]
-    public async Task An_object_whose_answer_is_cut_off_is_sent_once_and_its_end_is_unknown([Values] bool isReset)
+    public async Task A_put_whose_response_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset)
     {
         using var node = new CutHttpNode(isReset, "");
         await using var bucket = new ObjectBucket(node.Address, Limit);
@@ -30,7 +30,7 @@ public class ObjectBucketTests
     }
 
     [Test]
-    public async Task An_upload_whose_completion_is_cut_off_is_completed_once_and_its_end_is_unknown([Values] bool isReset)
+    public async Task An_upload_completion_that_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset)
     {
         using var node = new CutHttpNode(isReset, Begun, "", "");
         await using var bucket = new ObjectBucket(node.Address, Limit);
@@ -54,7 +54,7 @@ public class ObjectBucketTests
     }
 
     [Test]
-    public async Task An_upload_that_breaks_off_before_its_completion_has_failed()
+    public async Task An_upload_interrupted_before_completion_is_a_definite_failure()
     {
         using var node = new CutHttpNode(isReset: false, Begun, "");
         await using var bucket = new ObjectBucket(node.Address, Limit);
@@ -66,7 +66,7 @@ public class ObjectBucketTests
     }
 
     [Test]
-    public async Task A_request_that_finds_no_connection_has_failed()
+    public async Task A_request_that_cannot_connect_is_a_definite_failure()
     {
         using var nobody = new Socket(SocketType.Stream, ProtocolType.Tcp);
         nobody.Bind(new IPEndPoint(IPAddress.Loopback, 0));
@@ -78,7 +78,7 @@ public class ObjectBucketTests
     }
 
     [Test]
-    public async Task An_answer_that_is_no_listing_shows_nothing()
+    public async Task A_response_that_is_not_a_listing_fails_the_read()
     {
         using var node = new CutHttpNode(isReset: false, "<Other></Other>");
         await using var bucket = new ObjectBucket(node.Address, Limit);
@@ -108,7 +108,7 @@ public class ObjectBucketTests
     [TestCase(501, "NotImplemented", "unknown header", OperationType.Fail)]
     [TestCase(503, "ServiceUnavailable", "service unavailable", OperationType.Info)]
     [TestCase(503, "SlowDown", "nothing was done: no leader", OperationType.Fail)]
-    public void An_answered_error_means(int status, string code, string message, OperationType write)
+    public void An_error_response_maps_to_the_expected_write_outcome_and_fails_a_read(int status, string code, string message, OperationType write)
     {
         var error = new AmazonS3Exception(message, ErrorType.Unknown, code, "id", (HttpStatusCode)status);
 

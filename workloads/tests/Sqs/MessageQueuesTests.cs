@@ -16,7 +16,7 @@ public class MessageQueuesTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     [Test]
-    public async Task A_message_whose_answer_is_cut_off_is_sent_once_and_its_end_is_unknown([Values] bool isReset)
+    public async Task A_send_whose_response_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset)
     {
         using var node = new CutHttpNode(isReset, Made);
         await using var queues = new MessageQueues(node.Address, Limit, new ConcurrentDictionary<string, string>());
@@ -28,7 +28,7 @@ public class MessageQueuesTests
     }
 
     [Test]
-    public async Task A_deletion_whose_answer_is_cut_off_is_sent_once_and_its_end_is_unknown([Values] bool isReset)
+    public async Task A_deletion_whose_response_is_cut_off_is_sent_once_and_is_indeterminate([Values] bool isReset)
     {
         using var node = new CutHttpNode(isReset, Made, Received);
         await using var queues = new MessageQueues(node.Address, Limit, new ConcurrentDictionary<string, string>());
@@ -42,7 +42,7 @@ public class MessageQueuesTests
 
     /// <summary>All but the message itself can become part of a key in the store, and keys are never sealed.</summary>
     [Test]
-    public async Task What_a_message_says_stands_nowhere_but_in_the_message()
+    public async Task The_message_body_appears_only_once_in_the_request()
     {
         using var node = new CutHttpNode(isReset: false, Made);
         await using var queues = new MessageQueues(node.Address, Limit, new ConcurrentDictionary<string, string>());
@@ -53,7 +53,7 @@ public class MessageQueuesTests
     }
 
     [Test]
-    public async Task What_was_perhaps_received_was_not_taken()
+    public async Task A_receive_whose_response_is_cut_off_counts_as_failed()
     {
         using var node = new CutHttpNode(isReset: false, Made);
         await using var queues = new MessageQueues(node.Address, Limit, new ConcurrentDictionary<string, string>());

@@ -15,7 +15,7 @@ public sealed class QueueReceiptsTests
     public QueueReceiptsTests() => _receipts = new QueueReceipts("m1", _time);
 
     [Test]
-    public async Task A_deletion_without_a_rival_is_done_however_late()
+    public async Task A_late_deletion_succeeds_if_no_other_receive_competed()
     {
         await ReceiveAsync(Task.FromResult(Message("first")));
         await ReceiveAsync(Task.FromResult(Message("second")));

@@ -80,7 +80,7 @@ internal sealed class AdminComparisonTests
         (await CompareAsync(new KeyStore { HangsOn = baseline }, new KeyStore { HangsOn = "Keys.GetNote" })).Verdict;
 
     [Test]
-    public async Task Stored_answers_spare_the_base_its_cluster()
+    public async Task Stored_responses_avoid_starting_a_base_cluster()
     {
         var (baseline, stored) = (Create(), await StoreAsync(Create()));
 
@@ -110,7 +110,7 @@ internal sealed class AdminComparisonTests
     }
 
     [Test]
-    public async Task An_earlier_hang_or_listed_exit_of_the_base_excuses_none_of_the_candidate([Values] bool exits)
+    public async Task A_stored_hang_or_exit_of_the_base_does_not_cover_one_of_the_candidate([Values] bool exits)
     {
         var report = await CompareAsync(new(), Create(), await StoreAsync(Create()));
 
@@ -121,7 +121,7 @@ internal sealed class AdminComparisonTests
 
     [TestCase(false, ExpectedResult = 1)]
     [TestCase(true, ExpectedResult = 2)]
-    public async Task<int> The_starts_can_be_due_after_the_time(bool sendsStarts)
+    public async Task<int> Startup_cases_can_still_run_after_the_time_limit(bool sendsStarts)
     {
         var candidate = new KeyStore();
 

@@ -98,7 +98,7 @@ internal sealed class ComparisonRulesTests
     }
 
     [Test]
-    public async Task Neither_a_fix_nor_its_approval_covers_a_new_mistake_of_that_command([Values] bool isListed)
+    public async Task Neither_a_fix_nor_its_approval_covers_a_new_bug_in_that_command([Values] bool isListed)
     {
         var broken = new SetStore { Answer = row => RedisWords.List(row) is ["SREM", _, "b"] ? 7L : null };
         var approved = Approve(await CompareAsync(CountTwice(2), new SetStore()));
@@ -136,7 +136,7 @@ internal sealed class ComparisonRulesTests
 
     [TestCase("BUSY server overloaded")]
     [TestCase("not sent: the node is down")]
-    public async Task A_request_that_reached_no_handler_is_no_equal_answer(string error)
+    public async Task A_request_that_reached_no_handler_is_not_counted_as_equal(string error)
     {
         var (usual, report) = (await CompareWithAsync("ERR"), await CompareWithAsync(error));
 
@@ -166,7 +166,7 @@ internal sealed class ComparisonRulesTests
     [TestCase(false, "PONG", ExpectedResult = Verdict.Valid)]
     [TestCase(true, "PONG", ExpectedResult = Verdict.Valid)]
     [TestCase(false, "changed", ExpectedResult = Verdict.Invalid)]
-    public async Task<Verdict> Stored_answers_spare_the_base_and_hide_no_change(bool isDamaged, string type)
+    public async Task<Verdict> Stored_responses_reduce_base_requests_and_hide_no_change(bool isDamaged, string type)
     {
         var (path, first, second) = (Path.GetTempFileName(), new SetStore(), new SetStore());
         var stored = StoredAnswers.Read(path);

@@ -25,7 +25,7 @@ internal sealed class RepeatConditionsTests
 
     [TestCase(false, ExpectedResult = Verdict.Unknown)]
     [TestCase(true, ExpectedResult = Verdict.Valid)]
-    public async Task<Verdict> A_wrong_answer_beside_other_requests_stays_unless_the_base_has_it(bool isShared)
+    public async Task<Verdict> A_difference_under_concurrency_is_unconfirmed_unless_the_base_shows_one_too(bool isShared)
     {
         var report = await CompareAsync(isShared ? Create("other") : new Node(), Create("mixed"));
 
@@ -36,7 +36,7 @@ internal sealed class RepeatConditionsTests
     }
 
     [Test]
-    public async Task Replies_that_vary_on_both_sides_raise_no_doubt([Values(2, 10)] int oneIn)
+    public async Task Replies_that_vary_on_both_sides_give_no_inconclusive_finding([Values(2, 10)] int oneIn)
     {
         var random = new SeededRandom(1);
         for (var round = 0; round < 100; round++)

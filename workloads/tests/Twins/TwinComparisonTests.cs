@@ -55,7 +55,7 @@ internal sealed class TwinComparisonTests
     }
 
     [Test]
-    public async Task Two_mechanisms_are_two_causes()
+    public async Task Two_unrelated_differences_are_two_causes()
     {
         var report = await CompareAsync(new SetStore(), new SetStore { KeepsMembers = true, Info = _ => "new" });
 
@@ -97,7 +97,7 @@ internal sealed class TwinComparisonTests
 
     [TestCase(1, ExpectedResult = false)]
     [TestCase(0, ExpectedResult = true)]
-    public bool Odd_replies_raise_a_doubt_only_if_they_are_one_sided(int ofBaseline)
+    public bool Erratic_replies_are_inconclusive_only_if_the_candidate_alone_has_them(int ofBaseline)
     {
         var (table, request) = (new RequestTable(RequestTable.Redis), new Request("INFO", ""));
         var trial = new Trial(new(table, [request]), [new(request, "a", "a")], [new(request, "b", "b")]);
@@ -164,7 +164,7 @@ internal sealed class TwinComparisonTests
     [TestCase("", ExpectedResult = Verdict.Invalid)]
     [TestCase("new", ExpectedResult = Verdict.Valid)]
     [TestCase("neither", ExpectedResult = Verdict.Valid)]
-    public async Task<Verdict> A_change_fails_if_Redis_sides_with_the_base(string answer)
+    public async Task<Verdict> A_change_fails_if_real_Redis_agrees_with_the_base(string answer)
     {
         var redis = new SetStore { Info = _ => answer };
         var judge = new DifferenceJudge { AskRedis = (sequence, stop) => redis.SendAsync(sequence, "k", stop) };

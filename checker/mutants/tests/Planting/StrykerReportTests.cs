@@ -21,7 +21,7 @@ public sealed class StrykerReportTests
     }
 
     [Test]
-    public void An_id_outlasts_a_move_of_its_line_but_no_change_of_it_and_tells_twins_apart()
+    public void A_mutant_id_survives_a_moved_line_but_not_an_edit_and_differs_between_duplicates()
     {
         var before = Ids("a + b;\na + b;", ForgedReport.Mutant(0, 1, 1, 6, "a - b"), ForgedReport.Mutant(1, 2, 1, 6, "a - b"));
 

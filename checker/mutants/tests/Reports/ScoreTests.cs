@@ -9,7 +9,7 @@ public sealed class ScoreTests
     [TestCase(50, 100, 1000, "50.0 % (40.4 to 59.6)", false)]
     [TestCase(84, 100, 100, "84.0 %", false)]
     [TestCase(85, 100, 100, "85.0 %", true)]
-    public void Only_a_sample_has_the_benefit_of_an_interval(int noticed, int tried, int population, string told, bool keeps)
+    public void Only_a_sampled_score_gets_a_confidence_interval(int noticed, int tried, int population, string told, bool keeps)
     {
         var score = new Score(noticed, tried, population);
 
@@ -17,7 +17,7 @@ public sealed class ScoreTests
     }
 
     [Test]
-    public void A_part_has_its_own_sample_by_the_seed_and_its_own_bar()
+    public void Each_part_has_its_own_seeded_sample_and_threshold()
     {
         var all = Enumerable.Range(0, 100).Select(number => new Mutant(number, $"{number:x8}", number < 40 ? "Disks/Nonces/One.cs" : "Disks/Keys/Two.cs", 1, "a", "b")).ToList();
 

@@ -12,17 +12,17 @@ public sealed class TrialTests
     [TestCase(0.1, false, "Timeout")]
     [TestCase(0.1, true, "Survived")]
     [TestCase(9, false, "Survived")]
-    public void A_test_that_was_given_only_a_part_of_its_steps_is_not_taken_for_endless(double seconds, bool isCutOff, string fate) =>
+    public void A_test_with_a_reduced_step_budget_is_not_treated_as_an_infinite_loop(double seconds, bool isCutOff, string fate) =>
         Assert.That(Try(request => new Reply(request.Mutant == 1 ? Ending.CutOff : Ending.Passed), lastBy: null, Test("long", seconds) with { IsCutOff = isCutOff }).Fate.ToString(), Is.EqualTo(fate));
 
     [Test]
-    public void A_test_that_fails_without_the_mutant_too_notices_nothing() => Assert.That(Try(_ => new Reply(Ending.Failed), lastBy: null, Test("broken", 0.1)).IsNoticed, Is.False);
+    public void A_test_that_also_fails_without_the_mutant_does_not_kill_it() => Assert.That(Try(_ => new Reply(Ending.Failed), lastBy: null, Test("broken", 0.1)).IsNoticed, Is.False);
 
     [Test]
-    public void Nor_does_one_that_is_endless_without_it() => Assert.That(Try(_ => new Reply(Ending.CutOff), lastBy: null, Test("endless", 0.1)).IsNoticed, Is.False);
+    public void A_test_that_also_hangs_without_the_mutant_does_not_kill_it() => Assert.That(Try(_ => new Reply(Ending.CutOff), lastBy: null, Test("endless", 0.1)).IsNoticed, Is.False);
 
     [Test]
-    public void Nor_does_one_that_fails_once_by_chance()
+    public void A_flaky_failure_does_not_kill_the_mutant()
     {
         var runs = 0;
 
@@ -30,7 +30,7 @@ public sealed class TrialTests
     }
 
     [Test]
-    public void Nor_does_one_that_passes_only_once_in_a_process()
+    public void A_test_that_passes_only_once_per_process_does_not_kill_the_mutant()
     {
         var runs = 1;
         var worker = new Scripted(_ => new Reply(runs++ == 0 ? Ending.Passed : Ending.Failed), reset: () => runs = 0);
@@ -40,7 +40,7 @@ public sealed class TrialTests
 
     [TestCase(null, null)]
     [TestCase("slow", "slow")]
-    public void Patience_ends_before_the_slowest_test_unless_that_noticed_it_the_last_time(string? lastBy, string? by)
+    public void The_time_budget_skips_the_slowest_test_unless_it_killed_the_mutant_last_time(string? lastBy, string? by)
     {
         static Reply Answer(Request request) => new(request is { Mutant: 1, Test.FullName: "slow" } ? Ending.Failed : Ending.Passed, Seconds: 0.5);
 

@@ -33,7 +33,7 @@ public sealed class GoReportsTests
     }
 
     [Test]
-    public void A_log_without_a_race_proves_nothing() =>
+    public void A_log_without_a_data_race_adds_no_checker() =>
         Assert.That(GoReports.FindCheckers(new RunSketch().Log("n1", "ready").Run), Is.Empty);
 
     [Test]

@@ -10,7 +10,7 @@ public sealed class ErrorSignatureTests
     [TestCase("2026/12/25 18:24:54 failed to serve: raft group 1 engine stopped: etcd: FSM-requested apply halt: {0}")]
     [TestCase("2027/01/02 03:04:05 failed to start raft group 7: raftengine/etcd: FSM-requested apply halt: {0}")]
     [TestCase("""2026/12/25 18:24:54 ERROR engine shutting down due to error node_id=n1 err="{0}\n(1) attached stack trace" """)]
-    public void An_error_has_one_signature_however_it_was_noticed(string wrapper)
+    public void An_error_has_the_same_signature_however_it_is_wrapped(string wrapper)
     {
         const string Error = "kv/fsm: apply bootstrap: applier: cluster already bootstrapped — use rotate-dek: "
             + "encryption: FSM apply failed; halting apply (see design §6.3)";

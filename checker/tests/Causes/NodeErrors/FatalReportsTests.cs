@@ -29,7 +29,7 @@ public sealed class FatalReportsTests
         Is.EqualTo("unhandled exception: disk is gone in Node.Wal.Append"));
 
     [Test]
-    public void Reports_are_told_apart_by_their_first_lines()
+    public void Fatal_reports_are_split_at_their_first_lines()
     {
         string[] log =
         [

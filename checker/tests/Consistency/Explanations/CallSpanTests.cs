@@ -9,5 +9,5 @@ public sealed class CallSpanTests
     [TestCase("read @0-0", "from #0 to #1")]
     [TestCase("read? @5-8", "from #0 on, outcome unknown, 0.005000 s")]
     [TestCase("read! @5-8", "from #0 on, failed, 0.005000 s")]
-    public void Times_are_told_where_the_history_knows_them(string call, string expected) => Assert.That(CallSpan.Of(CallScript.Calls(call)[0]), Is.EqualTo(expected));
+    public void A_call_span_shows_times_when_the_history_has_them(string call, string expected) => Assert.That(CallSpan.Of(CallScript.Calls(call)[0]), Is.EqualTo(expected));
 }

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Explanations;
 public sealed class SvgTests
 {
     [Test]
-    public void What_XML_cannot_hold_is_escaped_or_replaced()
+    public void Characters_invalid_in_XML_are_escaped_or_replaced()
     {
         var svg = new Svg();
         svg.Text(1, 2.54, "<a> & \"b\" \u0001 \U0001F600");

@@ -11,7 +11,7 @@ public sealed class TimelineTests
     public void An_arrow_needs_both_its_ends(int from, int to, int arrows) => Assert.That(Parts(Draw("a; b", new Reason("So.", from, to)), "before"), Has.Count.EqualTo(arrows));
 
     [Test]
-    public void A_box_spans_those_within_its_time_and_lies_in_the_picture()
+    public void A_box_spans_the_calls_nested_in_its_interval_and_fits_the_picture()
     {
         var picture = Draw("a @0-9; b @1-2");
         var boxes = Parts(picture, "call");

@@ -19,7 +19,7 @@ public sealed class BankAgreementTests
     private static readonly OperationValue[] Statements = [.. Enumerable.Range(-24, 49).Select(moved => Statement(Opening + moved, Opening - moved)), Statement(Opening + 1, Opening)];
 
     [Test]
-    public void What_it_finds_no_order_explains_and_most_of_what_none_explains_it_finds()
+    public void The_bank_checker_has_no_false_positives_and_finds_most_violations()
     {
         var (right, found, missed) = (0, 0, 0);
         var falseAlarm = Enumerable.Range(0, Histories).AsParallel().Select(seed =>

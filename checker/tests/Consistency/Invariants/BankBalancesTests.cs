@@ -29,7 +29,7 @@ public class BankBalancesTests
     [TestCase("[[a 95] [b 105]]", Verdict.Valid)]
     [TestCase("[[a 100] [b 100]]", Verdict.Valid)]
     [TestCase("[[a 90] [b 110]]", Verdict.Invalid)]
-    public void A_transfer_without_an_answer_may_have_happened(string read, Verdict expected)
+    public void An_indeterminate_transfer_may_have_taken_effect(string read, Verdict expected)
     {
         Call(1, FunctionName.Transfer, OperationType.Info, "[a b 5 note]");
         Call(0, FunctionName.Read, OperationType.Ok, null, read);
@@ -42,7 +42,7 @@ public class BankBalancesTests
         "wrong-balance #1 #7: #7 (read [[a 5] [b 5]] by process 3) returned a balance of 5 for account a, but the transfers only allow 2 to 4, given #1.")]
     [TestCase("transfer [a b]", "not-in-model: the bank model does not support the transfer #1 (transfer [a b] by process 0).")]
     [TestCase("transfer [a b c]", "not-in-model: the bank model does not support the transfer #1 (transfer [a b c] by process 0).")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("bank-balances", history), Is.EqualTo(expected));
+    public void Balance_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("bank-balances", history), Is.EqualTo(expected));
 
     [TestCase("read [[a 1]]; read [[a 2]]; read [[a 2]]", "wrong-total #1 #3")]
     [TestCase("read [[a 9] [b 0]]; transfer {:amount 2 :to b :from a}; read [[a 7] [b 2]]", "")]

@@ -23,7 +23,7 @@ public sealed class BankTests
     public void Another_total_is_a_violation() => IsOnly("wrong-total", Check("bank", Twice.Does("read", Accounts(4, 7), 4, 5)));
 
     [Test]
-    public void A_debt_is_a_violation() => IsOnly("negative-balance", Check("bank", Twice.Does("read", Accounts(-1, 11), 4, 5)));
+    public void A_negative_balance_is_a_violation() => IsOnly("negative-balance", Check("bank", Twice.Does("read", Accounts(-1, 11), 4, 5)));
 
     [Test]
     public void A_missing_account_is_a_violation() => IsOnly("wrong-accounts", Check("bank", Twice.Does("read", Accounts(10), 4, 5)));
@@ -33,7 +33,7 @@ public sealed class BankTests
         IsOnly("no-balance", Check("bank", Twice.Does("read", OperationValue.Of(OperationValue.Of(OperationValue.Of("a"), OperationValue.Nil)), 4, 5)));
 
     [Test]
-    public void Without_a_read_nothing_is_known() => Assert.That(Check("bank", new HistoryBuilder().Does("transfer", 1, 0, 1)).Verdict, Is.EqualTo(Verdict.Unknown));
+    public void A_history_without_reads_is_unknown() => Assert.That(Check("bank", new HistoryBuilder().Does("transfer", 1, 0, 1)).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [TestCase("{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":{\"a\":4,\"b\":6}}")]
     [TestCase("{:process 0, :type :ok, :f :read, :value {a 4, b 6}}")]
@@ -48,7 +48,7 @@ public sealed class BankTests
     [TestCase("read [[b 1] [a 1]]; read [[a 2]]; read [[a 2]]", "wrong-accounts #1 #3: wrong accounts: #1 (read [[b 1] [a 1]] by process 0) returned the accounts a b instead of a.")]
     [TestCase("read [[a -1] [b 3]]", "negative-balance #1: negative balance: #1 (read [[a -1] [b 3]] by process 0) returned a balance of -1.")]
     [TestCase("read []", "no-balance #1: #1 (read [] by process 0) does not return an integer balance for every account.")]
-    public void A_read_is_told_with_how_it_differs_from_most(string history, string expected) => Assert.That(CallScript.Told("bank", history), Is.EqualTo(expected));
+    public void A_wrong_read_is_reported_with_its_difference_from_the_majority(string history, string expected) => Assert.That(CallScript.Told("bank", history), Is.EqualTo(expected));
 
     [TestCase("read [[a 1] [a 1]]", "no-balance #1, no-reads")]
     [TestCase("read [[a 1 2]]", "no-balance #1, no-reads")]

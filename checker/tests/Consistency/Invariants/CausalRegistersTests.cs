@@ -15,7 +15,7 @@ public sealed class CausalRegistersTests
     [TestCase("1:x?7", "garbage-read", TestName = "Nobody wrote it")]
     [TestCase("1:x?2 1:y=1 2:y?1 2:x=2", "causal-cycle", TestName = "A read follows from itself")]
     [TestCase("1:x?0 1:x=1 1:x?1 1:x=2 1:x?2", null, TestName = "Jepsen's sequence")]
-    public void It_is_judged(string history, string? violation)
+    public void Causal_histories_get_the_expected_verdict_and_finding(string history, string? violation)
     {
         var table = new CallTable(HistoryNeeds.OnlyProcess);
         foreach (var operation in Events(history))
@@ -57,7 +57,7 @@ public sealed class CausalRegistersTests
     [TestCase("0:read 1; 0:write 1", "causal-cycle #1 #3: causal cycle: #1 (read 1 by process 0) saw the value of #3 (write 1 by process 0), a write that causally depends on that read.")]
     [TestCase("write 1; write 1", "written-twice: #3 (write 1 by process 1) writes a value that was written before, so reads cannot be traced to one write.")]
     [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a read nor a write.")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("causal", history), Is.EqualTo(expected));
+    public void Causal_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("causal", history), Is.EqualTo(expected));
 
     [TestCase("write! 1; read 1", "garbage-read #3")]
     [TestCase("0:write 1; 0:read 7", "garbage-read #3")]
@@ -71,7 +71,7 @@ public sealed class CausalRegistersTests
     public void Completed_reads_are_counted(string history, string expected) => Assert.That(CallScript.Counted("causal", history), Is.EqualTo(expected));
 
     [Test]
-    public void More_clocks_than_fit_in_memory_are_not_followed()
+    public void Too_many_vector_clocks_give_a_memory_limit_finding()
     {
         var (table, read) = (new CallTable(), CallScript.Calls("read")[0]);
         for (var process = 0; process <= 1 << 14; process++)

@@ -17,7 +17,7 @@ public sealed class CounterInvariantTests
 
     [TestCase(1)]
     [TestCase(9)]
-    public void A_sum_outside_the_bounds_is_told_with_them(long sum)
+    public void An_out_of_bounds_sum_is_reported_with_the_bounds(long sum)
     {
         var result = Check("counter-bounds", Adds.Does("read", sum, 10, 20));
 
@@ -26,11 +26,11 @@ public sealed class CounterInvariantTests
     }
 
     [Test]
-    public void What_failed_was_not_added() =>
+    public void A_sum_that_includes_a_failed_add_is_out_of_bounds() =>
         IsOnly("out-of-bounds", Check("counter-bounds", new HistoryBuilder().Does("add", 5, 0, 1, OperationType.Fail).Does("read", 5, 2, 3)));
 
     [Test]
-    public void An_increment_returns_at_least_one_more_than_was_certain() =>
+    public void An_increment_must_return_more_than_the_acknowledged_total() =>
         IsOnly("out-of-bounds", Check("counter-bounds", new HistoryBuilder().Does("incr", 1, 0, 1).Does("incr", 1, 2, 3)));
 
     [TestCase("add 1; add 5; add 2; read 4", "out-of-bounds #3 #7")]
@@ -47,12 +47,12 @@ public sealed class CounterInvariantTests
         Assert.That(CallScript.Found("counter-bounds", history), Is.EqualTo(expected));
 
     [TestCase("fly 1", "not-in-model: the counter model does not support the operation #1 (fly 1 by process 0).")]
-    public void Another_operation_cannot_be_judged(string history, string expected) => Assert.That(CallScript.Told("counter-bounds", history), Is.EqualTo(expected));
+    public void An_unsupported_operation_cannot_be_checked(string history, string expected) => Assert.That(CallScript.Told("counter-bounds", history), Is.EqualTo(expected));
 
     [TestCase("add/x 1; read/y 0; incr/x 2; read?/x", "operations 4, reads 2")]
-    public void Whatever_returned_a_sum_is_a_read(string history, string expected) => Assert.That(CallScript.Counted("counter-bounds", history), Is.EqualTo(expected));
+    public void Every_operation_that_returned_a_sum_counts_as_a_read(string history, string expected) => Assert.That(CallScript.Counted("counter-bounds", history), Is.EqualTo(expected));
 
     [TestCase("add 1; read", "out-of-bounds #1 #3")]
-    public void A_read_of_nothing_is_proven_wrong_as_one_of_zero_is(string history, string expected) =>
+    public void A_nil_read_is_checked_as_zero(string history, string expected) =>
         Assert.That(CallScript.Found("counter-bounds", history), Is.EqualTo(expected));
 }

@@ -22,14 +22,14 @@ public sealed class InsertOrderTests
         Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void What_nobody_wrote_is_a_violation() => IsOnly("garbage-read", Check("comments", InTurn.Does("read", OperationValue.Of(1, 2, 3), 4, 5)));
+    public void Reading_a_value_that_was_never_written_is_a_violation() => IsOnly("garbage-read", Check("comments", InTurn.Does("read", OperationValue.Of(1, 2, 3), 4, 5)));
 
     [TestCase(
         "insert 1; add 2; read [2]",
         "reversed #1 #3 #5: #5 (read [2] by process 2) saw 2 but not 1, although #1 (insert 1 by process 0) completed before #3 (add 2 by process 1) began.")]
     [TestCase("read [1]; write 1", "garbage-read #1: #1 (read [1] by process 0) saw 1 before any write of it began.")]
     [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a write nor a read of all values.")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("comments", history), Is.EqualTo(expected));
+    public void Insert_order_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("comments", history), Is.EqualTo(expected));
 
     [TestCase("write 1; write 2; write 3; read [1 3]", "reversed #3 #5 #7")]
     [TestCase("write 1; write 2; write 3; read [3 1]", "reversed #3 #5 #7")]
@@ -39,7 +39,7 @@ public sealed class InsertOrderTests
     [TestCase("write? 1; read [1]; write? 1", "")]
     [TestCase("write? 1; write 2; read [2]; read []", "")]
     [TestCase("write! 1; read [1]", "garbage-read #3")]
-    public void A_read_is_held_to_the_latest_write_that_it_saw(string history, string expected) => Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
+    public void A_read_is_checked_against_the_latest_write_it_saw(string history, string expected) => Assert.That(CallScript.Found("comments", history), Is.EqualTo(expected));
 
     [TestCase("write? 1; read [1]; write 1", "")]
     [TestCase("write? 1; write 2; write 1; read [1]", "")]

@@ -26,7 +26,7 @@ public sealed class InvariantProofTests
     public static IEnumerable<string> Models => Inventions.Keys;
 
     [TestCaseSource(nameof(Models))]
-    public void It_is_enough_and_nothing_of_it_is_too_much(string model)
+    public void Invariant_proofs_are_sufficient_and_minimal(string model)
     {
         var found = 0;
         for (var seed = 0; found < Invalid; seed++)

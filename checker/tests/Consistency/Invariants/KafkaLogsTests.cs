@@ -20,10 +20,10 @@ public sealed class KafkaLogsTests
     [TestCase("[[:poll {1 [[0 10] [2 11] [3 12] [4 12]]}]]", "duplicate")]
     [TestCase("[[:poll {1 [[0 10] [2 11] [3 12] [4 99]]}]]", "garbage-read")]
     [TestCase("[[:poll {1 [[0 10] [2 12] [3 12]]}]]", "inconsistent-offsets lost-write")]
-    public void A_poll_is_judged(string polled, string? violations) => IsJudged(Sent + Poll(1, polled), violations);
+    public void Polls_yield_the_expected_violations(string polled, string? violations) => IsJudged(Sent + Poll(1, polled), violations);
 
     [Test]
-    public void A_poll_of_what_failed_is_an_aborted_read() => IsJudged(
+    public void Polling_a_failed_send_is_an_aborted_read() => IsJudged(
         "{:process 0 :type :invoke :f :send :value [[:send 1 10]]}\n{:process 0 :type :fail :f :send :value [[:send 1 10]]}\n" + Poll(1, "[[:poll {1 [[0 10]]}]]"), "G1a");
 
     [Test]
@@ -31,13 +31,13 @@ public sealed class KafkaLogsTests
         IsJudged(Sent + Poll(1, "[[:poll {1 [[0 10]]}]]") + Poll(1, "[[:poll {1 [[3 12]]}]]") + Poll(2, "[[:poll {1 [[2 11]]}]]"), "poll-skip");
 
     [Test]
-    public void After_a_subscription_the_store_may_let_it_skip() => IsJudged(
+    public void A_subscribed_consumer_may_skip_offsets() => IsJudged(
         "{:process 1 :type :invoke :f :subscribe :value [1]}\n{:process 1 :type :ok :f :subscribe :value [1]}\n"
             + Sent + Poll(1, "[[:poll {1 [[0 10]]}]]") + Poll(1, "[[:poll {1 [[3 12]]}]]") + Poll(2, "[[:poll {1 [[2 11]]}]]"),
         null);
 
     [Test]
-    public void What_nobody_polled_in_the_end_is_not_known() =>
+    public void A_message_that_was_never_polled_is_reported_as_unseen() =>
         Assert.That(Check(Sent + Poll(1, "[[:poll {1 [[0 10]]}]]")).Findings.Single().Kind, Is.EqualTo("unseen"));
 
     [TestCase("send [[:send k [0 a]]]; poll [[:poll {k [[1 a]]}]]", "duplicate #1 #3: duplicate message: a is in log k at offset 0 (#1) and at offset 1 (#3).")]
@@ -52,13 +52,13 @@ public sealed class KafkaLogsTests
     [TestCase("send [[:send k [0 a]]]", "unseen: a was sent to log k by #1 and never polled: have the consumers poll every message at the end of the test.")]
     [TestCase("fly 1", "not-in-model: the kafka model does not support the operation #1 (fly 1 by process 0).")]
     [TestCase("txn [[:fly]]", "not-in-model: #1 (txn [[:fly]] by process 0) has steps other than [send k v] and [poll].")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("kafka", history), Is.EqualTo(expected));
+    public void Kafka_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("kafka", history), Is.EqualTo(expected));
 
     [TestCase("assign [k]; subscribe [k]; crash; debug-topic-partitions", "no-reads")]
     [TestCase("fly [[:send k [0 a]] [:send k [0 b]] [:poll {k [[0 c]]}]]", "not-in-model")]
     [TestCase("txn [[:send k [0 a]] [:send k [0 b]] [:poll {k [[0 c]]}] [:fly]]", "not-in-model")]
     [TestCase("poll? [[:poll {k [[1 a] [0 b]]}]]", "no-reads")]
-    public void Only_sends_and_completed_polls_say_something(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
+    public void Only_sends_and_completed_polls_are_checked(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
 
     [TestCase("send [[:send k [0 a]] [:send k [1 b]]]; poll [[:poll {k [[0 a]]}]]", "operations 2, reads 1, unseen 1")]
     public void Messages_are_counted(string history, string expected) => Assert.That(CallScript.Counted("kafka", history), Is.EqualTo(expected));
@@ -68,7 +68,7 @@ public sealed class KafkaLogsTests
         Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
 
     [TestCase("send? [[:send k [0 a]] [:send k b] [:send k c]]; send? [[:send k [0 b]] [:send k [0 c]]]", "inconsistent-offsets #3, no-reads")]
-    public void Nor_does_one_that_puts_two_messages_at_one_offset(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
+    public void A_call_with_two_messages_at_one_offset_is_its_own_proof(string history, string expected) => Assert.That(CallScript.Found("kafka", history), Is.EqualTo(expected));
 
     [Test]
     public void A_shortened_proof_does_not_blame_a_poll_for_the_send_that_was_left_out() => Assert.That(

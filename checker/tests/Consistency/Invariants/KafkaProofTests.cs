@@ -13,7 +13,7 @@ public sealed class KafkaProofTests
     private static readonly int Invalid = Thoroughness.Of(10_000);
 
     [Test]
-    public void It_is_enough_and_nothing_of_it_is_too_much()
+    public void Kafka_proofs_are_sufficient_and_minimal()
     {
         var kinds = new HashSet<string>(StringComparer.Ordinal);
         for (var (seed, found) = (0, 0); found < Invalid; seed++)

@@ -17,12 +17,12 @@ public sealed class MonotonicReadsTests
     public void Other_keys_may_be_lower() => Assert.That(Check((0, "x", 3), (0, "y", 1)), Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void A_text_cannot_be_judged() => Assert.That(Check((0, "x", OperationValue.Of("three"))), Is.EqualTo(Verdict.Unknown));
+    public void A_string_value_makes_the_verdict_unknown() => Assert.That(Check((0, "x", OperationValue.Of("three"))), Is.EqualTo(Verdict.Unknown));
 
     [TestCase("0:read 3; 0:read 2", "went-back #1 #3: non-monotonic read: process 0 saw 3 in #1 (read 3 by process 0), and then a smaller value in #3 (read 2 by process 0).")]
     [TestCase("read 1; read a", "not-in-model: #3 (read a by process 1) is not a read of a number.")]
     [TestCase("0:read; 0:read 3; 0:write 1; 0:read? 1", "")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("monotonic-reads", history), Is.EqualTo(expected));
+    public void Monotonic_read_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("monotonic-reads", history), Is.EqualTo(expected));
 
     private static Verdict Check(params (int Process, string Key, OperationValue Seen)[] reads)
     {

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Invariants;
 public sealed class ObservationsTests
 {
     [Test]
-    public void All_violations_are_counted_a_hundred_told_and_the_first_explained()
+    public void All_violations_are_counted_with_100_listed_and_the_first_explained()
     {
         var calls = CallScript.Calls("write 1; read 2");
         var observations = new Observations { Reads = 1 };
@@ -20,7 +20,7 @@ public sealed class ObservationsTests
     }
 
     [Test]
-    public void A_violation_is_where_its_last_call_was()
+    public void A_violation_takes_its_key_and_node_from_its_last_call()
     {
         var calls = CallScript.Calls("write/x 1; read/y 2");
         var observations = new Observations { Reads = 1 };
@@ -31,7 +31,7 @@ public sealed class ObservationsTests
     }
 
     [Test]
-    public void Without_a_read_nothing_is_known()
+    public void A_history_without_reads_is_unknown()
     {
         var result = new Observations().ToResult("test", 2);
 
@@ -39,7 +39,7 @@ public sealed class ObservationsTests
     }
 
     [Test]
-    public void A_doubt_beside_a_violation_is_marked_as_such() =>
+    public void An_inconclusive_finding_stays_inconclusive_next_to_a_violation() =>
         Assert.That(
             CallScript.Check("set-full", "read/x [1]; fly/y").Findings.Select(finding => finding.IsDoubt),
             Is.EqualTo(new[] { false, true }));

@@ -23,8 +23,8 @@ public sealed class OperationStatisticsTests
     public void One_success_of_each_kind_is_enough(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
 
     [TestCase("fly; fly; fly!", "fly-fail 1, fly-ok 2, operations 3, reads 2")]
-    public void Every_success_says_something(string history, string expected) => Assert.That(CallScript.Counted("stats", history), Is.EqualTo(expected));
+    public void Every_successful_operation_is_counted_as_checked(string history, string expected) => Assert.That(CallScript.Counted("stats", history), Is.EqualTo(expected));
 
     [TestCase("fly! 1", "never-succeeded #1: No fly succeeded; the first attempt was #1 (fly 1 by process 0, failed).")]
-    public void The_outcome_of_a_failure_is_known(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
+    public void A_failed_operation_is_not_reported_as_indeterminate(string history, string expected) => Assert.That(CallScript.Told("stats", history), Is.EqualTo(expected));
 }

@@ -16,7 +16,7 @@ public sealed class SetFullAgreementTests
 
     [TestCase("eventual")]
     [TestCase("linearizable")]
-    public void It_agrees_with_the_definition(string consistency)
+    public void The_set_checker_agrees_with_the_reference_definition(string consistency)
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>

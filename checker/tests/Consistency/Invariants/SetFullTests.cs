@@ -31,7 +31,7 @@ public sealed class SetFullTests
         IsOnly("lost", Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1).Does("read", Set(), 2, 3)));
 
     [Test]
-    public void An_element_that_a_later_read_sees_again_is_stale_and_says_for_how_long()
+    public void An_element_that_appears_late_is_reported_as_stale_with_the_duration()
     {
         var history = new HistoryBuilder().Does("add", 1, 0, Second).Does("read", Set(), 4 * Second, 5 * Second).Does("read", Set(1), 6 * Second, 7 * Second);
         var result = Check("set-full", history);
@@ -62,11 +62,11 @@ public sealed class SetFullTests
         Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1, OperationType.Info).Does("read", Set(), 2, 3).Does("read", Set(1), 4, 5).Does("read", Set(), 6, 7)));
 
     [Test]
-    public void An_add_of_unknown_outcome_that_nobody_saw_may_never_have_happened() =>
+    public void An_indeterminate_add_that_is_never_read_is_valid() =>
         Assert.That(Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1, OperationType.Info).Does("read", Set(), 2, 3)).Verdict, Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void An_element_that_nobody_added_is_garbage() =>
+    public void Reading_an_element_whose_add_failed_is_a_garbage_read() =>
         IsOnly("garbage-read", Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1, OperationType.Fail).Does("read", Set(1), 2, 3)));
 
     [Test]
@@ -74,7 +74,7 @@ public sealed class SetFullTests
         IsOnly("duplicate-element", Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1).Does("read", Set(1, 1), 2, 3)));
 
     [Test]
-    public void Without_a_read_nothing_is_known() => Assert.That(Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1)).Verdict, Is.EqualTo(Verdict.Unknown));
+    public void A_history_without_reads_is_unknown() => Assert.That(Check("set-full", new HistoryBuilder().Does("add", 1, 0, 1)).Verdict, Is.EqualTo(Verdict.Unknown));
 
     private static OperationValue Set(params long[] elements) => OperationValue.Of([.. elements.Select(element => OperationValue.Of(element))]);
 }

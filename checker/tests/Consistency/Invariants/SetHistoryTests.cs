@@ -9,7 +9,7 @@ public sealed class SetHistoryTests
         "add 1; read []",
         "lost #1 #3: 1 is lost: #1 (add 1 by process 0) added it and it was confirmed at 0.001 s; no read ever saw it; #3 (read by process 1), which began at 0.002 s, did not see it.")]
     [TestCase("fly 1", "not-in-model: the set-full model does not support the operation #1 (fly 1 by process 0).")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("set-full", history), Is.EqualTo(expected));
+    public void Set_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("set-full", history), Is.EqualTo(expected));
 
     [TestCase("add? 1; add 1; add 1; read []", "lost #3 #7")]
     [TestCase("add? 1; read [1]; read [1]; read []", "lost #1 #3 #7")]

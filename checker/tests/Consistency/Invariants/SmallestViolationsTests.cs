@@ -17,7 +17,7 @@ public sealed class SmallestViolationsTests
 
     [TestCase("lasting", 0)]
     [TestCase("other", 1)]
-    public void Without_time_or_of_another_kind_it_stays_as_it_is(string kind, int seconds)
+    public void A_violation_is_not_shrunk_if_time_is_up_or_its_kind_does_not_allow_it(string kind, int seconds)
     {
         var result = Shrink(seconds, Of(kind, 1, 3, 7));
 
@@ -25,7 +25,7 @@ public sealed class SmallestViolationsTests
     }
 
     [Test]
-    public void A_violation_gives_way_to_one_of_its_kind_among_some_of_its_calls()
+    public void A_violation_is_replaced_by_one_of_the_same_kind_on_a_subset_of_its_calls()
     {
         var result = Shrink(1, Of("other", 1, 3, 5), Of("other", 1, 3), Of("other", 3, 5, 7), Of("third", 1), Of("other"));
 

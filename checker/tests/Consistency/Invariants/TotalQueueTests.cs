@@ -10,13 +10,13 @@ public sealed class TotalQueueTests
     private static HistoryBuilder Two => new HistoryBuilder().Does("enqueue", 1, 0, 1).Does("enqueue", 2, 2, 3);
 
     [Test]
-    public void What_went_in_came_out() => Assert.That(Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(2), 6, 7)).Verdict, Is.EqualTo(Verdict.Valid));
+    public void A_queue_that_returns_every_enqueued_element_is_valid() => Assert.That(Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(2), 6, 7)).Verdict, Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void What_is_missing_when_the_queue_is_found_empty_is_lost() => IsOnly("lost", Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("drain", List(), 6, 7)));
+    public void An_element_still_missing_after_a_drain_is_lost() => IsOnly("lost", Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("drain", List(), 6, 7)));
 
     [Test]
-    public void A_dequeue_of_unknown_result_may_have_taken_it()
+    public void An_indeterminate_dequeue_may_account_for_a_missing_element()
     {
         var result = Check("total-queue", Two.Does("dequeue", default, 4, 5, OperationType.Info).Does("drain", List(2), 6, 7));
 
@@ -24,15 +24,15 @@ public sealed class TotalQueueTests
     }
 
     [Test]
-    public void What_is_left_in_a_queue_that_was_not_drained_is_unknown() =>
+    public void Elements_left_in_an_undrained_queue_make_the_verdict_unknown() =>
         Assert.That(Check("total-queue", Two.Does("dequeue", 1, 4, 5)).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [Test]
-    public void What_nobody_put_in_is_unexpected() =>
+    public void An_element_whose_enqueue_failed_is_unexpected() =>
         IsOnly("unexpected", Check("total-queue", new HistoryBuilder().Does("enqueue", 1, 0, 1, OperationType.Fail).Does("drain", List(1), 2, 3)));
 
     [Test]
-    public void What_comes_out_twice_is_duplicated() => IsOnly("duplicated", Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(1, 2), 6, 7)));
+    public void An_element_dequeued_twice_is_duplicated() => IsOnly("duplicated", Check("total-queue", Two.Does("dequeue", 1, 4, 5).Does("drain", List(1, 2), 6, 7)));
 
     [Test]
     public void An_enqueue_of_unknown_outcome_that_comes_out_is_recovered()
@@ -55,11 +55,11 @@ public sealed class TotalQueueTests
 
     [TestCase("fifo")]
     [TestCase("unordered")]
-    public void Nothing_comes_out_before_it_goes_in(string consistency) => IsOnly(
+    public void A_dequeue_before_its_enqueue_is_a_future_read(string consistency) => IsOnly(
         "future-read", Check("total-queue", new HistoryBuilder().Does("dequeue", 1, 0, 1).Does("enqueue", 1, 2, 3).Does("drain", List(), 4, 5), consistency));
 
     [Test]
-    public void The_order_may_be_left_aside() => Assert.That(
+    public void Unordered_consistency_ignores_the_dequeue_order() => Assert.That(
         Check("total-queue", Two.Does("dequeue", 2, 4, 5).Does("dequeue", 1, 6, 7).Does("drain", List(), 8, 9), "unordered").Verdict,
         Is.EqualTo(Verdict.Valid));
 
@@ -74,7 +74,7 @@ public sealed class TotalQueueTests
         "lost #1 #3 #9: lost elements: 3 were enqueued and never dequeued, such as 7, and dequeues with an unknown outcome account for at most 1.")]
     [TestCase("enqueue 1; enqueue 2", "not-drained: 2 elements were not dequeued, but the queue was never seen empty: drain it at the end of the test.")]
     [TestCase("fly 1", "not-in-model: the queue model does not support the operation #1 (fly 1 by process 0).")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("total-queue", history), Is.EqualTo(expected));
+    public void Queue_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("total-queue", history), Is.EqualTo(expected));
 
     [TestCase("dequeue; enqueue 1", "")]
     [TestCase("enqueue 1; dequeue 1", "")]
@@ -87,10 +87,10 @@ public sealed class TotalQueueTests
     [TestCase("enqueue 1; enqueue 2; enqueue 3; drain [1 3 2]", "out-of-order #3 #5 #7")]
     [TestCase("enqueue 1; enqueue 2; dequeue 2; dequeue 1", "out-of-order #1 #3 #5 #7")]
     [TestCase("enqueue? 1; enqueue 2; drain [2 1]", "")]
-    public void Only_what_is_certain_counts_against_the_queue(string history, string expected) => Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
+    public void Only_definite_queue_violations_are_reported(string history, string expected) => Assert.That(CallScript.Found("total-queue", history), Is.EqualTo(expected));
 
     [TestCase("enqueue 1; dequeue?; drain [1]", "operations 3, perhaps-taken 0, reads 1")]
-    public void What_was_acknowledged_and_came_out_is_neither_recovered_nor_perhaps_taken(string history, string expected) =>
+    public void An_acknowledged_and_dequeued_element_is_not_counted_as_recovered_or_perhaps_taken(string history, string expected) =>
         Assert.That(CallScript.Counted("total-queue", history), Is.EqualTo(expected));
 
     [TestCase("enqueue 1; drain [1]; enqueue 1", "")]

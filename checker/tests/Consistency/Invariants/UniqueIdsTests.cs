@@ -22,11 +22,11 @@ public sealed class UniqueIdsTests
     }
 
     [Test]
-    public void An_id_that_nobody_got_does_not_count() => Assert.That(Check("unique-ids", Two.Does("generate", 1, 5, 6, OperationType.Info)).Verdict, Is.EqualTo(Verdict.Valid));
+    public void An_id_from_an_indeterminate_operation_is_not_a_duplicate() => Assert.That(Check("unique-ids", Two.Does("generate", 1, 5, 6, OperationType.Info)).Verdict, Is.EqualTo(Verdict.Valid));
 
     [TestCase("generate 7; generate 7", "duplicate-id #1 #3: #1 (generate 7 by process 0) and #3 (generate 7 by process 1) returned the same id.")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("unique-ids", history), Is.EqualTo(expected));
+    public void Unique_id_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("unique-ids", history), Is.EqualTo(expected));
 
     [TestCase("generate 7; fly 7", "operations 2, reads 1")]
-    public void Other_operations_are_left_aside(string history, string expected) => Assert.That(CallScript.Counted("unique-ids", history), Is.EqualTo(expected));
+    public void Other_operations_are_ignored(string history, string expected) => Assert.That(CallScript.Counted("unique-ids", history), Is.EqualTo(expected));
 }

@@ -8,7 +8,7 @@ public sealed class ViolationExplanationTests
     private static readonly Finding Lost = new("lost", "It is lost.");
 
     [Test]
-    public void Calls_stand_once_each_in_the_order_of_time_and_the_last_of_the_proof_is_marked()
+    public void Calls_are_listed_once_in_time_order_and_the_last_of_the_proof_is_marked()
     {
         var calls = CallScript.Calls("add 100; read; drain?");
         var explanation = ViolationExplanation.Of(Lost, [calls[2], calls[2], calls[0] with { Node = "n1" }, calls[1]]);

@@ -8,7 +8,7 @@ public sealed class CheckBudgetTests
     private static readonly SearchLimits Limits = new(TimeSpan.FromSeconds(10), 3 << 20);
 
     [Test]
-    public void The_clock_is_looked_at_once_in_many_steps()
+    public void The_time_limit_is_checked_only_periodically()
     {
         var clock = new FakeTimeProvider();
         var budget = new CheckBudget(Limits, clock, CancellationToken.None);
@@ -47,6 +47,6 @@ public sealed class CheckBudgetTests
     }
 
     [Test]
-    public void It_can_be_cancelled() =>
+    public void CheckTime_throws_when_cancelled() =>
         Assert.Throws<OperationCanceledException>(() => new CheckBudget(Limits, new FakeTimeProvider(), new CancellationToken(canceled: true)).CheckTime());
 }

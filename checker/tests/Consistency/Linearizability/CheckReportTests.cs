@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 public sealed class CheckReportTests
 {
     [Test]
-    public void What_is_wrong_is_told_before_what_is_unknown() => Assert.That(
+    public void Violations_are_listed_before_inconclusive_findings() => Assert.That(
         new LinearizabilityChecker().Check(Sketch.Table("push 1; y: read 1"), CancellationToken.None).Findings.Select(finding => finding.Kind),
         Is.EqualTo(new[] { "garbage-read", "not-in-model" }));
 

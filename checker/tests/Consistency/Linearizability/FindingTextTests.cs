@@ -65,7 +65,7 @@ public sealed class FindingTextTests
     private static IEnumerable<string> Names => Cases.Select(one => one.Name);
 
     [TestCaseSource(nameof(Names))]
-    public void Is_as_verified(string name)
+    public void Finding_text_matches_its_snapshot(string name)
     {
         var (_, model, history) = Cases.Single(one => one.Name == name);
         CheckResult? decided = null;
@@ -74,7 +74,7 @@ public sealed class FindingTextTests
     }
 
     [Test]
-    public void The_picture_is_as_verified() =>
+    public void The_picture_matches_its_snapshot() =>
         VerifiedText.Is("stale-read-picture", new LinearizabilityChecker().CheckAndExplain(CallTable.Pair(Cases.Single(one => one.Name == "register: long values").History.ToHistory()), CancellationToken.None).Explanation!.Svg!);
 
     private static OperationValue One(params OperationValue[] elements) => OperationValue.Of(elements);

@@ -15,15 +15,15 @@ public sealed class GarbageReadTests
     [TestCase("kv", "append", "get", 9)]
     [TestCase("queue", "enqueue", "dequeue", 9)]
     [TestCase("counter", "add", "read", 999_999)]
-    public void A_value_that_nobody_wrote_is_found_among_many_orders(string model, string write, string read, long garbage) =>
+    public void A_value_never_written_is_detected_despite_a_huge_search_space(string model, string write, string read, long garbage) =>
         IsGarbage(model, Hopeless(write, i => 1000 + (i / 2)).Add(read, "x", default, garbage, 2000, 2001, OperationType.Ok, null), read);
 
     [Test]
-    public void An_element_that_nobody_added_is_found_among_many_orders() =>
+    public void An_element_never_added_is_detected_despite_a_huge_search_space() =>
         IsGarbage("set", Hopeless("add", i => 1000 + i).Add("read", "x", default, OperationValue.Of(1000, 9), 2000, 2001, OperationType.Ok, null), "read");
 
     [Test]
-    public void A_value_of_another_register_is_found_among_many_orders()
+    public void A_value_of_another_register_is_detected_despite_a_huge_search_space()
     {
         var builder = Hopeless("txn", i => OperationValue.Of(Step("w", "x", i), Step("w", "y", 100 + i)));
         IsGarbage("multi-register", builder.Add("txn", null, default, OperationValue.Of(Step("r", "y", 5)), 2000, 2001, OperationType.Ok, null), "txn");

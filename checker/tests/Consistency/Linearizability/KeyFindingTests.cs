@@ -17,12 +17,12 @@ public sealed class KeyFindingTests
     }
 
     [Test]
-    public void A_violation_stands_although_no_read_completed() => Assert.That(
+    public void A_violation_is_reported_even_if_no_read_completed() => Assert.That(
         Check(LinearizableModel.Register(), "write 1; cas [2 3]").Verdict, Is.EqualTo(Verdict.Invalid));
 
     [TestCase("write [[a 1]]; read [[a 2]]", ExpectedResult = "a")]
     [TestCase("y: write [[a 2]]; read [[a 2]]", ExpectedResult = "x/a")]
-    public string? Registers_of_independent_keys_are_named_with_them(string calls) =>
+    public string? A_finding_on_a_register_of_an_independent_key_includes_that_key(string calls) =>
         Check(LinearizableModel.MultiRegister(), calls).Findings.Single().Key;
 
     [Test]

@@ -36,7 +36,7 @@ public sealed class LinearizabilityCheckerTests
         Expect(Verdict.Valid, new HistoryBuilder().Read(OperationValue.Nil, 0, 1).Write(1, 2, 5).Read(OperationValue.Nil, 3, 4));
 
     [Test]
-    public void A_value_that_nobody_wrote_is_a_violation()
+    public void Reading_a_value_that_was_never_written_is_a_violation()
     {
         var result = Check(new HistoryBuilder().Write(1, 0, 1).Read(2, 2, 3));
         Assert.That((result.Verdict, result.Findings.Single().Kind), Is.EqualTo((Verdict.Invalid, "garbage-read")));
@@ -80,13 +80,13 @@ public sealed class LinearizabilityCheckerTests
     }
 
     [Test]
-    public void Without_a_completed_read_nothing_is_known() => Expect(Verdict.Unknown, new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3));
+    public void A_history_without_a_completed_read_is_unknown() => Expect(Verdict.Unknown, new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3));
 
     [Test]
     public void An_empty_history_is_unknown() => Expect(Verdict.Unknown, new HistoryBuilder());
 
     [Test]
-    public void A_foreign_function_is_unknown() => Expect(
+    public void A_function_outside_the_model_makes_the_verdict_unknown() => Expect(
         Verdict.Unknown,
         new HistoryBuilder().Read(OperationValue.Nil, 0, 1).Add("enqueue", "x", 1, 1, 2, 3, OperationType.Ok, null));
 
@@ -164,7 +164,7 @@ public sealed class LinearizabilityCheckerTests
     }
 
     [Test]
-    public void What_a_search_proved_stands_beside_what_no_search_decides()
+    public void A_violation_on_one_key_is_reported_along_with_an_undecided_key()
     {
         // Neither key has a quick answer; that of y takes a short search.
         var builder = Hard().Write(1, 0, 9, key: "y").Write(2, 1, 8, key: "y").Write(2, 1, 8, key: "y");

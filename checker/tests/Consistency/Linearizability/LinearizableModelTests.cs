@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability;
 public sealed class LinearizableModelTests
 {
     [Test]
-    public void Registers_that_are_never_named_together_are_judged_apart()
+    public void Registers_that_never_share_an_operation_are_checked_separately()
     {
         var table = Sketch.Table("write [[1 5] [2 5]]; read [[2 6]]; read [[3 6]]; read []");
         var result = new LinearizabilityChecker(LinearizableModel.MultiRegister()).Check(table, CancellationToken.None);
@@ -27,11 +27,11 @@ public sealed class LinearizableModelTests
     [TestCase("enqueue nil; dequeue nil")]
     [TestCase("push 1; drain []")]
     [TestCase("drain 7")]
-    public void What_a_queue_does_not_know_is_not_judged(string calls) => Assert.That(Decide(LinearizableModel.Queue(), calls), Is.EqualTo(Verdict.Unknown));
+    public void Operations_outside_the_queue_model_make_the_verdict_unknown(string calls) => Assert.That(Decide(LinearizableModel.Queue(), calls), Is.EqualTo(Verdict.Unknown));
 
     [TestCase("prepend a; get a")]
     [TestCase("put []; get []")]
-    public void What_a_key_of_texts_does_not_know_is_not_judged(string calls) => Assert.That(Decide(LinearizableModel.KeyValue(), calls), Is.EqualTo(Verdict.Unknown));
+    public void Operations_outside_the_key_value_model_make_the_verdict_unknown(string calls) => Assert.That(Decide(LinearizableModel.KeyValue(), calls), Is.EqualTo(Verdict.Unknown));
 
     private static Verdict Decide(LinearizableModel model, string calls) => model.Decide(Sketch.Of(calls), Budgets.Of()).Verdict;
 }

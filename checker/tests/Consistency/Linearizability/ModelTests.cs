@@ -17,7 +17,7 @@ public sealed class ModelTests
         "o cas [1 2] -> 2", "o cas [1 2] -> no", " cas 1 -> unknown", " cas [1 2 3] -> unknown", " enqueue 1 -> foreign");
 
     [Test]
-    public void A_register_that_begins_with_a_value() => Tell(new RegisterModel(5), "register", "5", "ro read 5 -> 5", "ro read nil -> no");
+    public void The_register_model_starts_with_its_initial_value() => Tell(new RegisterModel(5), "register", "5", "ro read 5 -> 5", "ro read nil -> no");
 
     [Test]
     public void Counter() => Tell(
@@ -39,13 +39,13 @@ public sealed class ModelTests
         " enqueue nil -> unknown", " drain 1 -> unknown", " add 1 -> foreign");
 
     [Test]
-    public void Unordered_queue() => Tell(
+    public void The_unordered_queue_model_has_the_expected_transitions() => Tell(
         new UnorderedQueueModel(), "unordered-queue", "{}",
         "ro dequeue nil -> {}", "o dequeue 1 -> no", " enqueue 2 -> {2}", " enqueue 1 -> {1 2}", " enqueue 1 -> {1 1 2}", "ro dequeue nil -> no", "o dequeue 3 -> no", "o dequeue 1 -> {1 2}", "o drain [1] -> no",
         "o drain [1 1] -> no", "o drain [2 1] -> {}", "o dequeue nil? -> {}", " enqueue 7 -> {7}", "o dequeue nil? -> {}", " enqueue 1 -> {1}", "o drain nil? -> {}", " enqueue nil -> unknown", " add 1 -> foreign");
 
     [Test]
-    public void Message_group() => Tell(
+    public void The_message_group_model_has_the_expected_transitions() => Tell(
         new MessageGroupModel(), "message-group", "[]",
         "ro receive nil -> []", "ro receive 1 -> no", " send 1 -> [1]", " send 2 -> [1 2]", "ro receive nil -> [1 2]", "ro receive 1 -> [1 2]", "ro receive 2 -> no", " delete 2 -> no", " delete 3 -> [1 2]", " delete 1 -> [2]",
         " delete 1 -> [2]", "o drain [1 2] -> no", "o drain [3] -> no", "o drain [2] -> []", " send 4 -> [4]", "o drain nil? -> []", " send nil -> unknown", " delete nil -> unknown", " drain 1 -> unknown", " enqueue 1 -> foreign");
@@ -55,19 +55,19 @@ public sealed class ModelTests
         new MutexModel(), "mutex", "False", "o release nil -> no", "o acquire nil -> True", "o acquire nil -> no", "o release nil -> False", " read nil -> unknown");
 
     [Test]
-    public void Key_of_a_store() => Tell(
+    public void The_key_value_model_has_the_expected_transitions() => Tell(
         new KeyValueModel(), "kv", "",
         "ro get nil -> ", "ro read nil -> ", "ro get a -> no", " put a -> a", " append b -> ab", "ro get ab -> ab", "ro get a -> no", " write c -> c", " append nil -> c", "ro read c -> c", " put [1] -> unknown", " add 1 -> foreign");
 
     [Test]
-    public void Several_registers() => Tell(
+    public void The_multi_register_model_has_the_expected_transitions() => Tell(
         new MultiRegisterModel(0), "multi-register", "{}",
         "ro txn [[r x 0]] -> {}", "ro txn [[read x 1]] -> no", " txn [[w x 1] [write y 2]] -> {x 1, y 2}", "o txn [[r x 1] [w x 3] [r x 3]] -> {x 3, y 2}", "o txn [[w x 4] [r x 3]] -> no", "ro read [[x 3] [y 2]] -> {x 3, y 2}",
         "ro read [[x 3] [y 3]] -> no", "ro read [[x nil]] -> no", " write [[x 5]] -> {x 5, y 2}", "o txn [[r x 7] [w x 7]]? -> {x 7, y 2}", "r txn [] -> {x 7, y 2}", " txn [[r x]] -> unknown", " txn [[cas x 1]] -> unknown", " read [[x 1 2]] -> unknown",
         " read 1 -> unknown", " get [[x 1]] -> unknown");
 
     [Test]
-    public void Registers_whose_reads_may_not_know() => Tell(
+    public void A_nil_read_matches_any_value_when_nil_means_unknown() => Tell(
         new MultiRegisterModel(0, nilIsUnknown: true), "multi-register", "{}", " write [[x 5]] -> {x 5}", "r read [[x nil]] -> {x 5}", "ro read [[x nil] [x 5]] -> {x 5}", "ro read [[x nil] [x 4]] -> no");
 
     /// <summary>Appending never takes anything away, and putting begins anew: so a search knows which texts lead to no read.</summary>
@@ -77,7 +77,7 @@ public sealed class ModelTests
     [TestCase("b", "get ab", false)]
     [TestCase("abc", "get ab", false)]
     [TestCase("a", "get nil", false)]
-    public void A_text_leads_to_those_that_begin_with_it(string state, string read, bool leads) =>
+    public void A_string_state_can_reach_only_strings_that_it_prefixes(string state, string read, bool leads) =>
         Assert.That(((IForesight<string>)new KeyValueModel()).LeadsTo(state, Parse(read)), Is.EqualTo(leads));
 
     [TestCase("put a", "get ab", true)]
@@ -85,12 +85,12 @@ public sealed class ModelTests
     [TestCase("put b", "get ab", false)]
     [TestCase("write abc", "get ab", false)]
     [TestCase("append a", "get ab", false)]
-    public void Only_what_is_put_begins_anew(string call, string read, bool resets) =>
+    public void Only_a_put_resets_the_string(string call, string read, bool resets) =>
         Assert.That(((IForesight<string>)new KeyValueModel()).Resets(Parse(call), Parse(read)), Is.EqualTo(resets));
 
     /// <summary>States are equal when no later call can tell the difference, however they came about, and the cache of a search finds them by their hashes.</summary>
     [Test]
-    public void States_that_came_about_in_another_way_are_equal()
+    public void Equal_states_reached_by_different_operations_compare_equal()
     {
         AreEqual(new QueueModel(), "enqueue 1; enqueue 2; enqueue 3; dequeue 1; dequeue 2", "enqueue 9; dequeue 9; enqueue 3", "enqueue 3; enqueue 3");
         AreEqual(new QueueModel(), "enqueue 1; enqueue 2", "enqueue 7; enqueue 1; enqueue 2; dequeue 7", "enqueue 2; enqueue 1");

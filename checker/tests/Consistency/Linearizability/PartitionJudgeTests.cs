@@ -33,7 +33,7 @@ public sealed class PartitionJudgeTests
 
     [TestCase(2)]
     [TestCase(3)]
-    public void Memory_stays_the_reason_when_the_time_ends_before_or_in_the_second_attempt(int lastSearch)
+    public void The_memory_limit_stays_the_reason_if_the_retry_runs_out_of_time(int lastSearch)
     {
         var (model, clock) = (new WatchedModel(), new FakeTimeProvider());
         model.OnStep = _ => clock.Advance(TimeSpan.FromDays(model.Searches == lastSearch ? 1 : 0));
@@ -44,7 +44,7 @@ public sealed class PartitionJudgeTests
 
     [TestCase(true, null)]
     [TestCase(false, Verdict.Valid)]
-    public void Where_one_proof_is_enough_an_undecided_key_is_left_out(bool stopsAtProof, Verdict? other)
+    public void Stopping_at_the_first_violation_omits_undecided_keys(bool stopsAtProof, Verdict? other)
     {
         var outcomes = Decide(new WatchedModel(), Budgets.Of(ForOne), [Sketch.Of($"{Steps}; wrong"), Sketch.Of(Steps)], stopsAtProof);
 
@@ -52,7 +52,7 @@ public sealed class PartitionJudgeTests
     }
 
     [Test]
-    public void After_a_proof_that_is_enough_no_processor_begins_another_key()
+    public void Stopping_at_the_first_violation_starts_no_further_keys()
     {
         var model = new WatchedModel();
         Decide(model, Budgets.Of(), Enumerable.Repeat(Sketch.Of("wrong"), Environment.ProcessorCount + 3), stopsAtProof: true);
@@ -61,7 +61,7 @@ public sealed class PartitionJudgeTests
     }
 
     [Test]
-    public void More_slow_keys_than_processors_take_turns_and_go_on_where_they_were()
+    public void Slow_keys_share_the_processors_and_resume_their_searches()
     {
         var (model, clock, keys) = (new WatchedModel(), new FakeTimeProvider(), Environment.ProcessorCount + 1);
         var begunAtEachEnd = new ConcurrentBag<int>();
@@ -79,7 +79,7 @@ public sealed class PartitionJudgeTests
     }
 
     [Test]
-    public void A_search_that_is_over_leaves_its_memory_to_the_next()
+    public void A_finished_search_releases_its_memory_to_the_next()
     {
         var (model, shares) = (new WatchedModel(), Math.Max(8, Environment.ProcessorCount));
         Decide(model, Budgets.Of(shares * ForOne), Enumerable.Repeat(Sketch.Of(Steps), shares + 1));
@@ -88,7 +88,7 @@ public sealed class PartitionJudgeTests
     }
 
     [Test]
-    public void A_search_that_had_no_time_gives_its_memory_back()
+    public void A_search_that_times_out_releases_its_memory()
     {
         var clock = new FakeTimeProvider();
         var budget = Budgets.Of(ForOne, clock);

@@ -16,7 +16,7 @@ public sealed class TextTests
     [TestCase(false, true)]
     [TestCase(true, false)]
     [TestCase(true, true)]
-    public void Fifty_clients_are_decided(bool repeatsPieces, bool losesAppend)
+    public void Append_histories_of_fifty_clients_get_the_correct_verdict(bool repeatsPieces, bool losesAppend)
     {
         for (var seed = 0; seed < 20; seed++)
         {

@@ -35,7 +35,7 @@ public sealed class UniqueElementTests
 
     [TestCase("dequeue", true)]
     [TestCase("drain", false)]
-    public void Patterns_apply_where_it_is_known_who_took_what(string function, bool applies)
+    public void The_queue_pattern_check_applies_only_when_each_dequeued_element_is_known(string function, bool applies)
     {
         var history = new HistoryBuilder().Add("enqueue", "q", 1, 1, 0, 1, OperationType.Ok, null).Add(function, "q", default, OperationValue.Nil, 2, 3, OperationType.Ok, null);
 
@@ -74,7 +74,7 @@ public sealed class UniqueElementTests
     [TestCase(20, 20, true)]
     [TestCase(30, 30, true)]
     [TestCase(10, 14, false)]
-    public void A_queue_may_be_drained_by_several_at_once(int begin, int end, bool isRight)
+    public void Concurrent_drains_of_a_queue_are_supported(int begin, int end, bool isRight)
     {
         var history = new HistoryBuilder()
             .Add("enqueue", "q", 1, 1, 0, 1, OperationType.Ok, null)

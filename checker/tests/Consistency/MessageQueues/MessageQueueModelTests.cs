@@ -23,7 +23,7 @@ public class MessageQueueModelTests
     [TestCase("a1 a2", "", "[2 1]", Verdict.Invalid, TestName = "A drain keeps the order of a group")]
     [TestCase("a1 b2", "r1 d1", "[]", Verdict.Invalid, TestName = "What nobody deleted is there in the end")]
     [TestCase("a1", "r2", "[1]", Verdict.Invalid, TestName = "What nobody sent is not received")]
-    public void Each_group_is_judged_by_itself(string sent, string steps, string left, Verdict expected)
+    public void Each_message_group_is_checked_separately(string sent, string steps, string left, Verdict expected)
     {
         foreach (var message in sent.Split(' '))
             Call("m1", FunctionName.Send, OperationType.Ok, $"[{message[0]} {message[1..]}]");
@@ -35,7 +35,7 @@ public class MessageQueueModelTests
     }
 
     [Test]
-    public void Queues_have_nothing_to_do_with_each_other()
+    public void Queues_are_checked_independently()
     {
         Call("m1", FunctionName.Send, OperationType.Ok, "[a 1]");
         Call("m2", FunctionName.Send, OperationType.Ok, "[a 2]");
@@ -60,7 +60,7 @@ public class MessageQueueModelTests
     /// <summary>Messages of even numbers are of one group, the others of another.</summary>
     [Test]
     [Category("Slow")]
-    public void It_agrees_with_brute_force_on_each_group()
+    public void The_message_queue_model_agrees_with_brute_force_on_each_group()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>

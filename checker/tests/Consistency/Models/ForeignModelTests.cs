@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 public sealed class ForeignModelTests
 {
     [Test]
-    public void It_answers_as_the_model_does()
+    public void The_wrapper_returns_the_results_of_the_wrapped_model()
     {
         var model = new ForeignModel<long>(new CounterModel());
         var add = CallScript.Calls("add 2")[0];
@@ -16,7 +16,7 @@ public sealed class ForeignModelTests
     }
 
     [Test]
-    public void What_the_model_throws_is_told_in_one_line_with_the_operation()
+    public void A_model_exception_is_reported_in_one_line_with_the_operation()
     {
         const string Expected = "the model broken failed on #1 (add 2 by process 0): InvalidOperationException: two lines";
         var model = new ForeignModel<long>(new Broken());
@@ -27,7 +27,7 @@ public sealed class ForeignModelTests
     }
 
     [Test]
-    public void Its_failure_is_found_however_threads_have_wrapped_it()
+    public void A_model_failure_is_found_inside_nested_aggregate_exceptions()
     {
         var other = new IOException();
         var failure = new ModelFailedException("failed", other);

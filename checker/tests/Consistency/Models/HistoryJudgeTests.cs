@@ -19,7 +19,7 @@ public sealed class HistoryJudgeTests
         """;
 
     [Test]
-    public async Task It_answers_with_the_models_answer()
+    public async Task The_check_returns_the_verdict_of_the_model()
     {
         var judgement = await JudgeAsync(HistoryModelCatalogue.Find("register")!, SearchLimits.Default);
 
@@ -27,7 +27,7 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public async Task A_model_that_does_not_look_at_the_clock_is_left_behind()
+    public async Task A_model_that_ignores_the_time_limit_is_abandoned_with_an_unknown_verdict()
     {
         using var end = new ManualResetEventSlim();
         var judgement = await JudgeAsync(new Deciding(() => end.Wait()), new SearchLimits(TimeSpan.FromMilliseconds(500), 1 << 20));
@@ -49,12 +49,12 @@ public sealed class HistoryJudgeTests
 
     [Test]
     // No array can be so long: the runtime says that it is out of memory.
-    public async Task A_model_that_runs_out_of_memory_knows_nothing() => IsUnknown(
+    public async Task A_model_that_runs_out_of_memory_gives_an_unknown_verdict() => IsUnknown(
         await JudgeAsync(new Deciding(() => _ = new byte[int.MaxValue]), new SearchLimits(TimeSpan.FromMinutes(1), 1 << 20)),
         "the memory limit of 1 MiB");
 
     [Test]
-    public async Task What_the_history_takes_is_not_left_for_the_decision()
+    public async Task Memory_used_by_the_history_is_deducted_from_the_check_budget()
     {
         var check = new Deciding(() => { });
         await JudgeAsync(check, new SearchLimits(TimeSpan.FromMinutes(1), 1 << 10));
@@ -63,7 +63,7 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public async Task Messages_name_the_limits_that_were_asked_for()
+    public async Task Messages_name_the_configured_limits()
     {
         var check = new Deciding(() => { });
         await JudgeAsync(check, new SearchLimits(TimeSpan.FromMinutes(1), 1L << 30));
@@ -72,17 +72,17 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public void The_caller_can_cancel_it() => Assert.That(
+    public void A_cancelled_check_throws() => Assert.That(
         () => JudgeAsync(new Deciding(() => { }), SearchLimits.Default, cancellationToken: new CancellationToken(canceled: true)),
         Throws.InstanceOf<OperationCanceledException>());
 
     [Test]
-    public void Malformed_input_is_for_the_caller() => Assert.That(
+    public void Malformed_input_throws_to_the_caller() => Assert.That(
         () => JudgeAsync(HistoryModelCatalogue.Find("register")!, SearchLimits.Default, text: "nonsense\n"),
         Throws.InstanceOf<MalformedInputException>());
 
     [Test]
-    public async Task A_model_that_stops_when_it_is_told_to_knows_nothing()
+    public async Task A_model_that_stops_on_cancellation_gives_an_unknown_verdict()
     {
         var judgement = await JudgeAsync(new Deciding(() => throw new OperationCanceledException()), SearchLimits.Default);
 
@@ -91,12 +91,12 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public async Task One_thread_among_several_that_is_out_of_memory_is_enough() => IsUnknown(
+    public async Task Running_out_of_memory_on_any_thread_reports_the_memory_limit() => IsUnknown(
         await JudgeAsync(new Deciding(() => throw new AggregateException(new IOException(), OutOfMemory())), SearchLimits.Default),
         "the memory limit of 1024 MiB");
 
     [Test]
-    public async Task The_time_that_reading_took_is_not_left_for_the_decision()
+    public async Task Time_spent_reading_is_deducted_from_the_check_budget()
     {
         var clock = new FakeTimeProvider();
         var check = new Deciding(() => { }) { Take = () => clock.Advance(TimeSpan.FromSeconds(5)) };
@@ -107,11 +107,11 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public async Task Memory_may_run_out_while_it_reads() => IsUnknown(
+    public async Task Running_out_of_memory_while_reading_gives_an_unknown_verdict() => IsUnknown(
         await JudgeAsync(new Deciding(() => { }) { Take = () => throw OutOfMemory() }, SearchLimits.Default), "while reading, after 1 events");
 
     [Test]
-    public async Task How_far_it_read_is_noted_every_4096_events()
+    public async Task Read_progress_is_recorded_every_4096_events()
     {
         var taken = 0;
         var check = new Deciding(() => { }) { Take = () => taken = taken < 4099 ? taken + 1 : throw OutOfMemory() };
@@ -120,7 +120,7 @@ public sealed class HistoryJudgeTests
     }
 
     [Test]
-    public async Task Whatever_the_model_left_running_is_told_to_stop()
+    public async Task Background_work_of_the_model_is_cancelled_after_the_check()
     {
         var check = new Deciding(() => { });
         await JudgeAsync(check, SearchLimits.Default);

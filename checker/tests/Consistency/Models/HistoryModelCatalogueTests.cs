@@ -13,12 +13,12 @@ public sealed class HistoryModelCatalogueTests
 {
     /// <summary>What <c>check --model</c> offers.</summary>
     [Test]
-    public void The_catalogue_is_as_verified() => VerifiedText.Is(
+    public void The_catalogue_matches_its_snapshot() => VerifiedText.Is(
         "history-models",
         string.Concat(HistoryModelCatalogue.All.Select(model => $"{model.Name}{(model.HasInitial ? " (with an initial value)" : "")}: {model.Summary}\n  {string.Join(' ', model.Consistencies)}\n")));
 
     [Test]
-    public void Every_name_stands_for_one_model() => Assert.That(HistoryModelCatalogue.All.Select(model => model.Name), Is.Unique);
+    public void Model_names_are_unique() => Assert.That(HistoryModelCatalogue.All.Select(model => model.Name), Is.Unique);
 
     [Test]
     public void A_model_is_found_by_its_name() =>
@@ -35,7 +35,7 @@ public sealed class HistoryModelCatalogueTests
 
     [TestCase(true)]
     [TestCase(false)]
-    public void It_is_explained_if_that_is_wanted(bool explains)
+    public void A_violation_is_explained_only_on_request(bool explains)
     {
         var check = HistoryModelCatalogue.Find("register")!.Begin(new CheckRequest { Explains = explains });
         foreach (var operation in new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3).Read(1, 4, 5).ToHistory())
@@ -46,7 +46,7 @@ public sealed class HistoryModelCatalogueTests
     }
 
     [Test]
-    public void Of_an_empty_history_no_model_knows_anything([ValueSource(nameof(Names))] string model) =>
+    public void An_empty_history_is_unknown_in_every_model([ValueSource(nameof(Names))] string model) =>
         Assert.That(Check(model, new HistoryBuilder()).Result.Verdict, Is.EqualTo(Verdict.Unknown));
 
     [TestCase("register", "write")]
@@ -62,7 +62,7 @@ public sealed class HistoryModelCatalogueTests
     [TestCase("counter-bounds", "add")]
     [TestCase("monotonic-reads", "write")]
     [TestCase("total-queue", "enqueue")]
-    public void Without_a_completed_read_no_model_knows_anything(string model, string function)
+    public void A_history_without_a_completed_read_is_unknown_in_every_model(string model, string function)
     {
         var value = function switch
         {
@@ -88,7 +88,7 @@ public sealed class HistoryModelCatalogueTests
     [TestCase("set-full", "read", "[5]")]
     [TestCase("counter-bounds", "read", "5")]
     [TestCase("total-queue", "dequeue", "5")]
-    public void What_nobody_wrote_is_wrong_in_every_model(string model, string function, string value)
+    public void Reading_a_value_that_was_never_written_is_invalid_in_every_model(string model, string function, string value)
     {
         var asked = function == "txn" ? ",\"value\":[[\"r\",\"x\",null]]" : "";
         var lines = $$"""
@@ -103,17 +103,17 @@ public sealed class HistoryModelCatalogueTests
     }
 
     [Test]
-    public void Where_time_means_nothing_invocations_may_be_missing([Values("bank", "unique-ids", "monotonic-reads", "causal", "adya-g2", "stats")] string model) =>
+    public void Models_that_ignore_real_time_accept_completions_without_invocations([Values("bank", "unique-ids", "monotonic-reads", "causal", "adya-g2", "stats")] string model) =>
         Assert.That(() => HistoryModelCatalogue.Find(model)!.Begin(new CheckRequest()).Add(CallScript.Events("read 1")[1]), Throws.Nothing);
 
     [Test]
-    public void Three_models_judge_transactions() => Assert.That(
+    public void Three_models_check_transactions() => Assert.That(
         HistoryModelCatalogue.All.Where(model => model.HasTransactions).Select(model => model.Name), Is.EqualTo(new[] { "list-append", "rw-register", "long-fork" }));
 
     [TestCase("long-fork", null, Verdict.Valid)]
     [TestCase("long-fork", "strict-serializable", Verdict.Invalid)]
     [TestCase("rw-register", null, Verdict.Invalid)]
-    public void A_model_is_held_to_its_usual_consistency_unless_another_is_asked_for(string model, string? consistency, Verdict expected)
+    public void A_model_uses_its_default_consistency_unless_another_is_requested(string model, string? consistency, Verdict expected)
     {
         var result = CallScript.Check(model, "txn [[:w x 1]]; txn [[:r x nil]]; txn [[:r x 1]]", new CheckRequest { Consistency = consistency });
 

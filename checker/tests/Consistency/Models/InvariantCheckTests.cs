@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Models;
 public sealed class InvariantCheckTests
 {
     [Test]
-    public void It_can_be_cancelled([Values("set-full", "counter-bounds", "expiry", "causal", "comments", "kafka", "total-queue")] string model) =>
+    public void A_cancelled_invariant_check_throws([Values("set-full", "counter-bounds", "expiry", "causal", "comments", "kafka", "total-queue")] string model) =>
         Assert.Throws<OperationCanceledException>(() => CallScript.Check(model, "read", cancellationToken: new CancellationToken(canceled: true)));
 
     [TestCase(true, 0, 1)]

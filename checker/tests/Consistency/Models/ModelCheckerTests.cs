@@ -15,7 +15,7 @@ public sealed class ModelCheckerTests
     [TestCase("sorted-set", "add [a 1]; add [b 1]; add [c 1]; read []", 3)]
     [TestCase("message-queue", "send [a 1]; send [b 2]; send [c 3]; drain []", 3)]
     [TestCase("message-queue", "send [a 1]; drain [1 2]", 1)]
-    public void Every_wrong_key_is_told_and_one_explained(string model, string history, int findings)
+    public void Every_invalid_key_is_reported_and_one_is_explained(string model, string history, int findings)
     {
         var result = Check(model, CallScript.Events(history));
 
@@ -23,7 +23,7 @@ public sealed class ModelCheckerTests
     }
 
     [Test]
-    public void Of_events_that_are_no_history_nothing_is_known()
+    public void A_malformed_history_is_unknown()
     {
         var result = Check("register", CallScript.Events("0:read @0-5; 0:read @1-6"));
 

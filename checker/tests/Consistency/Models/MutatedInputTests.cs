@@ -67,14 +67,14 @@ public sealed class MutatedInputTests
     [TestCase(Transactions, HistoryFormat.JsonLines)]
     [TestCase(Edn, HistoryFormat.Edn)]
     [TestCase(Log, HistoryFormat.Auto)]
-    public void A_mutated_text_is_judged_or_refused(string text, HistoryFormat format)
+    public void Mutated_text_is_either_checked_or_rejected_as_malformed(string text, HistoryFormat format)
     {
         var original = Encoding.UTF8.GetBytes(text);
         Try(seed => new MemoryStream(Mutation.Of(original, new Random(seed))), format);
     }
 
     [Test]
-    public void A_mutated_gzip_file_is_judged_or_refused()
+    public void A_mutated_gzip_file_is_either_checked_or_rejected_as_malformed()
     {
         var packed = new MemoryStream();
         using (var gzip = new GZipStream(packed, CompressionLevel.Fastest, leaveOpen: true))

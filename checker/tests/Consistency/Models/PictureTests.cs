@@ -51,7 +51,7 @@ public sealed class PictureTests
     public static IEnumerable<string> Models => HistoryModelCatalogue.All.Select(model => model.Name);
 
     [TestCaseSource(nameof(Models))]
-    public void What_is_wrong_is_drawn(string model)
+    public void A_violation_is_drawn_with_every_operation_of_its_proof(string model)
     {
         var report = Check(model);
         Assert.That(report.Result.Verdict, Is.EqualTo(Verdict.Invalid), string.Join('\n', report.Result.Findings));

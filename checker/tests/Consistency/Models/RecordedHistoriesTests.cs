@@ -26,7 +26,7 @@ public sealed class RecordedHistoriesTests
     [TestCase("var-in-error.edn", "register", null, Verdict.Valid)]
     [TestCase("text-or-number.edn", "register", null, Verdict.Invalid)]
     [TestCase("cas-without-read.edn", "register", null, Verdict.Valid)]
-    public async Task It_gets_the_right_answer(string file, string model, string? consistency, Verdict expected)
+    public async Task Recorded_histories_get_the_expected_verdict(string file, string model, string? consistency, Verdict expected)
     {
         var judgement = await JudgeAsync(file, model, consistency);
 

@@ -18,7 +18,7 @@ public sealed class ScriptLeftoversTests
     [TestCase(Stored, "script [[DEL k 1] [ZADD k 2 b 1] [ZRANGE k 0 -1 [a b]]]", "read [[ZCARD k 2]]", Members)]
     [TestCase("multi [[ZADD k 1 a 1] [PEXPIRE k 10 1]]", "script [[ZADD k 2 b 1] [ZRANGE k 0 -1 [a b]]]",
         "read [[ZCARD k 2]]", Members)]
-    public void What_a_new_key_inherits_is_a_named_deviation(string first, string second, string third, string name) =>
+    public void State_inherited_by_a_new_key_is_a_named_deviation(string first, string second, string third, string name) =>
         Assert.That(Check(first, second, third), Is.EqualTo([name]));
 
     [TestCase("command [[DEL k 0]]", Recorded, Recorded)]

@@ -14,7 +14,7 @@ public sealed class MemberHistoryTests
     [TestCase("add 1", "not-in-model: the sorted set model does not support the operation add 1.")]
     [TestCase("add/z [a 1]; incr/z a -> [a 2]", "not-in-model: the score of a in z is both set and incremented.")]
     [TestCase("incr a; add! [b 1]; read [[a 1]]", "")]
-    public void What_no_order_can_explain_is_told(string history, string expected) => Assert.That(CallScript.Told("sorted-set", history), Is.EqualTo(expected));
+    public void Impossible_sorted_set_histories_have_the_expected_findings(string history, string expected) => Assert.That(CallScript.Told("sorted-set", history), Is.EqualTo(expected));
 
     [TestCase("add [a 1]; add [b 2]; incr c -> [c 1]; read [[a 1] [c 1] [b 2]]; read?", "members 3, operations 5, reads 1")]
     public void Members_and_completed_reads_are_counted(string history, string expected) => Assert.That(CallScript.Counted("sorted-set", history), Is.EqualTo(expected));
@@ -22,7 +22,7 @@ public sealed class MemberHistoryTests
     [TestCase(new[] { 0, 2 }, "operation 2: process 7 invokes an operation before its previous one has completed")]
     [TestCase(new[] { 1 }, "operation 1: process 7 completes an operation that it did not invoke")]
     [TestCase(new[] { 0, 3 }, "operation 3: process 7 invoked remove and completes read")]
-    public void Events_that_do_not_pair_are_no_history(int[] kept, string expected)
+    public void Unpaired_events_are_a_malformed_history(int[] kept, string expected)
     {
         var events = CallScript.Events("7:remove a; 7:read []");
         var members = new MemberHistory(new MemberNames(), new Observations());
@@ -31,7 +31,7 @@ public sealed class MemberHistoryTests
     }
 
     [Test]
-    public void A_score_that_failed_to_be_set_is_not_there() => Assert.That(CallScript.Check("sorted-set", "add! [a 1]; read [[a 1]]").Verdict, Is.EqualTo(Verdict.Invalid));
+    public void Reading_a_score_whose_add_failed_is_invalid() => Assert.That(CallScript.Check("sorted-set", "add! [a 1]; read [[a 1]]").Verdict, Is.EqualTo(Verdict.Invalid));
 
     [Test]
     public void An_operation_that_never_ended_is_counted()

@@ -31,7 +31,7 @@ public sealed class PossibleScoresTests
     [TestCase("incr m -> [m 1]; incr m -> [m 2]; incr? m; incr? m; incr! m", true)]
     [TestCase("incr m -> [m 1]; incr m -> [m 2]; incr? m; incr? m; incr? m", false)]
     [TestCase("add [m 4]; incr m -> [m 5]", false)]
-    public void A_member_is_owed_only_if_it_cannot_be_elsewhere(string before, bool isOwed) =>
+    public void A_range_read_must_include_a_member_only_if_it_cannot_be_outside_the_range(string before, bool isOwed) =>
         Assert.That(CallScript.Told("sorted-set", $"{before}; {Read}").Contains("left-out", StringComparison.Ordinal), Is.EqualTo(isOwed));
 
     [Test]

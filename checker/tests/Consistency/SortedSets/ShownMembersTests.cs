@@ -15,6 +15,6 @@ public sealed class ShownMembersTests
     [TestCase("[[b 5] [a 5]]", "", "b with score 5 comes before a with score 5")]
     [TestCase("[[a b] 7]", "", "[a b] is not a member with an integer score")]
     [TestCase("[7]", "", "7 is not a member with an integer score")]
-    public void The_first_thing_that_no_sorted_set_can_answer_is_told(string answer, string range, string? expected) =>
+    public void The_first_defect_of_an_impossible_sorted_set_response_is_reported(string answer, string range, string? expected) =>
         Assert.That(new ShownMembers(OperationValue.Parse(answer), OperationValue.Of(range)).Fault, Is.EqualTo(expected));
 }

@@ -22,7 +22,7 @@ public sealed class SortedSetAgreementTests
     ];
 
     [Test]
-    public void It_agrees_with_brute_force_on_each_member()
+    public void The_sorted_set_model_agrees_with_brute_force_on_each_member()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>

@@ -34,7 +34,7 @@ public class SortedSetModelTests
     [TestCase("[[m 7] [c 1]]")]
     [TestCase("[[c 1] [m 7] [m 7]]")]
     [TestCase("[[c 1] [m text]]")]
-    public void Nothing_else_than_what_is_there_may_be_read(string read)
+    public void A_read_that_differs_from_the_set_contents_is_invalid(string read)
     {
         Call(FunctionName.Add, "[m 7]");
         Call(FunctionName.Incr, "c", "[c 1]");
@@ -56,7 +56,7 @@ public class SortedSetModelTests
     }
 
     [Test]
-    public void Members_of_equal_score_stand_in_their_own_order()
+    public void Members_with_equal_scores_must_be_sorted_by_name()
     {
         Call(FunctionName.Add, "[b 7]");
         Call(FunctionName.Add, "[a 7]");
@@ -66,7 +66,7 @@ public class SortedSetModelTests
     }
 
     [Test]
-    public void A_write_without_an_answer_may_have_happened()
+    public void A_write_without_a_response_may_have_taken_effect()
     {
         Call(FunctionName.Add, "[m 7]");
         Record(9, OperationType.Invoke, FunctionName.Add, OperationValue.Parse("[m 8]"));

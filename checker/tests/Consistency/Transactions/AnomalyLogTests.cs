@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 public sealed class AnomalyLogTests
 {
     [Test]
-    public void Of_many_of_a_name_the_shortest_are_kept_and_all_are_counted()
+    public void All_anomalies_of_a_name_are_counted_and_the_shortest_are_kept()
     {
         var log = new AnomalyLog();
         for (var size = 40; size > 2; size--)
@@ -20,7 +20,7 @@ public sealed class AnomalyLogTests
 
     [TestCase(0)]
     [TestCase(5)]
-    public void What_is_no_shorter_is_not_even_put_in_words(int size)
+    public void An_anomaly_that_will_not_be_kept_is_never_formatted(int size)
     {
         var log = new AnomalyLog();
         var described = 0;
@@ -38,7 +38,7 @@ public sealed class AnomalyLogTests
     }
 
     [Test]
-    public void What_another_log_has_of_other_names_can_be_taken_over()
+    public void Merging_logs_copies_only_anomalies_with_new_names()
     {
         var (log, other) = (new AnomalyLog(), new AnomalyLog());
         log.Add("G0", () => Of("G0", 1));

@@ -30,7 +30,7 @@ public sealed class ExplanationTests
     }
 
     [Test]
-    public void The_picture_is_as_verified()
+    public void The_picture_matches_its_snapshot()
     {
         var script = new TransactionScript().Ok(0, 10, "append x 1; append y 1").Ok(0, 10, "append x 2; append y 2").Ok(20, 30, "r x [1 2]; r y [2 1]").Ok(40, 50, "r x [1 2 7]");
         VerifiedText.Is("anomaly-picture", new TransactionChecker(TransactionModel.ListAppend).Check(TransactionTable.Of(TransactionModel.ListAppend, script.ToEvents()), CancellationToken.None).Explanation!.Svg!);

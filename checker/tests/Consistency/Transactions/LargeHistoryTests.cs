@@ -16,12 +16,12 @@ public sealed class LargeHistoryTests
     private static IEnumerable<int> Seeds => Enumerable.Range(1, Thoroughness.Of(3, quick: 1));
 
     [Test]
-    public void A_store_that_behaves_is_found_to([Values] TransactionModel model, [Values(1, 2, 3)] int seed) =>
+    public void A_large_history_of_a_correct_store_is_valid([Values] TransactionModel model, [Values(1, 2, 3)] int seed) =>
         Assert.That(Check(model, Make(model, seed)).Result.Verdict, Is.EqualTo(Verdict.Valid));
 
     /// <summary>Without order in time very much is open: the order that time suggests is tried first.</summary>
     [Test]
-    public void A_store_that_behaves_keeps_the_weaker_models([Values] TransactionModel model, [Values("serializable", "strong-session-serializable", "snapshot-isolation")] string consistency)
+    public void A_large_history_of_a_correct_store_satisfies_weaker_models([Values] TransactionModel model, [Values("serializable", "strong-session-serializable", "snapshot-isolation")] string consistency)
     {
         var table = TransactionTable.Of(model, Make(model, seed: 4));
         Assert.That(new TransactionChecker(model, consistency).Check(table, CancellationToken.None).Result.Verdict, Is.EqualTo(Verdict.Valid));

@@ -22,11 +22,11 @@ public sealed class OracleAgreementTests
 
     [TestCase(TransactionModel.ListAppend)]
     [TestCase(TransactionModel.RwRegister)]
-    public void Serializability_is_decided_as_brute_force_does(TransactionModel model) => Agrees(model, Histories, SerialModels, SerialOracle.HasOrder);
+    public void Serializability_verdicts_agree_with_brute_force(TransactionModel model) => Agrees(model, Histories, SerialModels, SerialOracle.HasOrder);
 
     [TestCase(TransactionModel.ListAppend)]
     [TestCase(TransactionModel.RwRegister)]
-    public void Snapshot_isolation_is_decided_as_brute_force_does(TransactionModel model) => Agrees(model, Histories, SnapshotModels, SnapshotOracle.HasOrder);
+    public void Snapshot_isolation_verdicts_agree_with_brute_force(TransactionModel model) => Agrees(model, Histories, SnapshotModels, SnapshotOracle.HasOrder);
 
     [TestCase(TransactionModel.ListAppend, "read-atomic", Visible.Atomic)]
     [TestCase(TransactionModel.RwRegister, "read-atomic", Visible.Atomic)]
@@ -36,7 +36,7 @@ public sealed class OracleAgreementTests
     [TestCase(TransactionModel.RwRegister, "prefix", Visible.Prefix)]
     [TestCase(TransactionModel.ListAppend, "parallel-snapshot-isolation", Visible.WithoutConflict)]
     [TestCase(TransactionModel.RwRegister, "parallel-snapshot-isolation", Visible.WithoutConflict)]
-    public void Weaker_models_are_decided_as_their_definitions_are(TransactionModel model, string consistency, Visible rule)
+    public void Verdicts_of_weaker_models_agree_with_their_definitions(TransactionModel model, string consistency, Visible rule)
     {
         var (refuted, partly) = (0, 0);
         var disagreement = Enumerable.Range(0, WeakHistories).AsParallel().Select(seed =>
@@ -60,7 +60,7 @@ public sealed class OracleAgreementTests
 
     /// <summary>Here neither reads before writes nor time help, so that the order of writes has to be found.</summary>
     [Test]
-    public void Registers_whose_order_is_a_puzzle_are_decided_as_brute_force_does()
+    public void Registers_with_ambiguous_write_order_agree_with_brute_force()
     {
         var (valid, refuted) = (0, 0);
         var disagreement = Enumerable.Range(0, Puzzles).AsParallel().Select(seed =>

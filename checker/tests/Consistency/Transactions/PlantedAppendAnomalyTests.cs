@@ -152,7 +152,7 @@ public sealed class PlantedAppendAnomalyTests
         .Ok(0, 10, "r x [2 1]"));
 
     [Test]
-    public void What_a_read_missed_is_told_beside_a_cycle_of_writes() => AssertFound("G-single-item", "read-uncommitted", new TransactionScript()
+    public void G_single_is_reported_along_with_a_write_cycle() => AssertFound("G-single-item", "read-uncommitted", new TransactionScript()
         .Ok(0, 10, "append x 1; append y 1")
         .Ok(0, 10, "append x 2; append y 2")
         .Ok(0, 10, "r x [1]; r y [2 1]")

@@ -21,7 +21,7 @@ public sealed class RecordedRunTests
     }
 
     [Test]
-    public void A_history_that_cannot_be_one_is_unknown()
+    public void A_malformed_history_is_unknown()
     {
         var result = Check(new TransactionScript().Ok(0, 1, "w x 1").ToEvents()[1..]);
 
@@ -29,7 +29,7 @@ public sealed class RecordedRunTests
     }
 
     [Test]
-    public void Nobody_can_tell_whose_was_read_where_a_value_was_written_twice()
+    public void A_value_written_twice_is_reported_as_untraceable()
     {
         var found = Check(new TransactionScript().Ok(0, 1, "w x 1").Ok(2, 3, "w x 1").Ok(4, 5, "r x 1").ToEvents()).Findings.Single();
 
@@ -37,7 +37,7 @@ public sealed class RecordedRunTests
     }
 
     [Test]
-    public void Only_a_known_model_can_be_asked_for() => Assert.That(
+    public void An_unknown_consistency_model_throws() => Assert.That(
         () => new TransactionChecker(TransactionModel.RwRegister, "very-consistent"), Throws.ArgumentException.With.Message.StartsWith("\"very-consistent\" is not a consistency model"));
 
     private static CheckResult Check(IEnumerable<Operation> events) =>

@@ -22,12 +22,12 @@ public sealed class SmallestProofTests
     [TestCase(TransactionModel.RwRegister, "serializable", Order.None)]
     [TestCase(TransactionModel.ListAppend, "strict-serializable", Order.RealTime)]
     [TestCase(TransactionModel.RwRegister, "strict-serializable", Order.RealTime)]
-    public void What_is_named_is_enough_and_nothing_of_it_is_too_much(TransactionModel model, string consistency, Order order) =>
+    public void Serializability_proofs_are_sufficient_and_minimal(TransactionModel model, string consistency, Order order) =>
         IsProven(model, consistency, events => SerialOracle.HasOrder(SmallTransaction.Pair(events), order));
 
     [TestCase(TransactionModel.ListAppend, "snapshot-isolation", Order.None)]
     [TestCase(TransactionModel.RwRegister, "strong-snapshot-isolation", Order.RealTime)]
-    public void So_it_is_under_snapshot_isolation(TransactionModel model, string consistency, Order order) =>
+    public void Snapshot_isolation_proofs_are_sufficient_and_minimal(TransactionModel model, string consistency, Order order) =>
         IsProven(model, consistency, events => SnapshotOracle.HasOrder(SmallTransaction.Pair(events), order));
 
     private static void IsProven(TransactionModel model, string consistency, Func<List<Operation>, bool> holds)

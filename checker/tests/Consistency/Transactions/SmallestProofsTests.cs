@@ -8,25 +8,25 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 public sealed class SmallestProofsTests
 {
     [Test]
-    public void A_smaller_anomaly_within_the_only_one_comes_first() =>
+    public void A_smaller_anomaly_nested_in_the_only_anomaly_is_listed_first() =>
         Assert.That(Prove("w x 1; r y 1; r z 7 | w y 1; r x 1", Claim("G1c", 1, 3)), Is.EqualTo("garbage-read 1, G1c 1 3"));
 
     [Test]
-    public void An_anomaly_that_is_not_found_again_gives_way_to_one_against_the_same_model() =>
+    public void An_unreproduced_anomaly_is_replaced_by_one_that_violates_the_same_model() =>
         Assert.That(Prove("w x 1; r y 1 | w y 1; r x 1 | w z 1; r z nil", Claim("G1b", 1, 3, 5)), Is.EqualTo("G1c 1 3"));
 
     [Test]
-    public void Or_else_to_one_against_the_model_that_was_asked_for() =>
+    public void An_unreproduced_anomaly_falls_back_to_one_that_violates_the_requested_model() =>
         Assert.That(Prove("r x nil; w y 1 | r y nil; w x 1 | w z 1", Claim("G1b", 1, 3, 5)), Is.EqualTo("G2-item 1 3"));
 
     [Test]
-    public void Or_else_it_stays_as_it_is() => Assert.That(Prove("w x 1 | r x 1 | r x 1", Claim("G1b", 3)), Is.EqualTo("G1b 3"));
+    public void An_unreproduced_anomaly_without_a_replacement_is_kept() => Assert.That(Prove("w x 1 | r x 1 | r x 1", Claim("G1b", 3)), Is.EqualTo("G1b 3"));
 
     [Test]
-    public void The_same_anomaly_is_told_once() => Assert.That(Prove("w x 1; r y 1 | w y 1; r x 1", Claim("G1c", 1, 3), Claim("G1c", 3, 1)), Is.EqualTo("G1c 1 3"));
+    public void Duplicate_anomalies_are_reported_once() => Assert.That(Prove("w x 1; r y 1 | w y 1; r x 1", Claim("G1c", 1, 3), Claim("G1c", 3, 1)), Is.EqualTo("G1c 1 3"));
 
     [Test]
-    public void Among_thousands_the_witness_is_looked_for_next_to_each_that_is_named()
+    public void In_a_large_history_witnesses_are_searched_near_the_named_transactions()
     {
         var others = InTurn.Times(1100, _ => "r x []");
         var history = $"{others} | append x 1; append y 1 | {others} | append x 2; append y 2 | r x [1 2]; r y [2 1]";

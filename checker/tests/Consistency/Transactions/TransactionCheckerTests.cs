@@ -22,7 +22,7 @@ public sealed class TransactionCheckerTests
 
     [TestCase(false, "cursor-stability")]
     [TestCase(true, "G0, G1a")]
-    public void A_valid_verdict_says_if_not_everything_was_looked_for(bool isOnly, string asked)
+    public void A_valid_verdict_notes_an_incomplete_check(bool isOnly, string asked)
     {
         var result = Check(Fractured, "cursor-stability", new TransactionOptions { Anomalies = ["G0", "G1a"], IsOnlyAnomalies = isOnly }).Result;
 
@@ -34,12 +34,12 @@ public sealed class TransactionCheckerTests
 
     [TestCase(false, "fractured-read 1 3, G-single-item 1 3")]
     [TestCase(true, "G-single-item 1 3")]
-    public void Weaker_models_are_not_looked_at_where_only_anomalies_are_asked_for(bool isOnly, string expected) => Assert.That(
+    public void Weaker_models_are_skipped_when_only_specific_anomalies_are_requested(bool isOnly, string expected) => Assert.That(
         InTurn.Named(Check(Fractured, options: new TransactionOptions { Anomalies = ["G-single-item"], IsOnlyAnomalies = isOnly }).Anomalies), Is.EqualTo(expected));
 
     /// <summary>Nothing is wrong unless x = 1 is known to be the older version.</summary>
     [Test]
-    public void What_is_known_of_the_keys_holds_for_weaker_models_and_for_proofs_too()
+    public void The_key_order_option_also_applies_to_weaker_models_and_proofs()
     {
         var table = InTurn.Table("w x 1 | w x 2; w y 1 | r y 1; w z 1 | r z 1; r x 1");
         var script = new TransactionScript().Ok(0, 1, "w x 1", process: 1).Ok(2, 3, "w x 2; w y 1", process: 1).Ok(4, 5, "r y 1; w z 1").Ok(6, 7, "r z 1; r x 1");
@@ -52,16 +52,16 @@ public sealed class TransactionCheckerTests
     }
 
     [Test]
-    public void Time_is_measured_by_the_clock_that_is_given() => Assert.That(Check(Fractured, clock: new HourlyClock()).Result.Findings.Single().Kind, Is.EqualTo("time-limit"));
+    public void The_time_limit_uses_the_injected_clock() => Assert.That(Check(Fractured, clock: new HourlyClock()).Result.Findings.Single().Kind, Is.EqualTo("time-limit"));
 
     [TestCase(Fractured, "G-single-item 1 3")]
     [TestCase(CycleOfWrites, "G0 1 3")]
-    public void Without_time_for_weaker_models_and_witnesses_an_anomaly_is_told_as_it_was_found(string history, string expected) => Assert.That(
+    public void An_anomaly_is_reported_unrefined_when_time_runs_short(string history, string expected) => Assert.That(
         InTurn.Named(Check(history, limits: SearchLimits.Default with { Time = TimeSpan.FromDays(1000) }, clock: new HourlyClock()).Anomalies), Is.EqualTo(expected));
 
     [TestCase(Fractured, "G-single-item 1 3")]
     [TestCase(CycleOfWrites, "G0 1 3")]
-    public void So_it_is_with_just_the_memory_to_find_it(string history, string expected)
+    public void An_anomaly_is_reported_unrefined_when_memory_runs_short(string history, string expected)
     {
         var report = Enumerable.Range(1, 100).Select(i => Check(history, limits: SearchLimits.Default with { MemoryBytes = 100 * i })).First(one => !one.Anomalies.IsEmpty);
 

@@ -18,14 +18,14 @@ public sealed class TransactionOptionsTests
     [TestCase(OrderLevel.Data, Verdict.Valid)]
     [TestCase(OrderLevel.Process, Verdict.Valid)]
     [TestCase(OrderLevel.RealTime, Verdict.Invalid)]
-    public void Transactions_can_be_asked_to_keep_an_order(OrderLevel order, Verdict expected) =>
+    public void The_transaction_order_option_affects_the_verdict(OrderLevel order, Verdict expected) =>
         Assert.That(Check(Stale, "serializable", new TransactionOptions { TransactionOrder = order }).Result.Verdict, Is.EqualTo(expected));
 
     /// <summary>That x = 1 came first is only known from the process that wrote both; without it either order of the two will do.</summary>
     [TestCase(OrderLevel.Data, Verdict.Valid)]
     [TestCase(OrderLevel.Process, Verdict.Invalid)]
     [TestCase(OrderLevel.RealTime, Verdict.Invalid)]
-    public void The_versions_of_keys_can_be_known_to_follow_an_order(OrderLevel order, Verdict expected)
+    public void The_key_order_option_affects_the_verdict(OrderLevel order, Verdict expected)
     {
         var script = new TransactionScript()
             .Ok(0, 1, "w x 1; w a 1", process: 1)
@@ -38,15 +38,15 @@ public sealed class TransactionOptionsTests
 
     [TestCase("G1a", Verdict.Valid)]
     [TestCase("G-single-item-realtime", Verdict.Invalid)]
-    public void Only_some_anomalies_can_be_wrong(string anomaly, Verdict expected) =>
+    public void The_check_can_be_restricted_to_listed_anomalies(string anomaly, Verdict expected) =>
         Assert.That(Check(Stale, TransactionChecker.UsualConsistency, new TransactionOptions { Anomalies = [anomaly], IsOnlyAnomalies = true }).Result.Verdict, Is.EqualTo(expected));
 
     [Test]
-    public void An_anomaly_can_be_wrong_besides() => Assert.That(
+    public void An_extra_anomaly_can_be_forbidden_on_top_of_the_model() => Assert.That(
         Check(Stale, "read-committed", new TransactionOptions { Anomalies = ["G-single-item-realtime"] }).Result.Verdict, Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void What_the_versions_follow_does_not_contradict_a_store_that_behaves() =>
+    public void Real_time_key_order_accepts_a_correct_store() =>
         Assert.That(Check(Overwritten, "read-committed", new TransactionOptions { KeyOrder = OrderLevel.RealTime }).Result.Verdict, Is.EqualTo(Verdict.Valid));
 
     private static TransactionReport Check(TransactionScript script, string consistency, TransactionOptions options) =>

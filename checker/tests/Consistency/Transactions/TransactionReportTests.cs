@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions;
 public sealed class TransactionReportTests
 {
     [Test]
-    public void The_gravest_is_explained_then_the_shortest_of_all_then_the_shortest_of_other_names_up_to_four()
+    public void Up_to_four_anomalies_are_explained_with_the_most_severe_first_and_then_the_shortest()
     {
         var result = new TransactionChecker(TransactionModel.RwRegister).Check(InTurn.Table("r x 7"), CancellationToken.None).Result;
 

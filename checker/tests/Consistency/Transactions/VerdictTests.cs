@@ -13,23 +13,23 @@ public sealed class VerdictTests
 
     [TestCase(TransactionModel.ListAppend, "append x 1; r x [1]")]
     [TestCase(TransactionModel.RwRegister, "w x 1; r x 1")]
-    public void A_history_that_behaves_is_valid(TransactionModel model, string steps) =>
+    public void A_correct_history_is_valid(TransactionModel model, string steps) =>
         Assert.That(Check(model, new TransactionScript().Ok(0, 1, steps)).Result.Verdict, Is.EqualTo(Verdict.Valid));
 
     [TestCase(TransactionModel.ListAppend, "append x 1")]
     [TestCase(TransactionModel.RwRegister, "w x 1")]
-    public void Without_a_completed_read_the_answer_is_unknown(TransactionModel model, string steps) =>
+    public void Without_a_completed_read_the_verdict_is_unknown(TransactionModel model, string steps) =>
         AssertUnknown("no-reads", Check(model, new TransactionScript().Ok(0, 1, steps)));
 
     [Test]
-    public void Of_a_model_of_single_objects_nothing_is_known() => AssertUnknown(
+    public void A_single_object_consistency_model_gives_an_unknown_verdict() => AssertUnknown(
         "not-decided",
         new TransactionChecker(TransactionModel.RwRegister, "sequential").Check(
             TransactionTable.Of(TransactionModel.RwRegister, new TransactionScript().Ok(0, 1, "w x 1; r x 1").ToEvents()), CancellationToken.None));
 
     [TestCase(TransactionModel.ListAppend, "append x 1", "r x [1]")]
     [TestCase(TransactionModel.RwRegister, "w x 1", "r x 1")]
-    public void A_value_written_twice_makes_the_answer_unknown(TransactionModel model, string write, string read) =>
+    public void A_value_written_twice_makes_the_verdict_unknown(TransactionModel model, string write, string read) =>
         AssertUnknown("written-twice", Check(model, new TransactionScript().Ok(0, 1, write).Ok(2, 3, write).Ok(4, 5, read)));
 
     [TestCase(TransactionModel.ListAppend, "append x 1", "r x [1]")]
@@ -49,14 +49,14 @@ public sealed class VerdictTests
 
     [TestCase(TransactionModel.ListAppend, "append x 1; r x [1]")]
     [TestCase(TransactionModel.RwRegister, "w x 1; r x 1")]
-    public void Without_memory_the_answer_is_unknown(TransactionModel model, string steps)
+    public void Reaching_the_memory_limit_makes_the_verdict_unknown(TransactionModel model, string steps)
     {
         var table = TransactionTable.Of(model, Enumerable.Range(0, 100).Aggregate(new TransactionScript(), (script, i) => script.Ok(2 * i, (2 * i) + 1, $"{steps.Replace("x", $"x{i}", StringComparison.Ordinal)}")).ToEvents());
         AssertUnknown("memory-limit", new TransactionChecker(model, limits: NoMemory).Check(table, CancellationToken.None));
     }
 
     [Test]
-    public void Without_time_the_answer_is_unknown()
+    public void Reaching_the_time_limit_makes_the_verdict_unknown()
     {
         var table = TransactionTable.Of(TransactionModel.ListAppend, new TransactionScript().Ok(0, 1, "append x 1; r x [1]").ToEvents());
         var limits = new SearchLimits(TimeSpan.Zero, 1L << 30);
@@ -64,7 +64,7 @@ public sealed class VerdictTests
     }
 
     [Test]
-    public void What_a_weaker_model_allows_is_valid_under_it()
+    public void Write_skew_is_valid_under_models_that_allow_it()
     {
         var skew = new TransactionScript().Ok(0, 10, "r x []; append y 1").Ok(0, 10, "r y []; append x 1").ToEvents();
         var table = TransactionTable.Of(TransactionModel.ListAppend, skew);
@@ -80,7 +80,7 @@ public sealed class VerdictTests
     }
 
     [Test]
-    public void A_process_that_invokes_twice_is_no_history()
+    public void A_process_that_invokes_twice_makes_the_history_malformed()
     {
         var first = new TransactionScript().Ok(0, 1, "append x 1").ToEvents()[0];
         Assert.That(() => TransactionTable.Of(TransactionModel.ListAppend, [first, first]), Throws.TypeOf<MalformedHistoryException>());
@@ -90,7 +90,7 @@ public sealed class VerdictTests
     [TestCase(TransactionModel.RwRegister, "append x 1")]
     [TestCase(TransactionModel.ListAppend, "r x 1")]
     [TestCase(TransactionModel.RwRegister, "cas x 1")]
-    public void Steps_of_another_model_are_no_history(TransactionModel model, string steps) =>
+    public void Steps_of_another_model_make_the_history_malformed(TransactionModel model, string steps) =>
         Assert.That(() => TransactionTable.Of(model, new TransactionScript().Ok(0, 1, steps).ToEvents()), Throws.TypeOf<MalformedHistoryException>());
 
     private static TransactionReport Check(TransactionModel model, TransactionScript script) =>

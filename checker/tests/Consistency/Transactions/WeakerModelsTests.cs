@@ -9,10 +9,10 @@ public sealed class WeakerModelsTests
 {
     /// <summary>Snapshot isolation and update serializability hold, and with them all that is below repeatable read.</summary>
     [Test]
-    public void Nothing_is_analysed_below_a_model_that_holds() => Assert.That(Find("r x nil; w y 1 | r y nil; w x 1", "serializable", "G2-item"), Is.EqualTo((2, "")));
+    public void Models_weaker_than_a_satisfied_model_are_skipped() => Assert.That(Find("r x nil; w y 1 | r y nil; w x 1", "serializable", "G2-item"), Is.EqualTo((2, "")));
 
     [Test]
-    public void Nothing_is_analysed_that_is_contradicted_by_what_was_found_on_the_way() => Assert.That(Find("r x 7", "prefix", "long-fork"), Is.EqualTo((1, "garbage-read 1")));
+    public void Models_violated_by_an_earlier_finding_are_skipped() => Assert.That(Find("r x 7", "prefix", "long-fork"), Is.EqualTo((1, "garbage-read 1")));
 
     [Test]
     public void Models_of_single_objects_are_not_analysed() => Assert.That(Find("r x 7", "strict-serializable", "garbage-read"), Is.EqualTo((0, "")));

@@ -12,7 +12,7 @@ public sealed class AccountCheckerTests
     private readonly Random _random = new(19);
 
     [Test]
-    public void Of_a_real_node_s_disk_nothing_is_unexplained([Values("phase0", "phase1", "phase2", "rotated")] string capture)
+    public void Every_byte_on_the_disk_of_a_real_node_is_explained([Values("phase0", "phase1", "phase2", "rotated")] string capture)
     {
         var result = Check(Captured.Image(capture));
 
@@ -48,7 +48,7 @@ public sealed class AccountCheckerTests
 
     [TestCase("snap/0000000000000002-000000000000119b.snap")]
     [TestCase("snap/0000000000000002-000000000000119b.snap.tmp")]
-    public void A_snapshot_s_token_is_explained_also_where_a_killed_node_left_it_under_its_temporary_name(string name)
+    public void A_snapshot_token_is_parsed_even_under_its_temporary_name(string name)
     {
         var token = Convert.FromHexString("088DBFB6820F123C0A11454B565401000000000000119B12668A9712270A2008C0A9E3AAFBE0DED90808A6B0E3AAFBA0DFD90808D9B3E3AAFBC0DFD9082800109B231802");
 
@@ -62,7 +62,7 @@ public sealed class AccountCheckerTests
     }
 
     [Test]
-    public void A_snapshot_whose_writer_was_killed_is_no_doubt_wherever_it_ends()
+    public void A_temporary_snapshot_truncated_at_any_point_gives_no_finding()
     {
         var file = Captured.Image("rotated").Files.Last(file => file.Name.EndsWith(".fsm", StringComparison.Ordinal));
         var content = Captured.Bytes(file);
@@ -77,7 +77,7 @@ public sealed class AccountCheckerTests
     [TestCase("/wal/")]
     [TestCase(".fsm")]
     [TestCase("000004.log")]
-    public void A_value_that_was_changed_by_a_rule_of_its_own_is_a_doubt_wherever_it_stands(string place)
+    public void An_obfuscated_value_appended_to_any_known_file_is_inconclusive(string place)
     {
         var image = Captured.Image("rotated");
         var file = image.Files.Last(file => file.Path.Contains(place, StringComparison.Ordinal) && !file.Path.EndsWith(".tmp", StringComparison.Ordinal));
@@ -89,7 +89,7 @@ public sealed class AccountCheckerTests
     }
 
     [Test]
-    public void So_is_one_in_a_file_that_nobody_knows()
+    public void An_obfuscated_value_in_an_unknown_file_is_inconclusive()
     {
         var image = Captured.Image("rotated");
 
@@ -97,7 +97,7 @@ public sealed class AccountCheckerTests
     }
 
     [Test]
-    public void So_is_one_in_a_field_of_the_sidecar_that_nobody_knows()
+    public void An_obfuscated_value_in_an_unknown_sidecar_field_is_inconclusive()
     {
         var image = Captured.Image("rotated");
         var sidecar = image.Files.Single(file => file.Name == "keys.json");
@@ -111,7 +111,7 @@ public sealed class AccountCheckerTests
 
     /// <summary>The checksum of a record covers its content only.</summary>
     [Test]
-    public void So_is_one_in_a_field_of_a_log_record_that_nobody_knows()
+    public void An_obfuscated_value_in_an_unknown_log_record_field_is_inconclusive()
     {
         byte[] record = [.. ForgedWal.Field(1, 1), .. ForgedWal.Field(2, 0), .. ForgedWal.Field(4, Changed())];
         byte[] content = [.. new ForgedWal().Entry(1, 1, [1]).ToArray(preallocated: 0), .. ForgedSnapshot.Little((ulong)record.Length), .. record, .. new byte[600]];
@@ -120,7 +120,7 @@ public sealed class AccountCheckerTests
     }
 
     [Test]
-    public void What_an_older_log_left_in_a_file_that_is_used_again_is_no_doubt()
+    public void Old_records_in_a_recycled_log_file_give_no_finding()
     {
         var older = new ForgedPebbleLog(4);
         for (var i = 0; i < 40; i++)
@@ -136,7 +136,7 @@ public sealed class AccountCheckerTests
     }
 
     [Test]
-    public void Notes_that_people_write_are_counted_only()
+    public void Plain_text_notes_count_as_unexplained_but_stay_valid()
     {
         var result = Check(new Disk("n1").With("data/n1/README", "do not delete this folder: it is the data of the first node, see the handbook\n"u8.ToArray()).Image);
 

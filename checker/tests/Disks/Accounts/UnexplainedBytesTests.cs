@@ -10,7 +10,7 @@ public sealed class UnexplainedBytesTests
     [TestCase(1, 11, 10, 1)]
     [TestCase(1, 10, -1, 0)]
     [TestCase(12, 80_000, 69_000, 2)]
-    public void What_is_not_zero_in_a_range_is_counted(long start, long end, long first, long length)
+    public void Nonzero_bytes_in_a_range_are_counted(long start, long end, long first, long length)
     {
         var bytes = new byte[70_000];
         bytes[0] = bytes[10] = bytes[11] = bytes[69_000] = bytes[69_999] = 1;
@@ -24,7 +24,7 @@ public sealed class UnexplainedBytesTests
     public void The_entropy_leaves_zeros_out() => Assert.That(Of([1, 0, 1, 2, 0, 3], 0, 6).Entropy, Is.EqualTo(1.5));
 
     [Test]
-    public void Thirty_two_random_bytes_are_seen_amid_dull_ones([Values(0, 16, 40)] int before) =>
+    public void Thirty_two_random_bytes_are_detected_among_low_entropy_bytes([Values(0, 16, 40)] int before) =>
         Assert.That(Of([.. Enumerable.Repeat((byte)1, before), .. Enumerable.Range(200, 32).Select(value => (byte)value), .. new byte[80]], 0, 200).LooksRandom, Is.True);
 
     /// <summary>The file is shorter than it says.</summary>

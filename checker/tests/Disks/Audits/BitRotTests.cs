@@ -12,7 +12,7 @@ public sealed class BitRotTests
     private static readonly string[] Phases = [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
 
     [Test]
-    public void In_any_file_with_checksums_of_a_real_node([Values("/wal/", ".fsm", "000004.log", "000002.log")] string file, [Values(1, 2, 3)] int seed)
+    public void Bit_rot_in_a_checksummed_file_of_a_real_node_is_inconclusive_and_not_a_violation([Values("/wal/", ".fsm", "000004.log", "000002.log")] string file, [Values(1, 2, 3)] int seed)
     {
         var run = TestRun.Of([Captured.Image("rotated")], Upstream.ReadCanaries("captures/canaries.jsonl.gz"), Phases, Upstream.Kek);
 
@@ -20,7 +20,7 @@ public sealed class BitRotTests
     }
 
     [Test]
-    public void In_a_log_or_snapshot_of_one_of_three_nodes([Values("/wal/", ".fsm")] string file, [Values(1, 2, 3)] int seed) =>
+    public void Bit_rot_in_the_log_or_snapshot_of_one_node_is_inconclusive_and_not_a_violation([Values("/wal/", ".fsm")] string file, [Values(1, 2, 3)] int seed) =>
         Rot(new ForgedCluster().Run(), 1, file, new Random(seed), times: 6);
 
     private static void Rot(RunRecord run, int disk, string file, Random random, int times)

@@ -36,7 +36,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_node_that_was_stopped_may_have_stored_what_its_sidecar_does_not_know_yet()
+    public void The_store_of_a_stopped_node_may_be_ahead_of_its_sidecar()
     {
         OldSidecar();
 
@@ -54,7 +54,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_node_that_was_stopped_before_it_stored_anything_of_phase_0_is_no_doubt()
+    public void A_node_stopped_before_storing_any_phase_0_value_is_valid()
     {
         Stopped.Log.RemoveAll(entry => entry.Index < ForgedCluster.StorageCutover);
         Stopped.Snapshots.Clear();
@@ -63,7 +63,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_control_that_is_dark_at_the_end_is_a_doubt()
+    public void A_missing_positive_control_in_the_final_capture_is_inconclusive()
     {
         _end["n2"].Log.RemoveAll(entry => entry.Index < ForgedCluster.StorageCutover);
         _end["n2"].Snapshots.Clear();
@@ -74,7 +74,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_node_that_was_stopped_with_anothers_snapshot_not_yet_installed_did_not_copy_it()
+    public void A_stopped_node_may_hold_an_uninstalled_snapshot_of_another_node()
     {
         foreach (var snapshot in Stopped.Snapshots.Keys.ToList())
             Stopped.Snapshots[snapshot] = [.. _earlier["n1"].Snapshots[snapshot].Select(row => row.Copy())];
@@ -84,7 +84,7 @@ public sealed class CapturesDuringTheRunTests
 
     /// <summary>It has applied all of its own log, and the log of the others went on without it: what clients were told meanwhile it cannot have.</summary>
     [Test]
-    public void A_store_that_was_cut_off_need_not_hold_what_was_answered_before_its_capture()
+    public void The_store_of_a_stopped_node_may_lack_writes_acknowledged_before_the_capture()
     {
         Stopped.Log.RemoveAll(entry => entry.Index > ForgedCluster.FirstSnapshot);
         var rows = Stopped.Snapshots[ForgedCluster.FirstSnapshot].Select(row => (row.Key, row.Value)).ToArray();
@@ -96,7 +96,7 @@ public sealed class CapturesDuringTheRunTests
 
     /// <summary>The log segment is purged long before the end.</summary>
     [Test]
-    public void A_value_that_lay_in_clear_only_for_a_while_is_found_with_its_capture_file_and_offset()
+    public void Temporary_cleartext_is_reported_with_its_capture_file_and_offset()
     {
         const string Purged = "data/n2/wal/0000000000000001-0000000000000140.wal";
         var value = _end.Canaries.First(canary => canary.Phase == Phase.Phase2);
@@ -124,7 +124,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_value_that_stays_where_it_must_not_be_is_told_of_once()
+    public void A_leak_present_in_several_captures_is_reported_once()
     {
         const string File = "data/n2/core";
         var values = _end.Canaries.Where(canary => canary.Phase == Phase.Phase2).Take(2).ToList();
@@ -137,7 +137,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_row_that_was_sealed_and_lies_in_clear_later_is_found_at_the_end()
+    public void An_encrypted_row_that_later_becomes_cleartext_is_found_in_the_final_capture()
     {
         var row = _end["n2"].Row("k0220");
         var value = _end.Canaries.First(canary => canary.Key == "k0220").Value;
@@ -149,7 +149,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_nonce_that_was_used_at_the_end_for_something_else_than_before_is_found()
+    public void Nonce_reuse_across_captures_is_detected()
     {
         var (before, now) = (Stopped.Row("k0220"), _end["n2"].Row("k0221"));
         var nonce = before.Value[(RowHeader.Size + NonceAt)..(RowHeader.Size + NonceAt + 12)];
@@ -175,7 +175,7 @@ public sealed class CapturesDuringTheRunTests
     }
 
     [Test]
-    public void A_sidecar_that_falls_behind_what_it_was_is_found_at_the_end()
+    public void A_sidecar_that_regresses_between_captures_is_detected()
     {
         Stopped.Epoch = 3;
 

@@ -36,22 +36,22 @@ public sealed class DamagedInputTests
     public void Snapshots() => Damage(ForgedSnapshot.Of(FewRows, ForgedCluster.RaftCutover), Times, "data/n2/fsm-snap/0000000000000190.fsm", ReadRows);
 
     [Test]
-    public void Logs_of_Raft() => Damage(Wal(), Times, "data/n2/wal/0000000000000000-0000000000000000.wal", ReadEntries);
+    public void The_reader_handles_damaged_Raft_logs() => Damage(Wal(), Times, "data/n2/wal/0000000000000000-0000000000000000.wal", ReadEntries);
 
     [Test]
-    public void Logs_of_Pebble() =>
+    public void The_reader_handles_damaged_Pebble_logs() =>
         Damage(new ForgedPebbleLog(4).Batch(1, Pairs(0, 6)).Batch(7, Pairs(6, 6)).ToArray(), Times, "data/n2/fsm.db/000004.log", ReadRows);
 
     [Test]
-    public void Snapshots_of_the_store_in_memory() => Damage(
+    public void The_reader_handles_damaged_memory_store_snapshots() => Damage(
         ForgedSnapshot.OfVersions(9, ("a", [(1, false, [1, 2, 3]), (5, true, [])]), ("b", [(2, false, [7])])), Times, "data/n2/fsm-snap/0000000000000190.fsm", ReadRows);
 
     [Test]
-    public void Snapshots_of_tables() => Damage(ForgedSnapshot.OfTables(9, Table(FewRows)), Times, "data/n2/fsm-snap/0000000000000190.fsm", ReadRows);
+    public void The_reader_handles_damaged_table_snapshots() => Damage(ForgedSnapshot.OfTables(9, Table(FewRows)), Times, "data/n2/fsm-snap/0000000000000190.fsm", ReadRows);
 
     /// <summary>The version in the footer says how values begin, and no checksum covers it: it alone stays as it is.</summary>
     [Test]
-    public void Tables_of_Pebble() => Damage(Table(FewRows), Times, "data/n2/fsm.db/000005.sst", ReadRows, repair: bytes =>
+    public void The_reader_handles_damaged_Pebble_tables() => Damage(Table(FewRows), Times, "data/n2/fsm.db/000005.sst", ReadRows, repair: bytes =>
     {
         if (bytes.Length >= 12)
             new byte[] { 4, 0, 0, 0 }.CopyTo(bytes, bytes.Length - 12);
@@ -87,7 +87,7 @@ public sealed class DamagedInputTests
     }
 
     [Test]
-    public void Lists_of_values()
+    public void A_damaged_canary_list_is_read_or_rejected_as_malformed()
     {
         var list = System.Text.Encoding.UTF8.GetBytes("{\"phase\":\"phase0\",\"key\":\"a\",\"value\":\"AAAA\",\"acked\":true,\"operation\":7}\n{\"phase\":\"phase1\",\"key\":\"b\",\"value\":\"AAAA\",\"acked\":false}\n");
         var mutator = new Mutator(new Random(Seed));
@@ -123,7 +123,7 @@ public sealed class DamagedInputTests
 
     [Test]
     [Category("Slow")]
-    public void Encoded_and_compressed_values([Values("gzip", "zlib, smallest", "hex inside JSON inside base64", "UTF-16 of base64", "percent")] string encoding)
+    public void The_scan_handles_damaged_encoded_and_compressed_values([Values("gzip", "zlib, smallest", "hex inside JSON inside base64", "UTF-16 of base64", "percent")] string encoding)
     {
         var value = Cluster.Bytes(32);
         var canary = new Canary(Phase.Phase2, "k", value, Acked: true);

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 public sealed class DiskAuditTests
 {
     [Test]
-    public void Every_checker_answers_by_its_name_also_without_any_disk() => Assert.That(
+    public void Every_checker_returns_a_named_result_even_without_disks() => Assert.That(
         DiskAudit.Run(Sketch.Run(), CancellationToken.None).Select(result => result.Checker),
         Is.SupersetOf(["envelopes", "nonces", "replicas", "writer-registry", "sidecars", "bytes"]));
 
@@ -37,7 +37,7 @@ public sealed class DiskAuditTests
 
     [TestCase(15, Verdict.Valid)]
     [TestCase(16, Verdict.Unknown)]
-    public void Every_byte_of_a_data_folder_is_counted_once_and_sixteen_random_ones_are_a_doubt(int count, Verdict verdict)
+    public void Every_data_byte_is_counted_once_and_sixteen_random_bytes_are_inconclusive(int count, Verdict verdict)
     {
         byte[] random = [.. Enumerable.Range(200, count).Select(value => (byte)value), 0];
         var wal = new ForgedWal();
@@ -50,7 +50,7 @@ public sealed class DiskAuditTests
     }
 
     [Test]
-    public void A_stray_file_that_cannot_be_opened_is_a_doubt()
+    public void An_unreadable_stray_file_is_inconclusive()
     {
         var run = Sketch.RunOf(new DiskImage("n1", "final", [new DiskFile("stray", 4096, () => throw new IOException("gone"))]));
 

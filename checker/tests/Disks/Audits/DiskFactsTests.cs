@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Audits;
 public sealed class DiskFactsTests
 {
     [Test]
-    public void Keys_are_counted_once_and_are_active_by_the_last_capture()
+    public void Keys_are_counted_once_and_the_last_capture_decides_which_are_active()
     {
         var facts = DiskFacts.Of(Sketch.RunOf(Sketch.Node("n1").WithSidecar("\"storage\": 3", "\"storage\": 1").Image("early"), Sketch.Node("n1").Image("final")));
 
@@ -17,10 +17,10 @@ public sealed class DiskFactsTests
     }
 
     [Test]
-    public void Without_sidecars_nothing_has_begun() => Assert.That(DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithoutSidecar())).Phases, Is.EqualTo([Phase.Phase0]));
+    public void Without_sidecars_only_phase_0_is_inferred() => Assert.That(DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithoutSidecar())).Phases, Is.EqualTo([Phase.Phase0]));
 
     [Test]
-    public void The_first_rotation_that_was_not_lost_has_its_place_by_its_index()
+    public void The_first_surviving_rotation_is_ordered_among_the_phases_by_its_index()
     {
         var node = Sketch.Node("n1", Sketch.Rotate(150, 4, term: 1), Sketch.Rotate(150, 3), Sketch.Rotate(250, 4), Sketch.Rotate(260, 5));
 
@@ -30,7 +30,7 @@ public sealed class DiskFactsTests
     [TestCase(3, Phase.Phase0, Phase.Phase1, Phase.RotatedStorage, Phase.Phase2)]
     [TestCase(4, Phase.Phase0, Phase.Phase1)]
     [TestCase(4, Phase.RotatedStorage, Phase.Phase2)]
-    public void One_that_no_log_holds_has_it_by_the_values_or_else_comes_last(int place, params string[] written)
+    public void A_rotation_missing_from_the_logs_is_ordered_by_the_canaries_or_else_last(int place, params string[] written)
     {
         var run = Sketch.Run(Sketch.Node("n1")) with { Canaries = [.. written.Select(phase => new Canary(phase, "k", default, Acked: true))] };
 
@@ -43,6 +43,6 @@ public sealed class DiskFactsTests
         Is.EqualTo([Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage]));
 
     [Test]
-    public void A_sidecar_of_version_1_has_no_storage_cutover_and_phase_1_follows_the_bootstrap_all_the_same() => Assert.That(
+    public void A_version_1_sidecar_implies_phase_1_after_bootstrap_without_a_storage_cutover() => Assert.That(
         DiskFacts.Of(Sketch.Run(Sketch.Node("n1").WithSidecar("\"version\": 2", "\"version\": 1"))).Phases.Take(3), Is.EqualTo([Phase.Phase0, Phase.Bootstrapped, Phase.Phase1]));
 }

@@ -22,7 +22,7 @@ public sealed class InternalNamesTests
 
     [TestCase("!txn|meta|")]
     [TestCase("!txn|lock|")]
-    public void A_raw_write_of_a_name_for_transactions_writes_nothing(string key)
+    public void A_raw_write_to_a_reserved_transaction_key_yields_no_rows(string key)
     {
         byte[] entry =
             [0, 0x18, .. Enumerable.Repeat((byte)0x81, 7), 1, 0x22, 15, 0x12, 10, .. Bytes(key), 0x1a, 1, 83];

@@ -20,7 +20,7 @@ public sealed class MissingPartTests
     [TestCase("/wal/", "its Raft log")]
     [TestCase("/raft-engine", "raft-engine")]
     [TestCase("/etcd-raft-peers.bin", "etcd-raft-peers.bin")]
-    public void It_is_never_valid(string part, string named)
+    public void A_missing_part_of_the_data_directory_is_reported(string part, string named)
     {
         var image = Captured.WholeFolder();
         var without = image with { Files = image.Files.RemoveAll(file => file.Path.Contains(part, StringComparison.Ordinal)) };
@@ -36,7 +36,7 @@ public sealed class MissingPartTests
     [TestCase("etcd-raft-peers.bin")]
     [TestCase("MANIFEST-000001")]
     [TestCase("OPTIONS-000003")]
-    public void Nor_is_a_small_file_that_is_damaged(string name)
+    public void A_damaged_small_file_is_reported(string name)
     {
         var disk = new SpoiledDisk(Captured.WholeFolder(), Upstream.Kek);
         var path = disk.Paths.Single(path => path.EndsWith("/" + name, StringComparison.Ordinal));
@@ -49,7 +49,7 @@ public sealed class MissingPartTests
 
     [TestCase(ForgedCluster.LastSnapshot, false)]
     [TestCase(ForgedCluster.FirstSnapshot, true)]
-    public void Nor_is_a_store_that_ends_long_before_its_log(ulong applied, bool isMissed)
+    public void A_store_that_ends_long_before_its_log_is_reported(ulong applied, bool isMissed)
     {
         var cluster = new ForgedCluster();
         cluster["n2"].Extra["data/n2/raft-engine"] = "etcd\n"u8.ToArray();
@@ -60,7 +60,7 @@ public sealed class MissingPartTests
 
     [TestCase(false, "the Raft snapshot at index 400")]
     [TestCase(true, "the store snapshot at index 400")]
-    public void A_snapshot_of_which_the_log_tells_is_missed(bool hasToken, string named)
+    public void A_snapshot_referenced_by_the_log_is_reported_when_missing(bool hasToken, string named)
     {
         const string Token = "data/n2/snap/0000000000000002-0000000000000190.snap";
         var cluster = new ForgedCluster();
@@ -92,7 +92,7 @@ public sealed class MissingPartTests
     [TestCase("000033.sst", "000036.log", null)]
     [TestCase("000032.sst", "000034.log", "the table 000033.sst")]
     [TestCase("000033.sst", "000033.log", "the write-ahead log of its store, numbered 000034")]
-    public void What_the_manifest_of_a_store_names_is_missed(string table, string log, string? missed)
+    public void A_file_listed_in_the_store_manifest_is_reported_when_missing(string table, string log, string? missed)
     {
         var manifest = Convert.FromBase64String("QsEUJHUAAQEabGV2ZWxkYi5CeXRld2lzZUNvbXBhcmF0b3ICHAMkBABnBiGU5gwkIWRpc3R8ZGVsdGF8AAAAAAAAAAH//////////gEAAAAAAAAAHV9tZXRhX21pbl9yZXRhaW5lZF90cwEAAAAAAAAAAAAGBcm/idgGAQSIo88HAAECIgMjBKop");
         var disk = new Disk("n1").With("data/n1/raft-engine", "etcd\n"u8.ToArray())

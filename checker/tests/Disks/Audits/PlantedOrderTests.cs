@@ -30,7 +30,7 @@ public sealed class PlantedOrderTests
     ];
 
     [TestCaseSource(nameof(Names))]
-    public void Each_is_found(string name)
+    public void Each_planted_ordering_violation_is_detected(string name)
     {
         var (_, kind, plant) = Plants.Single(plant => plant.Name == name);
         var cluster = new ForgedCluster();
@@ -40,7 +40,7 @@ public sealed class PlantedOrderTests
     }
 
     [Test]
-    public void A_leader_that_was_not_told_that_the_rotation_is_committed_may_go_on()
+    public void A_leader_may_use_the_old_key_until_it_learns_that_the_rotation_is_committed()
     {
         var cluster = new ForgedCluster();
         GoOn(cluster, isTold: false);

@@ -26,7 +26,7 @@ public sealed class PlantedOutsideLogTests
     ];
 
     [TestCaseSource(nameof(Names))]
-    public void Each_is_found_on_every_node(string name)
+    public void Each_violation_planted_outside_the_log_is_detected_on_every_node(string name)
     {
         var (_, kind, plant) = Plants.Single(plant => plant.Name == name);
         var cluster = new ForgedCluster();
@@ -37,7 +37,7 @@ public sealed class PlantedOutsideLogTests
     }
 
     [Test]
-    public void Without_them_nothing_is_found()
+    public void A_cluster_without_planted_violations_has_no_findings()
     {
         var cluster = new ForgedCluster();
         cluster.FillLog();
@@ -46,7 +46,7 @@ public sealed class PlantedOutsideLogTests
     }
 
     [Test]
-    public void Where_an_entry_is_not_there_it_may_have_written_the_row()
+    public void A_row_is_not_reported_as_unlogged_when_the_log_has_a_gap()
     {
         var cluster = new ForgedCluster();
         cluster.FillLog();

@@ -18,7 +18,7 @@ public sealed class PlantedRowTests
     ];
 
     [TestCaseSource(nameof(Names))]
-    public void In_a_log_of_Pebble(string name)
+    public void A_row_planted_in_a_Pebble_log_is_detected_on_every_node(string name)
     {
         var (_, kind, row, index) = Plants.Single(plant => plant.Name == name);
         var cluster = new ForgedCluster();
@@ -31,7 +31,7 @@ public sealed class PlantedRowTests
     }
 
     [Test]
-    public void In_a_snapshot_at_an_index_that_only_the_log_tells()
+    public void A_cleartext_snapshot_row_is_dated_by_the_log_and_detected()
     {
         var cluster = new ForgedCluster();
         foreach (var node in cluster.Nodes)
@@ -51,7 +51,7 @@ public sealed class PlantedRowTests
     }
 
     [Test]
-    public void Another_value_than_the_log_writes_is_found_though_all_nodes_have_it()
+    public void A_value_that_differs_from_the_log_is_detected_even_if_all_nodes_agree()
     {
         var cluster = new ForgedCluster();
         foreach (var node in cluster.Nodes)

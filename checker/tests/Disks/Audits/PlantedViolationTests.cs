@@ -93,7 +93,7 @@ public sealed class PlantedViolationTests
     ];
 
     [TestCaseSource(nameof(Names))]
-    public void Each_is_found_with_node_file_offset_key_and_operation(string name)
+    public void Each_planted_violation_is_reported_with_node_file_offset_key_and_operation(string name)
     {
         var (_, kind, fromClient, plant) = Plants.Single(plant => plant.Name == name);
 

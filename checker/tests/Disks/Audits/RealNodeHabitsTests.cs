@@ -75,7 +75,7 @@ public sealed class RealNodeHabitsTests
 
     [TestCase(50UL, false)]
     [TestCase(150UL, true)]
-    public void A_node_owes_a_sidecar_once_its_disk_has_passed_the_bootstrap(ulong reached, bool isFound)
+    public void A_node_must_have_a_sidecar_once_its_disk_has_passed_the_bootstrap(ulong reached, bool isFound)
     {
         byte[] bootstrap = [4, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 0, 0, 0, 0, 1, .. ForgedCluster.Registration(1, 7, 0)[2..]];
         var run = Sketch.Run(Sketch.Node("n1", Sketch.Entry(90, bootstrap)), Sketch.Node("n2").CommittedTo(reached).WithoutSidecar());

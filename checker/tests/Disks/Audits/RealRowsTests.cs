@@ -14,7 +14,7 @@ public sealed class RealRowsTests
 {
     /// <summary>They hold the route catalog, a transaction that starts at 1, and retried transactions.</summary>
     [Test]
-    public void Every_row_is_explained_by_the_log_and_parts_are_booked([Values("redis-mix", "dynamodb", "s3")] string name)
+    public void Every_row_is_explained_by_the_log_and_value_parts_are_accounted_for([Values("redis-mix", "dynamodb", "s3")] string name)
     {
         var cut = new RealCut(name);
 
@@ -119,7 +119,7 @@ public sealed class RealRowsTests
     }
 
     [Test]
-    public void A_tombstone_where_the_string_of_a_list_would_be_demands_nothing()
+    public void A_tombstone_at_the_string_key_of_a_list_gives_no_finding()
     {
         var cut = new RealCut("redis-mix");
         var list = cut.Canaries.First(canary => canary.Type == CanaryType.ListItem && canary.Acked);

@@ -46,7 +46,7 @@ public sealed class SpoiledDiskTests
     ];
 
     [TestCaseSource(nameof(Names))]
-    public void Each_is_found(string name)
+    public void Each_planted_disk_corruption_is_detected(string name)
     {
         var (_, kind, spoil) = Plants.Single(plant => plant.Name == name);
         var disk = Disk();

@@ -58,7 +58,7 @@ public sealed class StoppedNodeTests
 
     [TestCase("\"storage\": 3", "\"storage\": 1", "sidecar-not-as-logged")]
     [TestCase("\"local_epoch\": 1", "\"local_epoch\": 0", "epoch-behind")]
-    public void A_stopped_node_still_answers_for_what_it_applied(string right, string wrong, string kind)
+    public void A_stopped_node_is_still_checked_against_the_entries_it_applied(string right, string wrong, string kind)
     {
         var cluster = new ForgedCluster();
         cluster.FillLog();

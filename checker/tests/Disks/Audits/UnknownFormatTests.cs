@@ -26,7 +26,7 @@ public sealed class UnknownFormatTests
     private static IEnumerable<string> Names => Plants.Keys;
 
     [TestCaseSource(nameof(Names))]
-    public void Is_named_and_no_violation(string name)
+    public void An_unknown_format_is_named_in_an_inconclusive_finding(string name)
     {
         var cluster = new ForgedCluster();
         cluster.FillLog();

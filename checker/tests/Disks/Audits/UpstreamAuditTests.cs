@@ -15,7 +15,7 @@ public sealed class UpstreamAuditTests
         [Phase.Phase0, Phase.Bootstrapped, Phase.Phase1, Phase.Phase2, Phase.RotatedStorage, Phase.RotatedRaft];
 
     [Test]
-    public void Nothing_is_wrong_and_everything_sealed_is_opened()
+    public void Upstream_disks_have_no_findings_and_every_envelope_decrypts()
     {
         var results = Audit(Order).ToDictionary(result => result.Checker);
 
@@ -32,7 +32,7 @@ public sealed class UpstreamAuditTests
     }
 
     [Test]
-    public void Values_stand_where_the_phases_say()
+    public void Cleartext_values_appear_only_where_their_phase_allows()
     {
         var looked = Audit(Order).Single(result => result.Checker == "canary-scan").Looked;
 

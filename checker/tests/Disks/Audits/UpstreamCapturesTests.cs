@@ -38,7 +38,7 @@ public sealed class UpstreamCapturesTests
     [TestCase("rotated", Phase.Phase2, false, false, false)]
     [TestCase("rotated", Phase.RotatedStorage, false, false, false)]
     [TestCase("rotated", Phase.RotatedRaft, false, false, false)]
-    public void Values_of_each_phase_stand_exactly_where_a_byte_search_saw_them(string capture, string phase, bool log, bool store, bool snapshots)
+    public void Values_of_each_phase_are_found_exactly_where_a_plain_byte_search_found_them(string capture, string phase, bool log, bool store, bool snapshots)
     {
         var looked = Audit([capture], phases: null)["canary-scan"].Looked;
 
@@ -50,7 +50,7 @@ public sealed class UpstreamCapturesTests
     }
 
     [Test]
-    public void Each_capture_and_all_of_them_are_valid_and_everything_sealed_is_opened([Values("phase0", "phase1", "phase2", "rotated", "all")] string which)
+    public void Captures_are_valid_alone_and_together_and_every_envelope_decrypts([Values("phase0", "phase1", "phase2", "rotated", "all")] string which)
     {
         var results = Audit(which == "all" ? Captures : [which], phases: null);
         var envelopes = results["envelopes"].Looked;
@@ -81,7 +81,7 @@ public sealed class UpstreamCapturesTests
     }
 
     [Test]
-    public void Something_is_opened_under_each_of_the_four_keys()
+    public void Each_of_the_four_keys_decrypts_some_data()
     {
         var looked = Audit(Captures, phases: null)["envelopes"].Looked;
 
@@ -99,7 +99,7 @@ public sealed class UpstreamCapturesTests
     }
 
     [Test]
-    public void Values_of_phases_that_the_timeline_leaves_out_make_the_answer_unknown() =>
+    public void Values_of_phases_missing_from_the_timeline_make_the_verdict_unknown() =>
         Assert.That(Audit(["rotated"], Order.Remove(Phase.Bootstrapped))["canary-scan"].Verdict, Is.EqualTo(Verdict.Unknown));
 
     private static Dictionary<string, CheckResult> Audit(IEnumerable<string> captures, IEnumerable<string>? phases)

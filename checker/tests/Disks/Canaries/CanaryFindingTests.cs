@@ -28,7 +28,7 @@ public sealed class CanaryFindingTests
     ];
 
     [TestCaseSource(nameof(Numbers))]
-    public void Of_a_value(int number)
+    public void A_leak_finding_names_its_node_file_offset_key_and_operation(int number)
     {
         var (says, file, content) = Cases[number];
 
@@ -40,7 +40,7 @@ public sealed class CanaryFindingTests
     }
 
     [Test]
-    public void Of_many_values_in_one_file_the_first_are_named_and_the_others_counted()
+    public void With_many_leaks_in_a_file_the_first_are_listed_and_the_rest_counted()
     {
         var random = new Random(5);
         var values = Enumerable.Range(0, 30).Select(_ => Encoding.ASCII.GetBytes(Base64Url.EncodeToString(Bytes(random, 24)))).ToList();
@@ -57,7 +57,7 @@ public sealed class CanaryFindingTests
     }
 
     [Test]
-    public void Of_the_KEK()
+    public void A_leaked_KEK_is_reported_as_a_key_leak()
     {
         var kek = Bytes(new Random(6), 32);
         var run = TestRun.Of([new Disk("n1").With("data/n1/fsm.db/first", Control).With("n1.log", kek).Image], [Canary(Phase.Phase0, "control", Control)], kek: kek);
@@ -68,7 +68,7 @@ public sealed class CanaryFindingTests
     }
 
     [Test]
-    public void Of_what_could_not_be_judged()
+    public void Input_that_cannot_be_searched_gives_inconclusive_findings()
     {
         var disk = new Disk("n1").With(Store, Late[..5]).With("old.7z", [.. Convert.FromHexString("377ABCAF271C00040000"), .. new byte[50]]);
         var image = disk.Image with { Unseen = ["a link"] };
@@ -90,7 +90,7 @@ public sealed class CanaryFindingTests
     }
 
     [Test]
-    public void Of_no_disk() =>
+    public void A_run_without_disks_reports_that_none_was_captured() =>
         Assert.That(new CanaryScanChecker().Check(TestRun.Of([], []), CancellationToken.None).Findings.Select(finding => (finding.Kind, finding.Message)), Is.EqualTo(new[] { ("no-disk", "no disk was captured") }));
 
     [Test]

@@ -43,7 +43,7 @@ public sealed class CanaryScanCheckerTests
     }
 
     [Test]
-    public void A_value_of_phase_1_may_stand_in_the_raft_log_but_not_in_the_store()
+    public void A_phase_1_value_may_appear_in_the_Raft_log_but_not_in_the_store()
     {
         var control = NewCanary(Phase.Phase0);
         var value = NewCanary(Phase.Phase1);
@@ -64,7 +64,7 @@ public sealed class CanaryScanCheckerTests
     }
 
     [Test]
-    public void A_node_without_a_phase_0_value_makes_the_answer_unknown()
+    public void A_node_without_a_phase_0_value_makes_the_verdict_unknown()
     {
         var control = NewCanary(Phase.Phase0);
         var result = Check([new Disk("n1").With(Wal, Concat(control)), new Disk("n2").With(Wal, new byte[4096])], [control]);
@@ -92,7 +92,7 @@ public sealed class CanaryScanCheckerTests
     }
 
     [Test]
-    public void The_kek_and_every_data_key_may_stand_nowhere()
+    public void A_cleartext_KEK_or_data_key_is_a_leak()
     {
         var control = NewCanary(Phase.Phase0);
         var sidecar = new Disk("n1").With("encryption/keys.json", Upstream.Sidecar).With(Wal, Concat(control));
@@ -136,7 +136,7 @@ public sealed class CanaryScanCheckerTests
     }
 
     [Test]
-    public void An_unreadable_file_makes_the_answer_unknown()
+    public void An_unreadable_file_makes_the_verdict_unknown()
     {
         var control = NewCanary(Phase.Phase0);
         var image = new Disk("n1").With(Wal, Concat(control)).Image;

@@ -26,7 +26,7 @@ public sealed class CanaryScanTests
     }
 
     [Test]
-    public void A_value_that_stays_in_a_file_is_told_where_it_stood_last()
+    public void A_leak_is_reported_for_the_last_capture_that_contains_it()
     {
         Disk[] disks =
             [Scans.NewDisk(label: "a").With("old", [.. Other, .. Scans.Late]), Scans.NewDisk(label: "b").With("old", Other), Scans.NewDisk(label: "c").With("old", Other)];
@@ -40,7 +40,7 @@ public sealed class CanaryScanTests
     }
 
     [Test]
-    public void Doubts_say_where_and_come_by_node_file_and_reason()
+    public void Inconclusive_findings_have_a_location_and_sort_by_node_file_and_reason()
     {
         static DiskFile Bad(string path, Exception exception) => new(path, 20, () => throw exception);
         DiskImage[] images =
@@ -57,7 +57,7 @@ public sealed class CanaryScanTests
     }
 
     [Test]
-    public void The_control_is_asked_of_each_capture_but_those_during_the_run()
+    public void The_positive_control_is_required_except_in_captures_taken_during_the_run()
     {
         var run = Scans.Run([new Disk("n1", "early"), new Disk("n1", "late"), Scans.NewDisk()]) with { Timeline = [new RunEvent(1, RunEventKind.Capture, "early", [], null)] };
 
@@ -90,17 +90,17 @@ public sealed class CanaryScanTests
 
     [TestCase(32, Verdict.Unknown)]
     [TestCase(24, Verdict.Valid)]
-    public void A_value_of_a_phase_that_is_yet_to_come_is_a_doubt_if_some_disk_holds_it(int length, Verdict verdict) => Assert.That(
+    public void A_value_of_an_unreached_phase_is_inconclusive_if_found_on_disk(int length, Verdict verdict) => Assert.That(
         Scans.Check(Scans.Run([Scans.NewDisk(), Scans.NewDisk("n2").With("old", Scans.Late[..length])]) with { PhasesReached = [Phase.Phase0] }).Verdict, Is.EqualTo(verdict));
 
     [TestCase("qT5vZ1mW8sRk3LxY")]
     [TestCase("北京市朝阳区")]
-    public void A_value_that_is_also_a_key_is_a_doubt(string text) => Assert.That(
+    public void A_value_equal_to_a_key_name_is_inconclusive(string text) => Assert.That(
         Scans.Of(Encoding.UTF8.GetBytes(text), Scans.Written(Encoding.UTF8.GetBytes(text), text)).Single().Message,
         Does.Contain($"key {text} ").And.Contain("file of n1").And.Contain("same bytes"));
 
     [Test]
-    public void The_KEK_is_not_excused_by_a_key_that_spells_it([Values(24, 32)] int length)
+    public void A_KEK_leak_is_reported_even_if_a_key_name_has_the_same_bytes([Values(24, 32)] int length)
     {
         var run = Scans.Run([Scans.NewDisk().With("old", Scans.Late[..length])], Scans.Written(Other, Encoding.ASCII.GetString(Scans.Late))) with { Kek = Scans.Late };
 
@@ -108,7 +108,7 @@ public sealed class CanaryScanTests
     }
 
     [Test]
-    public void A_spelling_is_named_with_its_encoding_and_not_counted_as_another_value()
+    public void An_encoded_leak_names_its_encoding_and_is_not_counted_as_another_value()
     {
         const string Text = "улица Ленина, дом 7";
         var disk = Scans.NewDisk().With("old", Encoding.ASCII.GetBytes(Convert.ToHexString(Encoding.Unicode.GetBytes(Text))));
@@ -120,7 +120,7 @@ public sealed class CanaryScanTests
     }
 
     [Test]
-    public void Values_are_named_in_a_thousand_files()
+    public void Leaked_values_are_listed_for_at_most_a_thousand_files()
     {
         var tally = new CanaryScan(Scans.Run([])).Tally;
 
@@ -135,7 +135,7 @@ public sealed class CanaryScanTests
         Assert.That(() => new CanaryScanChecker().Check(Scans.Run([]), new CancellationToken(canceled: true)), Throws.InstanceOf<OperationCanceledException>());
 
     [Test]
-    public void Leaks_are_told_though_all_names_went_to_an_earlier_capture()
+    public void Leaks_are_reported_even_if_an_earlier_capture_used_up_the_listing_limit()
     {
         static Disk Leaky(string label) => Enumerable.Range(0, 1100).Aggregate(Scans.NewDisk(label: label), (disk, file) => disk.With($"{file}", Other));
 

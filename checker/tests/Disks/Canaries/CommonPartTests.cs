@@ -13,7 +13,7 @@ public sealed class CommonPartTests
 
     [Test]
     [Category("Slow")]
-    public void Peaks_of_very_many_values_with_a_common_end_are_entered_in_linear_time()
+    public void The_peak_index_builds_in_linear_time_for_values_with_a_common_suffix()
     {
         var needles = WithCommonEnd(own: 8, common: 56);
 
@@ -24,7 +24,7 @@ public sealed class CommonPartTests
     }
 
     [Test]
-    public void Strides_of_very_many_values_with_a_common_end_are_entered_in_linear_time()
+    public void The_stride_index_builds_in_linear_time_for_values_with_a_common_suffix()
     {
         var needles = WithCommonEnd(own: 8, common: 56);
 
@@ -35,7 +35,7 @@ public sealed class CommonPartTests
     }
 
     [Test]
-    public void A_value_is_entered_by_a_peak_of_its_own_part_if_that_holds_a_window()
+    public void A_value_is_indexed_by_a_peak_in_its_unique_part_if_a_window_fits_there()
     {
         var needles = WithCommonEnd(own: 40, common: 24);
 

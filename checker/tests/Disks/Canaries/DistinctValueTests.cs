@@ -13,11 +13,11 @@ public sealed class DistinctValueTests
     private static readonly byte[] Control = "a-value-of-phase-0-g7Qx9Lw2Zk"u8.ToArray();
 
     [Test]
-    public void A_value_that_was_written_again_may_stand_where_its_first_write_may() =>
+    public void A_rewritten_value_may_appear_wherever_its_first_write_allows() =>
         Assert.That(Judge("qT5vZ1mW8sRk3LxY", Phase.Phase0, Phase.RotatedRaft).Verdict, Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void One_that_was_written_late_only_may_not() => Assert.That(Judge("qT5vZ1mW8sRk3LxY", Phase.Phase1, Phase.RotatedRaft).Verdict, Is.EqualTo(Verdict.Invalid));
+    public void A_cleartext_value_written_only_after_the_cutover_is_a_leak() => Assert.That(Judge("qT5vZ1mW8sRk3LxY", Phase.Phase1, Phase.RotatedRaft).Verdict, Is.EqualTo(Verdict.Invalid));
 
     [TestCase("\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0", "canary-too-plain")]
     [TestCase("aaaaaaaaaaaaaaaaaaaaaaaa", "canary-too-plain")]
@@ -25,7 +25,7 @@ public sealed class DistinctValueTests
     [TestCase("testtesttesttesttesttest", "canary-too-plain")]
     [TestCase("storage_envelope_cutover_index", "canary-visible")]
     [TestCase("user:4711:session:8812", "canary-visible")]
-    public void A_value_that_may_stand_there_for_another_reason_is_a_doubt(string value, string kind)
+    public void A_value_that_could_be_on_disk_for_another_reason_is_inconclusive(string value, string kind)
     {
         var result = Judge(value, Phase.Phase1);
 
@@ -38,7 +38,7 @@ public sealed class DistinctValueTests
 
     [TestCase("0123456789012345")]
     [TestCase("{\"id\":17,\"name\":\"Bo\"}")]
-    public void A_text_that_people_write_is_searched_for(string value) =>
+    public void A_JSON_text_is_distinctive_enough_to_search_for(string value) =>
         Assert.That(TellingValue.Is(System.Text.Encoding.UTF8.GetBytes(value)), Is.EqualTo(value[0] == '{'));
 
     [TestCase("data/n1/wal/0000000000000000-0000000000000000.wal", Place.RaftLog)]
@@ -46,13 +46,13 @@ public sealed class DistinctValueTests
     [TestCase("data/n1/wal/notes.txt", Place.Other)]
     [TestCase("data/n1/wal/copy/0000000000000000-0000000000000000.wal", Place.RaftLog)]
     [TestCase("core.4711", Place.Dump)]
-    public void Only_segments_of_the_log_are_the_log(string path, Place place) => Assert.That(Places.Of(path), Is.EqualTo(place));
+    public void Only_WAL_segments_are_classified_as_the_Raft_log(string path, Place place) => Assert.That(Places.Of(path), Is.EqualTo(place));
 
     [TestCase("n1.log", true)]
     [TestCase("core.17", true)]
     [TestCase("n1.log", false)]
     [TestCase("core.17", false)]
-    public void Logs_and_dumps_are_judged_unless_that_is_switched_off(string file, bool inScope)
+    public void Logs_and_dumps_are_checked_unless_output_is_out_of_scope(string file, bool inScope)
     {
         var run = Run(file, "qT5vZ1mW8sRk3LxY", Phase.Phase1) with { OutputIsInScope = inScope };
 
@@ -60,7 +60,7 @@ public sealed class DistinctValueTests
     }
 
     [Test]
-    public void A_dump_is_known_by_its_first_bytes_too()
+    public void A_core_dump_is_also_recognized_by_its_header()
     {
         byte[] core = [0x7F, (byte)'E', (byte)'L', (byte)'F', 2, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 0, 62, 0, .. new byte[40]];
 

@@ -15,7 +15,7 @@ public sealed class FalseStreamTests
     [TestCase(0x789C)]
     [TestCase(0x7801)]
     [TestCase(0x78DA)]
-    public void Versions_that_look_like_headers_are_neither_unpacked_nor_doubted(int header)
+    public void Row_versions_that_resemble_compression_headers_give_few_streams_and_no_findings(int header)
     {
         var snapshot = Snapshot(header);
         var streams = new List<(int Offset, Packing Packing)>();

@@ -14,7 +14,7 @@ internal sealed class FileLeaksTests
     private static readonly DiskFile File = new("fsm.db/000001.log", 0, () => Stream.Null);
 
     [Test]
-    public void Names_what_stands_first_in_the_file_whatever_the_order_in_which_workers_find_it([Range(1, 50)] int seed)
+    public void The_first_leaks_in_a_file_are_listed_regardless_of_discovery_order([Range(1, 50)] int seed)
     {
         var random = new Random(seed);
         var found = Enumerable.Range(0, 40).Select(_ => (Marker: random.Next(12), Offset: (long)random.Next(30))).ToArray();

@@ -16,7 +16,7 @@ public sealed class FileSegmentTests
     public void A_long_file_is_cut_every_32_MiB(long length, long[] bounds) => Assert.That(Bounds(new DiskFile("old", length, () => new Claimed(length))), Is.EqualTo(bounds));
 
     [Test]
-    public void Holes_are_left_out_but_for_a_needle_at_either_edge()
+    public void Sparse_holes_are_skipped_except_for_one_needle_length_at_each_edge()
     {
         const int Block = 1 << 16;
         var path = Path.GetTempFileName();

@@ -7,7 +7,7 @@ public sealed class FirstSightingsTests
 {
     [TestCase(0, new int[0])]
     [TestCase(2, new[] { 3, 2 })]
-    public void No_more_are_kept_than_are_named(int named, int[] kept)
+    public void Only_the_configured_number_of_earliest_matches_is_kept(int named, int[] kept)
     {
         var first = new FirstSightings(named);
 
@@ -18,7 +18,7 @@ public sealed class FirstSightingsTests
     }
 
     [Test]
-    public void Of_two_sightings_at_one_place_the_first_stays()
+    public void The_first_of_two_matches_at_one_offset_is_kept()
     {
         var first = new FirstSightings(2);
 

@@ -10,7 +10,7 @@ public sealed class LeftBehindTests
     private const string Wal = "data/n1/wal/0000000000000000-0000000000000000.wal";
 
     [Test]
-    public void They_are_the_bytes_of_the_entries_that_were_lost([Values] bool isCutOver)
+    public void Exempt_ranges_cover_exactly_the_discarded_Raft_entries([Values] bool isCutOver)
     {
         var (run, lost) = Run([1, 2, 3]);
         var file = run.Disks[0].Files[0];
@@ -21,11 +21,11 @@ public sealed class LeftBehindTests
     }
 
     [Test]
-    public void A_value_may_stand_there_but_no_key() =>
+    public void Discarded_entries_may_contain_values_but_not_keys() =>
         Assert.That(Scans.Check(Run([.. Scans.Control, .. Scans.Late, .. Upstream.Kek]).Run).Findings.Select(finding => finding.Kind), Is.EqualTo(new[] { "key-leak" }));
 
     [Test]
-    public void The_copy_that_a_repair_keeps_has_them_too([Values(".broken", ".old")] string suffix)
+    public void Discarded_entries_are_also_exempt_in_the_copy_kept_by_a_WAL_repair([Values(".broken", ".old")] string suffix)
     {
         var (run, lost) = Run([1, 2, 3]);
         var copy = run.Disks[0].Files[0] with { Path = Wal + suffix };

@@ -16,7 +16,7 @@ public sealed class MarkerSetTests
 
     [TestCase(Phase.Bootstrapped, 0)]
     [TestCase(Phase.Phase1, 1)]
-    public void A_plain_value_is_missed_only_if_some_place_must_not_hold_it(string phase, int tooPlain)
+    public void A_low_entropy_value_counts_as_skipped_only_if_some_location_forbids_it(string phase, int tooPlain)
     {
         var set = Of(Scans.Written(new byte[16], phase: phase), Scans.Written(Scans.Late[..15]));
 
@@ -28,11 +28,11 @@ public sealed class MarkerSetTests
     [TestCase("L'Haÿ-les-Roses", "")]
     [TestCase("éééééééééééééééééé", "")]
     [TestCase("улица Ленина, дом 7", "UTF-16 UTF-16")]
-    public void Other_spellings_are_searched_for_if_they_tell_something(string text, string spellings) => Assert.That(
+    public void Other_character_encodings_are_searched_only_if_distinctive(string text, string spellings) => Assert.That(
         string.Join(' ', Of(Scans.Written(Encoding.UTF8.GetBytes(text))).Markers.Select(marker => marker.Spelling).OfType<string>()), Is.EqualTo(spellings));
 
     [Test]
-    public void Bytes_that_are_no_text_have_no_other_spelling() => Assert.That(Spellings.Of(Scans.Written([0xFF, .. Scans.Late])), Is.Empty);
+    public void Binary_values_have_no_other_character_encodings() => Assert.That(Spellings.Of(Scans.Written([0xFF, .. Scans.Late])), Is.Empty);
 
     [TestCase("own", 4)]
     [TestCase("backup/keys.json", 4)]

@@ -13,7 +13,7 @@ public sealed class MovedNeedlesTests
     [TestCase(0, 190, 0, 136)]
     [TestCase(100, 200, 136, 67)]
     [TestCase(1, 200, 136, 0)]
-    public void The_needle_moves_to_where_the_values_part(int from, int to, int needle, int moved)
+    public void The_needle_moves_to_where_two_values_differ(int from, int to, int needle, int moved)
     {
         byte[][] others = [Value[from..to], [7, .. Value[from..to], 7], [.. Enumerable.Reverse(Value[from..to])]];
 

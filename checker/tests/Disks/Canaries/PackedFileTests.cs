@@ -23,12 +23,12 @@ public sealed class PackedFileTests
     [TestCase("old.7z", "377ABCAF271C00040000")]
     [TestCase("old.rar", "526172211A0701003392")]
     [TestCase("old.lzo", "894C5A4F000D0A1A0A10")]
-    public void A_packing_that_cannot_be_undone_makes_the_answer_unknown(string name, string head) =>
+    public void A_file_that_cannot_be_decompressed_makes_the_verdict_unknown(string name, string head) =>
         Assert.That(Check(Disk().With(name, [.. Convert.FromHexString(head), .. Enumerable.Repeat((byte)0xFF, 200)]).Image).Verdict, Is.EqualTo(Verdict.Unknown));
 
     [TestCase("data/n1/note (attribute user.note)", "qT5vZ1mW8sRk3LxYb7Nc")]
     [TestCase("data/n1/qT5vZ1mW8sRk3LxYb7Nc", "")]
-    public void What_the_file_system_holds_beside_contents_is_searched_with_its_name(string name, string content)
+    public void File_system_metadata_is_searched_by_name_and_content(string name, string content)
     {
         var beside = new Disk("n1").With(name, Encoding.ASCII.GetBytes(content)).Image.Files;
 
@@ -36,7 +36,7 @@ public sealed class PackedFileTests
     }
 
     [Test]
-    public void What_was_not_looked_at_makes_the_answer_unknown()
+    public void A_path_that_was_not_scanned_makes_the_verdict_unknown()
     {
         var result = Check(Disk().Image with { Unseen = ["data/n1/fsm.db is a link to /mnt/x, which is outside the folder: pass that path as well"] });
 
@@ -48,7 +48,7 @@ public sealed class PackedFileTests
     [TestCase("894C5A4F000D0A1A0A10", 10, "lzop")]
     [TestCase("377ABCAF271C000400", 9, null)]
     [TestCase("377A", 10, null)]
-    public void A_packing_is_named_by_the_first_ten_bytes(string head, long length, string? name) =>
+    public void The_compression_format_is_identified_by_the_first_ten_bytes(string head, long length, string? name) =>
         Assert.That(PackedFile.Of(DiskFile.Of("old", Convert.FromHexString(head)) with { Length = length }), Is.EqualTo(name));
 
     private static Disk Disk() => new Disk("n1").With("data/n1/fsm.db/first", Control);

@@ -23,7 +23,7 @@ public sealed class PartialValueTests
     [TestCase(32, 0, 16)]
     [TestCase(32, 16, 32)]
     [TestCase(700, 400, 700)]
-    public void A_part_is_found_wherever_it_stands_and_called_a_part(int length, int from, int to)
+    public void A_partial_value_is_found_at_any_offset_and_reported_as_partial(int length, int from, int to)
     {
         for (var round = 0; round < Rounds; round++)
         {
@@ -59,7 +59,7 @@ public sealed class PartialValueTests
     }
 
     [Test]
-    public void A_value_that_is_all_there_is_told_once()
+    public void A_complete_value_is_not_also_reported_as_partial()
     {
         var value = Bytes(48);
 
@@ -68,11 +68,11 @@ public sealed class PartialValueTests
 
     [TestCase("{\"customer\":{\"name\":\"Bo Berg\",\"street\":\"Long Street 17\"},\"note\":\"paid\"}", "{\"customer\":{\"name\":\"Al Dent\",\"street\":\"Long Street 12\"},\"note\":\"due\"}")]
     [TestCase("the quick brown fox jumps over the lazy dog and sleeps", "msg=\"the quick brown fox jumps\"")]
-    public void What_values_have_in_common_with_other_texts_is_no_part(string value, string text) =>
+    public void Text_that_a_value_shares_with_unrelated_text_is_not_a_partial_leak(string value, string text) =>
         Assert.That(Scan(Encoding.ASCII.GetBytes(value), Encoding.ASCII.GetBytes(text)).Verdict, Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void What_a_late_value_has_in_common_with_one_that_may_stand_there_is_no_part()
+    public void Bytes_shared_with_an_allowed_earlier_value_are_not_a_partial_leak()
     {
         var common = Bytes(24);
         byte[] early = [.. common, .. Bytes(24)];

@@ -30,7 +30,7 @@ public sealed class PlacementRulesTests
     ];
 
     [TestCaseSource(nameof(Rows))]
-    public void A_canary_may_stand_in_a_place_until_the_phase_that_seals_it(string[] order, string written, bool raftLog, bool store, bool other)
+    public void A_canary_may_appear_in_a_location_until_the_phase_that_encrypts_it(string[] order, string written, bool raftLog, bool store, bool other)
     {
         var rules = new PlacementRules([.. order]);
         var rank = rules.Rank(written);
@@ -54,8 +54,8 @@ public sealed class PlacementRulesTests
     [TestCase("n1.log", Place.NodeLog)]
     [TestCase("data/n1/snap/0000000000000002-00000000000001e1.snap", Place.Other)]
     [TestCase("proc/17/fd/5", Place.Other)]
-    public void A_path_tells_the_place(string path, Place place) => Assert.That(Places.Of(path), Is.EqualTo(place));
+    public void Files_are_classified_by_path(string path, Place place) => Assert.That(Places.Of(path), Is.EqualTo(place));
 
     [Test]
-    public void A_run_that_begins_sealed_has_no_value_that_may_stand_in_the_store() => Assert.That(new PlacementRules([Phase.Phase1]).Allows(0, Place.Store), Is.False);
+    public void A_run_that_starts_encrypted_allows_no_cleartext_value_in_the_store() => Assert.That(new PlacementRules([Phase.Phase1]).Allows(0, Place.Store), Is.False);
 }

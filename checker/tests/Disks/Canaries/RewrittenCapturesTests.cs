@@ -17,19 +17,19 @@ public sealed class RewrittenCapturesTests
     ];
 
     [Test]
-    public void They_are_those_from_the_phase_on() => Assert.That(Labels(Run with { Timeline = [.. Others[..2], Rewritten, .. Others[2..]] }), Is.EqualTo("bc"));
+    public void Captures_after_the_rewrite_phase_count_as_rewritten() => Assert.That(Labels(Run with { Timeline = [.. Others[..2], Rewritten, .. Others[2..]] }), Is.EqualTo("bc"));
 
     [Test]
-    public void It_is_the_last_if_the_timeline_does_not_tell() =>
+    public void Only_the_last_capture_counts_as_rewritten_if_the_timeline_is_incomplete() =>
         Assert.That((Labels(Run with { Timeline = [.. Others] }), Labels(Run with { Timeline = [Rewritten] })), Is.EqualTo(("c", "c")));
 
     [Test]
-    public void There_are_none_without_the_phase_or_without_disks() =>
+    public void No_capture_counts_as_rewritten_without_the_phase_or_without_disks() =>
         Assert.That((Labels(Run with { PhasesReached = [.. TestRun.Rollout] }), Labels(Run with { Disks = [] })), Is.EqualTo(("", "")));
 
     [TestCase(32, "")]
     [TestCase(24, "24 of the 32 bytes of ")]
-    public void In_them_no_old_value_may_stand(int length, string part)
+    public void An_old_cleartext_value_in_a_rewritten_capture_is_a_leak(int length, string part)
     {
         var run = Scans.Run([new Disk("n1").With("old", Scans.Late[..length])], Scans.Written(Scans.Late, phase: Phase.Phase0));
 
@@ -40,7 +40,7 @@ public sealed class RewrittenCapturesTests
     }
 
     [Test]
-    public void Wrapped_keys_may() =>
+    public void Wrapped_keys_are_allowed_in_a_rewritten_capture() =>
         Assert.That(Scans.Check(Run with { Disks = [new Disk("n1").With("keys.json", Upstream.Sidecar).Image], Kek = Upstream.Kek }).Findings, Is.Empty);
 
     private static string Labels(RunRecord run) => string.Concat(Run.Disks.Where(new RewrittenCaptures(run).Contains).Select(image => image.Label));

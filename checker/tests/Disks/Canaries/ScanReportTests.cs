@@ -14,7 +14,7 @@ public sealed class ScanReportTests
         [.. Scans.Noise(32 * 23).Chunk(32).Select((value, at) => Scans.Written(value, $"r{at}"))];
 
     [Test]
-    public void Leaks_beyond_the_first_of_a_file_are_counted_by_their_sort()
+    public void Unlisted_leaks_of_a_file_are_counted_by_category()
     {
         var kek = Scans.Noise(32, seed: 2);
         var disk = Scans.NewDisk().With("old", [.. Values.SelectMany(one => one.Value.ToArray()), .. kek]);

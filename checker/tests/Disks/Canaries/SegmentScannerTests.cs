@@ -64,7 +64,7 @@ public sealed class SegmentScannerTests
     [TestCase(1_000, 1_000 + SegmentScanner.Overlap - 39, false)]
     [TestCase(Buffer + 1_000, Buffer + 80, true)]
     [TestCase(2 * Buffer, Buffer + 200, true)]
-    public void A_segment_is_searched_with_an_overlap_behind_it_and_counted_without(int end, int at, bool isFound)
+    public void A_segment_scan_includes_the_trailing_overlap_but_does_not_count_its_bytes(int end, int at, bool isFound)
     {
         var content = new byte[end + 10_000];
         Value.CopyTo(content, at);

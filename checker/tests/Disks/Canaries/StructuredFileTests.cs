@@ -15,7 +15,7 @@ public sealed class StructuredFileTests
     public void An_empty_file_has_no_format() => Assert.That(StructuredFile.Is(DiskFile.Of(Log, [])), Is.False);
 
     [Test]
-    public void Blocks_of_tables_and_their_damage_are_told_by_their_place_in_the_file([Values(Snapshot, "data/fsm.db/000004.sst")] string path)
+    public void Table_blocks_and_their_damage_are_reported_by_file_offset([Values(Snapshot, "data/fsm.db/000004.sst")] string path)
     {
         var table = ForgedTable.Of([Sealer.Clear("a", 1, [1]), Sealer.Clear("b", 1, Scans.Control), Sealer.Clear("c", 1, Scans.Late)], rowsInABlock: 1);
         table[table.AsSpan().IndexOf(Scans.Control)] ^= 1;
@@ -39,7 +39,7 @@ public sealed class StructuredFileTests
     }
 
     [Test]
-    public void Records_of_a_log_are_searched_behind_damage_too()
+    public void Log_records_after_damage_are_still_searched()
     {
         var log = new ForgedPebbleLog(4).Record(new byte[20]).Record(new byte[20]).Record(Scans.Late).ToArray();
         log[50] ^= 1;
@@ -52,7 +52,7 @@ public sealed class StructuredFileTests
     }
 
     [Test]
-    public void A_database_that_lacks_pages_is_a_doubt() =>
+    public void A_database_with_missing_pages_is_inconclusive() =>
         Assert.That(Check("data/fsm.db/store", Upstream.Read("sqlite/rowid.db.gz")[..8192]).Findings.Select(finding => finding.Kind), Does.Contain("unreadable-file"));
 
     private static CheckResult Check(string path, byte[] content) => Scans.Check(Scans.Run([Scans.NewDisk().With(path, content)]));

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries;
 public sealed class TellingValueTests
 {
     [Test]
-    public void A_value_tells_if_its_first_64_bytes_have_32_bits_by_the_estimate()
+    public void A_value_is_distinctive_if_its_first_64_bytes_have_an_estimated_32_bits_of_entropy()
     {
         var random = new Random(3);
         for (var round = 0; round < 400; round++)

@@ -14,7 +14,7 @@ public sealed class VisibleTextTests
     [TestCase("rocksdb.", "filter.policy|filter.size|index.size|merge.operands|merge.operator|properties")]
     [TestCase("rocksdb.", "property.collectors|range_del|raw.key.size|raw.value.size")]
     [TestCase("rocksdb.num.", "data.blocks|entries|range-deletions")]
-    public void A_name_of_the_store_is_no_leak(string prefix, string names)
+    public void A_value_equal_to_an_internal_store_name_is_inconclusive(string prefix, string names)
     {
         foreach (var name in names.Split('|').Select(name => Encoding.ASCII.GetBytes(prefix + name)))
         {

@@ -106,7 +106,7 @@ public sealed class NewFormatsTests
     [TestCase("value-in-metadata", """{ "row": "_migack", "is": "metadata", "max-bytes": 999 }""", "canary-leak")]
     [TestCase("tag item-on-n1", Moves, "replica-differs")]
     [TestCase("item", Moves, "row-not-logged")]
-    public void No_line_hides_a_bug(string changes, string line, string kind) =>
+    public void A_format_declaration_does_not_hide_a_violation(string changes, string line, string kind) =>
         Assert.That(FindViolations(changes, line).Select(one => one.Kind), Has.Member(kind));
 
     private static IEnumerable<Finding> FindViolations(string changes, string line) =>

@@ -11,29 +11,29 @@ public sealed class CatchingUpTests
     private const ulong LastClear = 59;
 
     [Test]
-    public void A_node_that_seals_from_a_snapshot_on_has_done_nothing_wrong() =>
+    public void A_lagging_node_may_encrypt_old_rows_after_installing_a_snapshot() =>
         Assert.That(Violations(cluster => Seal(cluster, cluster["n2"], Behind, LastClear)), Is.Empty);
 
     [Test]
-    public void What_a_later_snapshot_brought_in_clear_does_not_tell_against_it() =>
+    public void Cleartext_from_a_later_snapshot_does_not_count_against_a_lagging_node() =>
         Assert.That(Violations(cluster => Seal(cluster, cluster["n2"], Behind, LastClear), hasOtherSnapshot: true), Is.Empty);
 
     [Test]
-    public void What_all_nodes_seal_too_early_is_found() =>
+    public void Rows_encrypted_too_early_on_all_nodes_are_a_violation() =>
         Assert.That(Violations(cluster => Array.ForEach(cluster.Nodes, node => Seal(cluster, node, Behind, LastClear))).Distinct(), Is.EquivalentTo(new[] { (Early, "n1"), (Early, "n2"), (Early, "n3") }));
 
     [Test]
-    public void A_node_that_seals_one_row_and_then_writes_in_clear_was_not_behind() =>
+    public void An_early_encrypted_row_followed_by_cleartext_is_a_violation() =>
         Assert.That(Violations(cluster => Seal(cluster, cluster["n2"], Behind, Behind)).Distinct(), Is.EqualTo(new[] { (Early, "n2") }));
 
     [TestCase("n1")]
     [TestCase("n3")]
-    public void Nor_what_the_node_itself_has_elsewhere(string behind) =>
+    public void Cleartext_in_another_snapshot_of_the_lagging_node_is_not_a_violation(string behind) =>
         Assert.That(Violations(cluster => Seal(cluster, cluster[behind], Behind, LastClear), hasOtherSnapshot: true), Is.Empty);
 
     /// <summary>No other node shows that it could have been in clear.</summary>
     [Test]
-    public void What_only_the_node_itself_has_as_it_should_be_does_not_speak_for_it() => Assert.That(
+    public void Cleartext_copies_on_the_same_node_do_not_justify_early_encryption() => Assert.That(
         Violations(
             cluster =>
             {
@@ -65,7 +65,7 @@ public sealed class CatchingUpTests
     /// <summary>It applied again what its store had lost: in a later epoch than the one in which it got the key. Epoch 0 is nobody's.</summary>
     [TestCase(2, false)]
     [TestCase(0, true)]
-    public void A_node_that_started_again_may_seal_what_it_had_in_clear(int epoch, bool isFound) => Assert.That(
+    public void A_restarted_node_may_encrypt_rows_that_it_held_in_cleartext(int epoch, bool isFound) => Assert.That(
         Violations(cluster => Array.ForEach(cluster.Nodes, node =>
         {
             node.Epoch = (ushort)epoch;
@@ -76,7 +76,7 @@ public sealed class CatchingUpTests
 
     /// <summary>A node that rewrites old values notes how far it is.</summary>
     [Test]
-    public void Once_old_values_are_rewritten_all_may_be_sealed() => Assert.That(
+    public void After_a_rewrite_all_old_rows_may_be_encrypted() => Assert.That(
         Violations(cluster =>
         {
             Array.ForEach(cluster.Nodes, node => Seal(cluster, node, Behind, LastClear));

@@ -15,7 +15,7 @@ public sealed class CutOffLeaderTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void A_rotation_that_was_lost_took_no_key_out_of_use()
+    public void An_uncommitted_rotation_does_not_replace_the_key()
     {
         NewLeader(from: 219, term: 3);
         Leave("n2", new ForgedEntry(2, 219, RotationTo(4, purpose: 2)), before: 219);
@@ -24,7 +24,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void A_rotation_that_was_committed_takes_it_out_of_use()
+    public void Using_the_old_key_after_a_committed_rotation_is_a_violation()
     {
         foreach (var node in _cluster.Nodes)
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(4, purpose: 2)));
@@ -33,7 +33,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void Rows_above_a_storage_rotation_that_was_lost_are_under_the_old_key()
+    public void Rows_after_an_uncommitted_storage_rotation_may_use_the_old_key()
     {
         NewLeader(from: 219, term: 3);
         Leave("n2", new ForgedEntry(2, 219, RotationTo(3, purpose: 1)), before: 219);
@@ -43,7 +43,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void Rows_above_a_storage_rotation_that_was_committed_are_not()
+    public void Rows_after_a_committed_storage_rotation_may_not_use_the_old_key()
     {
         foreach (var node in _cluster.Nodes)
             node.Log.Insert(node.Log.FindIndex(entry => entry.Index == 220), new ForgedEntry(2, 219, RotationTo(3, purpose: 1)));
@@ -53,7 +53,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void A_leader_of_a_later_term_that_never_got_the_cutover_goes_on_in_clear()
+    public void A_later_leader_that_never_received_the_cutover_may_write_cleartext()
     {
         NewLeader(from: 201, term: 4);
         Leave("n2", InClear(3, 196, 230), before: 200);
@@ -63,7 +63,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void A_leader_that_had_the_cutover_does_not_even_if_what_it_wrote_was_lost()
+    public void A_leader_that_had_the_cutover_may_not_write_cleartext_even_in_discarded_entries()
     {
         NewLeader(from: 201, term: 4);
         Leave("n2", InClear(3, 201, 230), before: 201);
@@ -73,7 +73,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void What_a_leader_left_behind_is_known_for_that_also_when_every_log_was_compacted_since()
+    public void Discarded_entries_are_still_recognized_after_every_log_was_compacted()
     {
         foreach (var node in _cluster.Nodes)
             node.Log.RemoveAll(entry => entry.Index < 320);
@@ -84,7 +84,7 @@ public sealed class CutOffLeaderTests
     }
 
     [Test]
-    public void Below_the_cutover_a_value_of_a_later_phase_may_stand_only_if_it_was_lost()
+    public void Below_the_cutover_a_later_value_may_appear_only_in_discarded_entries()
     {
         NewLeader(from: 140, term: 3);
         Leave("n2", InClear(2, 140, 150, of: 220), before: 140);

@@ -23,16 +23,16 @@ public sealed class EntryAuditorTests
 
     [TestCase(0, 1)]
     [TestCase(1, 0)]
-    public void What_has_a_flag_is_no_raft_envelope(byte flag, int findings) => Assert.That(
+    public void A_payload_with_a_flag_set_is_not_a_Raft_envelope(byte flag, int findings) => Assert.That(
         Check(Sketch.Node("n1", Sketch.Entry(5, Sealer.Envelope(Sketch.Key(2), 2, new byte[12], [2], [0x52, 1, 0, 0, 0, 2], flag)))).Findings, Has.Length.EqualTo(findings));
 
     [Test]
-    public void A_new_key_that_nobody_uses_is_a_doubt_once_the_old_one_is_used([Values] bool isUsed) => Assert.That(
+    public void An_unused_new_key_is_inconclusive_if_the_old_key_is_still_used([Values] bool isUsed) => Assert.That(
         Check(Sketch.Node("n1", Sketch.Rotate(201, 4), isUsed ? Sketch.Entry(202, [2]) : new ForgedEntry(2, 202, []))).Findings.Said().SingleOrDefault(),
         Is.EqualTo(isUsed ? "rotation-without-effect? no entry in any Raft log is encrypted with key 4, which should have replaced the previous key at index 201" : null));
 
     [Test]
-    public void The_first_use_of_a_key_in_one_log_tells_nothing_of_another() => Assert.That(
+    public void The_first_use_of_a_key_is_tracked_per_log() => Assert.That(
         Check(Sketch.Node("n1", Sketch.Rotate(201, 4), Sketch.Entry(202, [2], key: 4)), Sketch.Node("n2", Sketch.Entry(900, [2]))).Findings, Is.Empty);
 
     private static CheckResult Check(params ForgedNode[] nodes) => new EnvelopeChecker().Check(Sketch.Run(nodes), CancellationToken.None);

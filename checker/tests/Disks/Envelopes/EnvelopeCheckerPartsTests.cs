@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Envelopes;
 public sealed class EnvelopeCheckerPartsTests
 {
     [Test]
-    public void Each_disk_must_show_something_of_its_own()
+    public void A_disk_without_rows_or_entries_is_reported()
     {
         var result = Check(Sketch.Run(Sketch.Node("n1", Sketch.Empty(2, 2)).WithStore(Sketch.Applied(2)), Sketch.Node("n2")));
 
@@ -35,7 +35,7 @@ public sealed class EnvelopeCheckerPartsTests
     [TestCase(true, true, CanaryType.Text, CanaryType.ListItem)]
     [TestCase(true, false, CanaryType.ListItem)]
     [TestCase(false, false, CanaryType.Text)]
-    public void Where_there_are_rows_and_any_string_was_written_one_must_be_compared(bool hasRows, bool isDoubt, params string[] types)
+    public void Written_strings_require_at_least_one_compared_value_if_the_store_has_rows(bool hasRows, bool isDoubt, params string[] types)
     {
         var run = Sketch.Run(Sketch.Node("n1", Sketch.Empty(2, 2)).WithStore(hasRows ? [Sketch.Applied(2)] : []));
 
@@ -55,7 +55,7 @@ public sealed class EnvelopeCheckerPartsTests
     }
 
     [Test]
-    public void A_row_without_an_index_is_judged_by_earlier_snapshots_and_its_value_by_what_clients_saw()
+    public void A_row_without_an_index_is_dated_by_snapshots_and_compared_with_client_values()
     {
         var run = Sketch.Run(Sketch.Node("n1").WithSnapshot(100).WithSnapshot(150, Sealer.Clear("!redis|str|k", 5, Sealer.StringBody(new byte[40]))));
 

@@ -13,7 +13,7 @@ public sealed class EnvelopeCheckerTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void A_healthy_cluster_is_valid_and_everything_sealed_is_opened()
+    public void A_healthy_cluster_is_valid_and_every_envelope_decrypts()
     {
         var result = Check();
 
@@ -134,7 +134,7 @@ public sealed class EnvelopeCheckerTests
 
     [TestCase(false, "key-unknown", Verdict.Invalid)]
     [TestCase(true, "key-not-known", Verdict.Unknown)]
-    public void Only_a_sidecar_that_was_taken_away_may_have_listed_the_key(bool isTaken, string kind, Verdict verdict)
+    public void A_key_in_no_sidecar_is_inconclusive_only_if_a_sidecar_was_removed(bool isTaken, string kind, Verdict verdict)
     {
         foreach (var node in _cluster.Nodes)
             node.SidecarEdits!.AddRange([("\"3\": {", "\"7\": {"), ("\"storage\": 3", "\"storage\": 7")]);
@@ -149,7 +149,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void A_node_that_was_captured_in_trouble_may_have_an_older_sidecar()
+    public void A_node_captured_during_a_fault_may_have_an_older_sidecar()
     {
         _cluster["n2"].SidecarEdits!.AddRange([("\"1\": {", "\"7\": {"), (Convert.ToBase64String(_cluster.Wrapped[1]), Convert.ToBase64String(_cluster.Wrapped[2]))]);
         RunEvent[] events = [new(1, RunEventKind.Tampered, StartReason.OlderSidecar, ["n2"], null), new(2, RunEventKind.Capture, "final", ["n2"], null)];
@@ -160,7 +160,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void A_binding_that_leaves_something_out_is_found_and_named()
+    public void Incomplete_AAD_is_reported_with_the_omitted_part()
     {
         Rebind(220, (envelope, _, rowKey) => [.. envelope, .. rowKey]);
         Expect("envelope-broken", "AAD omits the row's header");
@@ -209,7 +209,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void A_row_that_is_no_row_is_found()
+    public void A_malformed_row_is_reported()
     {
         _cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Add(new ForgedRow([1, 2], [3]));
 
@@ -218,7 +218,7 @@ public sealed class EnvelopeCheckerTests
 
     [TestCase(3)]
     [TestCase(40)]
-    public void How_far_a_rewrite_has_come_is_no_version(int length)
+    public void A_rewrite_cursor_is_not_checked_as_a_versioned_row(int length)
     {
         _cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Add(new ForgedRow([.. "!encryption|rewrite|cursor|"u8, 0, 0, 0, 3], new byte[length]));
 
@@ -235,7 +235,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void What_a_deposed_leader_left_behind_above_the_cutover_is_not_judged()
+    public void Discarded_entries_of_a_deposed_leader_above_the_cutover_are_ignored()
     {
         _cluster["n2"].Log.Insert(0, new ForgedEntry(1, Sealed, Sealer.Proposal(1, [0, 1, 2, 3])));
 
@@ -259,7 +259,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void An_entry_of_no_legal_framing_is_told_once()
+    public void An_entry_with_illegal_framing_is_reported_once()
     {
         _cluster["n2"].Entry(Clear).Data = [3, .. new byte[8], 6];
 
@@ -328,7 +328,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void A_damaged_snapshot_makes_the_answer_unknown()
+    public void A_damaged_snapshot_makes_the_verdict_unknown()
     {
         var run = _cluster.Run();
         var image = run.Disks[1];
@@ -341,7 +341,7 @@ public sealed class EnvelopeCheckerTests
     }
 
     [Test]
-    public void Nothing_sealed_anywhere_makes_the_answer_unknown_once_phase_1_was_reached()
+    public void No_encrypted_data_after_phase_1_makes_the_verdict_unknown()
     {
         foreach (var node in _cluster.Nodes)
         {

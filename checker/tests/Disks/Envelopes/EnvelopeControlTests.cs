@@ -15,7 +15,7 @@ public sealed class EnvelopeControlTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void Everything_that_was_looked_at_is_counted()
+    public void The_result_counts_everything_that_was_checked()
     {
         _cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Add(Sealer.Tombstone("!redis|str|gone", 7));
 
@@ -48,7 +48,7 @@ public sealed class EnvelopeControlTests
     }
 
     [Test]
-    public void A_disk_that_shows_nothing()
+    public void A_disk_without_rows_or_a_log_is_inconclusive()
     {
         _cluster["n2"].Snapshots.Clear();
         _cluster["n2"].Log.Clear();
@@ -62,7 +62,7 @@ public sealed class EnvelopeControlTests
     /// <summary>A log alone, or a store alone, is something to judge.</summary>
     [TestCase(false)]
     [TestCase(true)]
-    public void A_disk_that_shows_half(bool isLog)
+    public void A_disk_with_only_rows_or_only_a_log_is_not_reported_as_empty(bool isLog)
     {
         if (isLog)
             _cluster["n2"].Snapshots.Clear();
@@ -73,7 +73,7 @@ public sealed class EnvelopeControlTests
     }
 
     [Test]
-    public void Nothing_that_is_sealed()
+    public void Missing_encrypted_rows_and_entries_are_reported_except_in_phase_0()
     {
         foreach (var node in _cluster.Nodes)
         {
@@ -88,7 +88,7 @@ public sealed class EnvelopeControlTests
 
     [TestCase(CanaryType.Text, true)]
     [TestCase(CanaryType.ListItem, false)]
-    public void No_value_that_a_client_wrote(string type, bool isDoubt)
+    public void Finding_no_client_value_on_disk_is_inconclusive_depending_on_its_type(string type, bool isDoubt)
     {
         _cluster.Canaries.Clear();
         _cluster.Canaries.Add(new Canary(Phase.Phase0, "elsewhere", _cluster.Bytes(40), Acked: false) { Type = type });
@@ -97,7 +97,7 @@ public sealed class EnvelopeControlTests
     }
 
     [Test]
-    public void A_key_that_cannot_be_had()
+    public void A_key_that_cannot_be_unwrapped_is_reported_with_the_affected_file()
     {
         var findings = new EnvelopeChecker().Check(_cluster.Run() with { Kek = default }, CancellationToken.None).Findings.Where(finding => finding is { Kind: "key-not-known", Node: "n2", File: not null }).ToList();
 
@@ -119,7 +119,7 @@ public sealed class EnvelopeControlTests
 
     [TestCase(false)]
     [TestCase(true)]
-    public void It_can_be_stopped(bool hasStores)
+    public void A_cancelled_envelope_check_throws(bool hasStores)
     {
         foreach (var node in _cluster.Nodes.Where(_ => !hasStores))
             node.Snapshots.Clear();

@@ -17,7 +17,7 @@ public sealed class EnvelopeDiagnosisTests
     [TestCase("520100000001", 1U, ExpectedResult = "raft envelope in a row")]
     [TestCase(Prefix + Header + Key, 3U, ExpectedResult = "another key")]
     [TestCase("00", 1U, ExpectedResult = "changed")]
-    public string? Each_wrong_binding_of_a_row_has_its_variant(string bound, uint key) =>
+    public string? Each_wrong_AAD_of_a_row_has_its_own_variant(string bound, uint key) =>
         FindVariant(Sketch.Node("n1").WithStore(
             new ForgedRow(Convert.FromHexString(Key), [.. Convert.FromHexString(Header), .. Seal(key, 1, bound)])));
 
@@ -25,7 +25,7 @@ public sealed class EnvelopeDiagnosisTests
     [TestCase("010000000002", ExpectedResult = "prefix bound instead of purpose")]
     [TestCase("", ExpectedResult = "nothing bound")]
     [TestCase("00", ExpectedResult = "changed")]
-    public string? Each_wrong_binding_of_an_entry_has_its_variant(string bound) =>
+    public string? Each_wrong_AAD_of_an_entry_has_its_own_variant(string bound) =>
         FindVariant(Sketch.Node("n1", new ForgedEntry(2, 201, Sealer.Proposal(1, Seal(2, 2, bound)))));
 
     private static byte[] Seal(uint key, uint named, string bound) =>

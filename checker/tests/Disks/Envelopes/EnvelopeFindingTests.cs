@@ -89,7 +89,7 @@ public sealed class EnvelopeFindingTests
     ];
 
     [TestCaseSource(nameof(RowCases))]
-    public void Of_a_row(int number)
+    public void A_row_finding_has_its_message_location_and_key(int number)
     {
         var (kind, says, spoil) = Rows[number];
         var cluster = new ForgedCluster();
@@ -103,7 +103,7 @@ public sealed class EnvelopeFindingTests
     }
 
     [TestCaseSource(nameof(EntryCases))]
-    public void Of_an_entry(int number)
+    public void An_entry_finding_has_its_message_index_term_and_location(int number)
     {
         var (kind, says, spoil) = Entries[number];
         var cluster = new ForgedCluster();
@@ -117,7 +117,7 @@ public sealed class EnvelopeFindingTests
     }
 
     [TestCaseSource(nameof(OtherCases))]
-    public void Of_anything_else(int number)
+    public void Other_envelope_findings_have_their_message_and_location(int number)
     {
         var (kind, message, spoil) = Others[number];
         var cluster = new ForgedCluster();
@@ -132,7 +132,7 @@ public sealed class EnvelopeFindingTests
 
     /// <summary>What cannot be unpacked is not compared with anything.</summary>
     [Test]
-    public void A_value_that_is_not_compressed_is_told_once()
+    public void An_uncompressed_value_flagged_as_compressed_is_reported_once()
     {
         var cluster = new ForgedCluster();
         Compress(cluster, body => body);
@@ -141,7 +141,7 @@ public sealed class EnvelopeFindingTests
     }
 
     [Test]
-    public void Nothing_may_be_compressed_too()
+    public void A_compressed_empty_value_is_valid()
     {
         var cluster = new ForgedCluster();
         Compress(cluster, _ => [0]);
@@ -151,7 +151,7 @@ public sealed class EnvelopeFindingTests
 
     /// <summary>Snappy with nothing to repeat.</summary>
     [Test]
-    public void A_compressed_value_is_as_good_as_any()
+    public void A_compressed_value_is_valid()
     {
         var cluster = new ForgedCluster();
         Compress(cluster, Literal);

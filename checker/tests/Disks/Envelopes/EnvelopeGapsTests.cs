@@ -13,22 +13,22 @@ public sealed class EnvelopeGapsTests
     [TestCase(Phase.Phase1, "versions")]
     [TestCase(Phase.Rewritten, "envelopes early-sealing versions")]
     [TestCase(Phase.RotatedStorage, "envelopes versions rotated-storage-index")]
-    public void A_disk_without_envelopes_has_gaps(string phase, string names) =>
+    public void A_disk_without_envelopes_has_coverage_gaps(string phase, string names) =>
         AssertGaps(Sketch.Run(Sketch.Node("n1")) with { PhasesReached = [phase] }, names);
 
     [TestCase(1, 0)]
     [TestCase(0, 1)]
     [TestCase(1, 1)]
-    public void One_envelope_is_something_to_check(int rows, int entries) => AssertGaps(
+    public void A_single_envelope_leaves_only_the_versions_coverage_gap(int rows, int entries) => AssertGaps(
         Sketch.Run(Sketch.Node("n1", [.. Enumerable.Repeat(Sketch.Entry(201, [2]), entries)])
             .WithStore([.. Enumerable.Repeat(Sketch.Sealed("a", 5), rows)])),
         "versions");
 
     [Test]
-    public void A_whole_rollout_has_no_gap() => AssertGaps(new ForgedCluster().Run(), "");
+    public void A_complete_rollout_has_no_coverage_gap() => AssertGaps(new ForgedCluster().Run(), "");
 
     [Test]
-    public void One_group_before_the_raft_cutover_has_no_limit_of_groups() =>
+    public void A_single_group_before_the_Raft_cutover_has_no_multi_group_coverage_gap() =>
         AssertGaps(Sketch.Run(CreateNode().WithStore(Sketch.Sealed("a", 5))), "versions");
 
     [Test]

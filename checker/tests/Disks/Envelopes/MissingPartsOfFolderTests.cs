@@ -27,19 +27,19 @@ public sealed class MissingPartsOfFolderTests
     }
 
     [Test]
-    public void A_folder_has_its_marks_a_store_and_a_log_without_holes() => Assert.That(
+    public void A_missing_peers_file_store_and_log_range_are_reported() => Assert.That(
         Lacks(Sketch.Node("n1", [.. Sketch.Empty(5, 6), .. Sketch.Empty(400, 400)])),
         Is.EqualTo([RaftPeers.FileName, "its store (fsm.db)", "entries 7 to 399 of its Raft log"]));
 
     [Test]
-    public void A_store_of_Pebble_has_its_small_files() => Assert.That(
+    public void A_Pebble_store_without_its_options_file_is_reported() => Assert.That(
         Lacks(Sketch.Node("n1").WithStore()), Does.Contain("the options file of its store (fsm.db/OPTIONS-…)").And.No.Member("its store (fsm.db)"));
 
     [TestCase(1UL, false, false, null)]
     [TestCase(2UL, false, true, "the Raft snapshot at index 2, which its log refers to")]
     [TestCase(2UL, true, false, "the store snapshot at index 2, which its Raft snapshot refers to")]
     [TestCase(2UL, true, true, null)]
-    public void A_snapshot_has_two_files(ulong index, bool hasToken, bool hasRows, string? lacked)
+    public void A_snapshot_needs_both_its_token_and_its_data_file(ulong index, bool hasToken, bool hasRows, string? lacked)
     {
         var node = Sketch.Node("n1", new ForgedEntry(2, index, []) { IsSnapshot = true })
             .WithFile("data/n1/snap/a.snap", ForgedSnapshot.Token(hasToken ? index : 9, 0)).WithSnapshot(hasRows ? index : 9);

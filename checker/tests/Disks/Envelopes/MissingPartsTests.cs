@@ -24,7 +24,7 @@ public sealed class MissingPartsTests
     private ForgedNode Node => _cluster["n2"];
 
     [Test]
-    public void Of_a_finding_everything_is_told()
+    public void A_missing_store_is_inconclusive_and_names_its_node_and_capture()
     {
         Node.Extra.Remove(PebbleLog);
 
@@ -35,7 +35,7 @@ public sealed class MissingPartsTests
     }
 
     [Test]
-    public void A_file_that_cannot_be_read()
+    public void An_unreadable_file_is_inconclusive()
     {
         Node.Extra["data/n2/raft-engine"] = [0xff];
 
@@ -47,7 +47,7 @@ public sealed class MissingPartsTests
 
     /// <summary>Operations 5 to 7 are nowhere.</summary>
     [Test]
-    public void Operations_between_two_logs_of_a_store()
+    public void A_gap_in_store_sequence_numbers_is_reported()
     {
         Node.Extra[PebbleLog] = new ForgedPebbleLog(4).Batch(1, [Applied(400), Applied(400), Applied(400), Applied(400)]).Batch(8, [Applied(400)]).ToArray();
 
@@ -60,7 +60,7 @@ public sealed class MissingPartsTests
     [TestCase("snapshot")]
     [TestCase("commit")]
     [TestCase("sidecar")]
-    public void The_end_of_a_log(string teller)
+    public void Applied_entries_missing_from_the_end_of_the_log_are_reported(string teller)
     {
         Node.Log.RemoveAll(entry => entry.Index > 329);
         Node.Commit = teller == "commit" ? 400UL : 329UL;
@@ -74,7 +74,7 @@ public sealed class MissingPartsTests
     }
 
     [Test]
-    public void A_whole_log_is_missed_once()
+    public void A_missing_Raft_log_is_reported_once()
     {
         var run = _cluster.Run();
         var image = run.Disks.Single(disk => disk.Node == "n2");
@@ -90,7 +90,7 @@ public sealed class MissingPartsTests
     [TestCase(335UL, 400UL, true)]
     [TestCase(0UL, 400UL, false)]
     [TestCase(335UL, 0UL, true)]
-    public void The_end_of_a_store(ulong applied, ulong committed, bool isMissed)
+    public void A_store_far_behind_its_committed_log_is_reported(ulong applied, ulong committed, bool isMissed)
     {
         Node.Extra[PebbleLog] = Store(applied);
         Node.Commit = committed == 0 ? null : committed;
@@ -101,7 +101,7 @@ public sealed class MissingPartsTests
 
     /// <summary>Its store is copied later than its log, and was cut short by whoever spoilt it.</summary>
     [Test]
-    public void A_node_that_ran_or_was_tampered_with_may_have_less()
+    public void The_store_of_a_running_or_tampered_node_may_be_behind()
     {
         Node.Extra[PebbleLog] = Store(335);
         var run = _cluster.Run("early", "final");
@@ -114,7 +114,7 @@ public sealed class MissingPartsTests
     /// <summary>Index 1 is where a group begins, and no snapshot is taken there.</summary>
     [TestCase(1UL, false)]
     [TestCase(2UL, true)]
-    public void The_snapshot_of_which_a_log_tells(ulong index, bool isMissed)
+    public void A_snapshot_referenced_by_the_log_is_reported_when_missing(ulong index, bool isMissed)
     {
         Node.Log.Insert(0, new ForgedEntry(1, index, []) { IsSnapshot = true });
 

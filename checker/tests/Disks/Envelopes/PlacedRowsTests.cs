@@ -16,7 +16,7 @@ public sealed class PlacedRowsTests
     private readonly AuditNotes _notes = new();
 
     [Test]
-    public void Versions_are_judged_here_if_the_log_tells_their_index_or_they_are_deletions()
+    public void Rows_are_checked_by_index_only_if_the_log_dates_them_or_they_are_deletions()
     {
         ForgedRow[] rows =
         [
@@ -32,7 +32,7 @@ public sealed class PlacedRowsTests
 
     [TestCase(100UL, "at index 101")]
     [TestCase(102UL, "after index 102 was applied")]
-    public void The_later_of_what_log_and_store_tell_counts(ulong applied, string when)
+    public void A_row_is_dated_by_the_later_of_its_log_index_and_the_applied_index(ulong applied, string when)
     {
         Judge(Sketch.Node("n1", Sketch.Put(101, "a", [])).WithStore(Sketch.Applied(1), Sketch.Applied(applied), Sealer.Clear("a", Sketch.Version(101), new byte[40])));
 
@@ -42,7 +42,7 @@ public sealed class PlacedRowsTests
     [TestCase(100UL, false, true)]
     [TestCase(101UL, false, false)]
     [TestCase(100UL, true, false)]
-    public void The_next_note_of_a_store_bounds_its_own_rows_and_not_those_of_a_snapshot(ulong applied, bool isRewritten, bool isFound)
+    public void The_next_applied_index_bounds_store_rows_but_not_snapshot_rows(ulong applied, bool isRewritten, bool isFound)
     {
         Judge(Sketch.Node("n1").WithSnapshot(150, Sketch.Sealed("b", 6)).WithStore(Sketch.Writer(1, "n1"), Sketch.Sealed("a", 5), Sketch.Applied(applied)), isRewritten);
 
@@ -53,7 +53,7 @@ public sealed class PlacedRowsTests
     [TestCase(150UL, 0, true)]
     [TestCase(151UL, 0, false)]
     [TestCase(150UL, 1, false)]
-    public void A_node_in_its_very_first_epoch_has_a_key_only_above_the_rotation(ulong index, int epoch, bool isFound)
+    public void In_its_first_epoch_a_node_may_use_a_key_only_after_its_rotation(ulong index, int epoch, bool isFound)
     {
         var own = (ushort)epoch;
 

@@ -13,7 +13,7 @@ public sealed class RetiredKeysTests
     [TestCase(9, false)]
     [TestCase(10, false)]
     [TestCase(11, true)]
-    public void Only_what_is_invoked_after_the_first_answer_above_the_rotation_is_late(long invoked, bool isLate)
+    public void Old_key_use_is_late_only_if_invoked_after_the_first_response_past_the_rotation(long invoked, bool isLate)
     {
         var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(201, 4)));
         using var keys = new DiskKeys(run);
@@ -26,7 +26,7 @@ public sealed class RetiredKeysTests
 
     [TestCase("raft", true)]
     [TestCase("storage", false)]
-    public void Without_the_log_only_two_keys_of_a_purpose_tell_which_is_the_old_one(string fifth, bool isLate)
+    public void Without_the_log_the_old_key_is_identified_only_if_its_purpose_has_two_keys(string fifth, bool isLate)
     {
         var wrapped = Convert.ToBase64String(Sealer.Wrap(Sketch.Run().Kek.ToArray(), new byte[32], new byte[12]));
         var node = Sketch.Node("n1").WithSidecar("\"keys\": {", $"\"keys\": {{ \"5\": {{ \"purpose\": \"{fifth}\", \"wrapped\": \"{wrapped}\", \"local_epoch\": 1 }},");

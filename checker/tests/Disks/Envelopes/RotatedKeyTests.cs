@@ -21,7 +21,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_row_from_before_the_storage_cutover_under_a_key_that_came_later_was_applied_again_after_a_restart()
+    public void A_row_from_before_the_cutover_may_be_reapplied_under_a_later_key()
     {
         Reseal("n2", BeforeCutover, keyId: 3);
 
@@ -55,7 +55,7 @@ public sealed class RotatedKeyTests
     /// <summary>Entry 320 took count 11 with the new key; 256 proposals may have been at work by then.</summary>
     [TestCase(267UL, false)]
     [TestCase(268UL, true)]
-    public void So_many_may_be_at_work_at_once(ulong count, bool isFound)
+    public void The_old_key_is_tolerated_up_to_the_limit_of_proposals_in_flight(ulong count, bool isFound)
     {
         Replace("n2", Late, term: 2, keyId: 2, Sealer.Nonce(_cluster["n1"].ShortId, 1, count), [0, 1, 2]);
 
@@ -64,7 +64,7 @@ public sealed class RotatedKeyTests
 
     /// <summary>In the log of n1 its writer has used the new key, and it is not the log of n2.</summary>
     [Test]
-    public void Each_log_is_judged_by_itself()
+    public void Each_log_is_checked_separately()
     {
         Replace("n2", 320, term: 2, keyId: 2, Sealer.Nonce(_cluster["n1"].ShortId, 1, 5_000), [0, 1, 2]);
 
@@ -72,7 +72,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_rotation_that_ends_the_log_had_nothing_to_take_effect_on()
+    public void A_rotation_at_the_end_of_the_log_is_not_reported_as_ineffective()
     {
         foreach (var node in _cluster.Nodes)
             node.Log.RemoveAll(entry => entry.Index > 301);
@@ -81,7 +81,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void An_entry_under_the_old_key_of_a_writer_that_had_used_the_new_one_in_an_earlier_life_is_found()
+    public void A_writer_that_returns_to_the_old_key_in_a_later_epoch_is_reported()
     {
         Replace("n2", Late, term: 2, keyId: 2, Sealer.Nonce(_cluster["n1"].ShortId, 2, 1), [0, 1, 2]);
 
@@ -106,7 +106,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_proposal_that_another_node_had_sealed_says_nothing_about_what_the_leader_knew()
+    public void A_proposal_encrypted_by_another_node_does_not_count_against_the_leader()
     {
         Replace("n2", 321, term: 2, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(321));
 
@@ -122,7 +122,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_new_leader_may_use_the_old_key_until_it_has_answered()
+    public void A_new_leader_may_use_the_old_key_until_its_first_response()
     {
         Replace("n2", 320, term: 3, keyId: 2, Sealer.Nonce(_cluster["n2"].ShortId, 1, 7), Value(320));
 
@@ -134,7 +134,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_leader_that_was_cut_off_before_the_rotation_goes_on_with_the_old_key()
+    public void A_leader_partitioned_before_the_rotation_may_keep_using_the_old_key()
     {
         CutOff("n2", rotation: 3);
 
@@ -142,7 +142,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void A_leader_that_never_heard_that_its_rotation_was_committed_goes_on_with_the_old_key()
+    public void A_leader_unaware_that_its_rotation_committed_may_keep_using_the_old_key()
     {
         CutOff("n2", rotation: 2);
 
@@ -150,7 +150,7 @@ public sealed class RotatedKeyTests
     }
 
     [Test]
-    public void What_stands_before_the_rotation_is_under_the_old_key()
+    public void Entries_before_the_rotation_may_use_the_old_key()
     {
         Replace("n2", 229, term: 2, keyId: 2, Sealer.Nonce(_cluster["n1"].ShortId, 1, 60_000), Value(229));
 

@@ -15,7 +15,7 @@ public sealed class RotationEffectTests
     [TestCase(257, "n2", 201UL, false)]
     [TestCase(257, "n1", 200UL, false)]
     [TestCase(0, "n1", 201UL, false)]
-    public void A_leader_that_knows_of_the_rotation_seals_only_what_was_at_work_under_the_old_key(int entries, string writer, ulong commit, bool isFound)
+    public void After_a_known_rotation_a_leader_may_use_the_old_key_only_for_proposals_in_flight(int entries, string writer, ulong commit, bool isFound)
     {
         var run = Sketch.Run(Sketch.Node("n1", Sketch.Rotate(201, 4)).CommittedTo(commit));
         using var keys = new DiskKeys(run);

@@ -17,7 +17,7 @@ public sealed class RowAuditorTests
     }
 
     [Test]
-    public void A_store_seals_only_once_a_sidecar_shows_the_envelope([Values] bool isShown) => Assert.That(
+    public void Encrypted_rows_require_a_sidecar_with_the_storage_envelope_enabled([Values] bool isShown) => Assert.That(
         Check(Sketch.Node("n1").WithSidecar("true", isShown ? "true" : "false").WithStore(Sketch.Sealed("a", 5))).Findings.Said().SingleOrDefault(),
         Is.EqualTo(isShown ? null : "sealed-too-early: the row of a on n1 is encrypted, although no sidecar has the storage envelope enabled"));
 
@@ -28,7 +28,7 @@ public sealed class RowAuditorTests
 
     /// <summary>Nine bytes are promised, and the three with which a string begins follow.</summary>
     [Test]
-    public void What_unpacks_only_in_part_is_not_compared() => Assert.That(
+    public void A_value_that_only_partly_decompresses_is_not_compared() => Assert.That(
         Check(Sketch.Node("n1").WithStore(Sketch.Compressed("!redis|str|k", 5, [9, 2 << 2, 0xFF, 1, 0])), Written()).Findings.Select(found => found.Kind),
         Is.EqualTo(["envelope-compression", "control-dark"]));
 

@@ -19,7 +19,7 @@ public sealed class RowPlaceTests
     private ForgedNode Node => _cluster["n2"];
 
     [Test]
-    public void A_clear_row_that_the_earliest_snapshot_above_the_cutover_lacks()
+    public void A_cleartext_row_absent_from_the_first_snapshot_after_the_cutover_is_reported()
     {
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Clear([1]));
         Node.AddSnapshot(310, _ => true);
@@ -34,7 +34,7 @@ public sealed class RowPlaceTests
     }
 
     [Test]
-    public void A_snapshot_at_the_cutover_itself_shows_what_is_late()
+    public void A_snapshot_exactly_at_the_cutover_dates_later_cleartext_rows()
     {
         Node.Snapshots.Remove(ForgedCluster.FirstSnapshot);
         Node.AddSnapshot(ForgedCluster.StorageCutover, row => row.Value is not [2, ..]);
@@ -45,7 +45,7 @@ public sealed class RowPlaceTests
 
     /// <summary>Whatever its body looks like: the key it seems to name has nothing to do with it.</summary>
     [Test]
-    public void A_clear_row_is_not_under_a_key()
+    public void A_cleartext_row_that_resembles_an_envelope_is_not_reported_as_old_key_use()
     {
         Node.AddSnapshot(310, _ => true);
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Clear([1, 0, 0, 0, 0, 1, .. new byte[40]]));
@@ -54,7 +54,7 @@ public sealed class RowPlaceTests
     }
 
     [Test]
-    public void A_row_under_the_old_key_that_a_snapshot_above_the_rotation_lacks()
+    public void An_old_key_row_absent_from_a_snapshot_after_the_rotation_is_reported()
     {
         Node.AddSnapshot(310, _ => true);
         Node.Snapshots[ForgedCluster.LastSnapshot].Add(Sealer.Sealed(_cluster.Keys[1], 1, Node.NextNonce(), "!redis|str|late", 7, [1]));
@@ -67,7 +67,7 @@ public sealed class RowPlaceTests
     [TestCase(150UL, false, true)]
     [TestCase(149UL, false, false)]
     [TestCase(400UL, true, false)]
-    public void A_clear_row_in_the_log_of_a_store(ulong applied, bool isDeleted, bool isFound)
+    public void A_cleartext_row_in_a_store_log_is_reported_if_written_after_the_cutover(ulong applied, bool isDeleted, bool isFound)
     {
         var row = Clear([1]);
         var log = new ForgedPebbleLog(4).Batch(1, [(row.Key, row.Value)]);
@@ -79,7 +79,7 @@ public sealed class RowPlaceTests
     }
 
     [Test]
-    public void A_store_that_notes_what_it_had_applied()
+    public void A_cleartext_row_is_dated_by_the_preceding_applied_index()
     {
         var row = Clear([1]);
         Node.Extra[PebbleLog] = new ForgedPebbleLog(4).Batch(1, Applied(390)).Batch(2, Applied(393)).Batch(3, (row.Key, row.Value)).Batch(4, Applied(400)).ToArray();
@@ -88,7 +88,7 @@ public sealed class RowPlaceTests
     }
 
     [Test]
-    public void A_store_without_the_cutover_seals_nothing()
+    public void An_encrypted_row_without_a_storage_cutover_is_reported()
     {
         foreach (var node in _cluster.Nodes)
         {
@@ -107,7 +107,7 @@ public sealed class RowPlaceTests
     [TestCase(Phase.RotatedRaft, true, true)]
     [TestCase(Phase.Phase2, true, false)]
     [TestCase(Phase.RotatedStorage, false, true)]
-    public void A_value_of_a_later_phase_under_the_old_key(string phase, bool hasRotation, bool isFound)
+    public void A_value_written_after_the_rotation_is_reported_if_it_uses_the_old_key(string phase, bool hasRotation, bool isFound)
     {
         const ulong Index = 325;
         var at = _cluster.Canaries.FindIndex(canary => canary.Key == ForgedCluster.KeyAt(Index));

@@ -11,7 +11,7 @@ public sealed class SnapshotRulesTests
     [TestCase(199UL, 198UL, null)]
     [TestCase(199UL, 200UL, "has index 199 in its name, but index 200 in its contents")]
     [TestCase(200UL, 200UL, "carries no raft cutover, but the cutover is 200: a node that restores it will misread the log")]
-    public void A_snapshot_holds_no_more_than_its_name_says_and_carries_a_cutover_that_it_reaches(ulong index, ulong applied, string? what)
+    public void A_snapshot_header_must_be_consistent_with_its_index_and_the_cutover(ulong index, ulong applied, string? what)
     {
         var result = Check(Sketch.Node("n1").WithSnapshot(index, Sketch.Applied(applied)));
 
@@ -20,7 +20,7 @@ public sealed class SnapshotRulesTests
     }
 
     [Test]
-    public void A_token_is_whole_and_names_its_own_index_and_the_checksum_of_that_snapshot()
+    public void A_token_must_be_intact_and_match_the_index_and_checksum_of_its_snapshot()
     {
         const string Name = "2-0000000000000009.snap";
         var node = Sketch.Node("n1").WithSnapshot(9, Sketch.Applied(9));

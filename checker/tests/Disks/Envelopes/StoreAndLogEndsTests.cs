@@ -23,7 +23,7 @@ public sealed class StoreAndLogEndsTests
 
     [TestCase(0, ExpectedResult = true)]
     [TestCase(1, ExpectedResult = false)]
-    public bool A_store_need_not_note_a_clock_lease(int leases) => Lacks(
+    public bool Clock_lease_entries_do_not_count_toward_store_lag(int leases) => Lacks(
         Sketch.Node("n1", [.. Sketch.Empty(1, 75 - leases), .. Enumerable.Repeat(Sketch.Entry(75, [2]), leases)])
             .CommittedTo(75).WithStore(Sketch.Applied(10)),
         "after index 10");

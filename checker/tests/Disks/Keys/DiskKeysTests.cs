@@ -28,7 +28,7 @@ public sealed class DiskKeysTests
     }
 
     [Test]
-    public void One_sidecar_is_enough_for_a_key_and_so_is_the_next_kek()
+    public void A_key_is_loaded_from_any_one_sidecar_and_with_the_next_KEK()
     {
         var run = Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2").WithSidecar("\"3\": {", "\"7\": {").WithSidecar("\"storage\": 3", "\"storage\": 7"));
 

@@ -23,7 +23,7 @@ public sealed class KeyRingTests
     }
 
     [Test]
-    public void Its_ciphers_end_with_it()
+    public void A_disposed_key_ring_cannot_decrypt()
     {
         var keys = Sketch.Keys();
 

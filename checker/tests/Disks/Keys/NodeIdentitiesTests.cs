@@ -17,13 +17,13 @@ public sealed class NodeIdentitiesTests
     [TestCase("n2", "copy/wal/f", true, "n2")]
     [TestCase("n2", "wal/f", true, "n2")]
     [TestCase("n9", "n9/wal/f", true, "n9")]
-    public void The_folder_tells_unless_the_members_know_only_the_given_name(string given, string path, bool hasMembers, string raftId) =>
+    public void The_folder_name_identifies_the_node_unless_only_the_given_name_is_a_member(string given, string path, bool hasMembers, string raftId) =>
         Assert.That(Identify(given, path, hasMembers), Is.EqualTo(new NodeIdentity(raftId)));
 
     [TestCase("wal/f", true, "'host' (its members are n1, n2)")]
     [TestCase("copy/wal/f", true, "'host' or 'copy' (the name of its folder) (its members are n1, n2)")]
     [TestCase("copy/wal/f", false, "'host' or 'copy' (the name of its folder)")]
-    public void Names_that_neither_members_nor_registry_know_are_told(string path, bool hasMembers, string names)
+    public void A_name_in_neither_the_member_list_nor_the_registry_is_reported(string path, bool hasMembers, string names)
     {
         var doubt = $"cannot tell which node the disk given as host belongs to: the cluster has no member {names}. Pass it under its raft id, as --disk RAFTID=PATH";
 
@@ -31,13 +31,13 @@ public sealed class NodeIdentitiesTests
     }
 
     [Test]
-    public void A_disk_under_the_name_of_another_member_is_doubted() =>
+    public void A_disk_given_under_the_name_of_another_member_is_inconclusive() =>
         Assert.That(
             Identify("n2", "n1/wal/f", hasMembers: true).Doubt,
             Does.Contain("as n2").And.Contain("belongs to n1").And.Contain("folder name"));
 
     [Test]
-    public void So_is_one_disk_under_two_names()
+    public void One_disk_given_under_two_names_is_reported()
     {
         var image = Sketch.Node("n1").Image("final");
         var run = Sketch.RunOf(image, image with { Node = "copy" }) with { PhasesReached = [Phase.Bootstrapped] };

@@ -14,7 +14,7 @@ public sealed class NodeIdentityTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void The_name_of_the_data_folder_counts()
+    public void A_node_is_identified_by_its_data_folder_name()
     {
         var results = Audit(image => image with { Node = "host-" + image.Node });
 
@@ -22,7 +22,7 @@ public sealed class NodeIdentityTests
     }
 
     [Test]
-    public void A_data_folder_that_was_renamed_counts_less_than_a_name_that_the_registry_knows()
+    public void A_registered_name_takes_precedence_over_a_renamed_data_folder()
     {
         var results = Audit(image => Rename(image, $"data/{image.Node}/", "copy/"));
 
@@ -30,7 +30,7 @@ public sealed class NodeIdentityTests
     }
 
     [Test]
-    public void A_node_that_nothing_names_is_unknown_and_no_violation()
+    public void An_unidentifiable_node_makes_the_verdict_unknown()
     {
         var results = Audit(image => Rename(image with { Node = "host-" + image.Node }, $"data/{image.Node}/", ""));
 
@@ -40,7 +40,7 @@ public sealed class NodeIdentityTests
     }
 
     [Test]
-    public void Two_disks_that_were_taken_for_each_other_are_told()
+    public void Swapped_disks_are_reported_and_make_the_verdict_unknown()
     {
         var results = Audit(image => image with { Node = image.Node switch { "n1" => "n2", "n2" => "n1", var other => other } });
 
@@ -49,7 +49,7 @@ public sealed class NodeIdentityTests
     }
 
     [Test]
-    public void One_disk_under_two_names_is_told()
+    public void One_disk_given_under_two_names_is_reported()
     {
         var run = _cluster.Run();
         var twice = run with { Disks = [run.Disks[0], run.Disks[0] with { Node = "copy" }], Nodes = ["n1", "copy"] };

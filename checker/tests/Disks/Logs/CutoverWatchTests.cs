@@ -12,18 +12,18 @@ public sealed class CutoverWatchTests
         Assert.That(Watch([.. Sketch.Empty(199, 199), Sketch.Enable(200, 2), .. Sketch.Empty(201, 202)]), Is.EqualTo("--AA"));
 
     [Test]
-    public void What_follows_another_entry_in_its_place_was_left_behind() => Assert.That(Watch(Sketch.Empty(199, 202)), Is.EqualTo("--LL"));
+    public void Entries_after_a_different_entry_at_the_cutover_index_count_as_discarded() => Assert.That(Watch(Sketch.Empty(199, 202)), Is.EqualTo("--LL"));
 
     [Test]
-    public void What_is_committed_in_its_place_is_taken_for_it() => Assert.That(Watch(Sketch.Empty(200, 201), commit: 200), Is.EqualTo("-A"));
+    public void A_committed_entry_at_the_cutover_index_counts_as_the_cutover() => Assert.That(Watch(Sketch.Empty(200, 201), commit: 200), Is.EqualTo("-A"));
 
     [TestCase(199UL, "-LL")]
     [TestCase(200UL, "-LA")]
-    public void A_snapshot_brings_the_cutover_if_it_reaches_it(ulong index, string expected) =>
+    public void A_snapshot_at_or_past_the_cutover_implies_the_cutover(ulong index, string expected) =>
         Assert.That(Watch([.. Sketch.Empty(200, 201), new ForgedEntry(3, index, []) { IsSnapshot = true }, new ForgedEntry(3, 202, [])]), Is.EqualTo(expected));
 
     [Test]
-    public void A_log_that_begins_above_it_had_it_unless_the_entry_was_lost() =>
+    public void A_log_starting_after_the_cutover_implies_it_except_for_discarded_entries() =>
         Assert.That(Watch([.. Sketch.Empty(210, 211), new ForgedEntry(3, 211, [])]), Is.EqualTo("ALA"));
 
     /// <summary>A letter for each entry: above the cutover, left behind, or neither.</summary>

@@ -12,7 +12,7 @@ public sealed class LogStretchesTests
     [TestCase(8UL, 8UL, true)]
     [TestCase(9UL, 9UL, false)]
     [TestCase(21UL, 22UL, true)]
-    public void Logs_complete_each_other_but_not_across_a_snapshot_that_was_installed(ulong first, ulong last, bool isHeld)
+    public void Log_ranges_are_merged_across_nodes_but_not_across_an_installed_snapshot(ulong first, ulong last, bool isHeld)
     {
         var run = Sketch.Run(
             Sketch.Node("n1", [.. Sketch.Empty(6, 8), new ForgedEntry(2, 20, []) { IsSnapshot = true }, .. Sketch.Empty(21, 22)]), Sketch.Node("n2", Sketch.Empty(3, 5)));
@@ -27,7 +27,7 @@ public sealed class LogStretchesTests
     }
 
     [Test]
-    public void An_entry_that_is_written_again_does_not_shorten_a_stretch()
+    public void An_overwritten_entry_does_not_shorten_a_log_range()
     {
         var stretches = new LogStretches();
 

@@ -59,7 +59,7 @@ public sealed class LogWritesTests
         Assert.That(Of(Put(2, "a", Now), Put(3, "a", Now + 1), Put(5, "b", Now + 2)).Rows.Values.Select(row => row.IsCertain), Is.EqualTo([true, false, false]));
 
     [Test]
-    public void A_store_tells_the_index_of_what_no_log_holds_and_rows_are_kept_only_when_asked_for()
+    public void The_store_supplies_indexes_missing_from_the_log_and_rows_are_kept_only_on_request()
     {
         var (row, applied) = (Sealer.Clear("a", 7, []), Sketch.Applied(9));
         var store = new ForgedPebbleLog(4).Batch(1, (row.Key, row.Value), (applied.Key, applied.Value));

@@ -14,7 +14,7 @@ public sealed class LoggedVersionsTests
     [TestCase(5UL, 5UL, false)]
     [TestCase(4UL, 6UL, false)]
     [TestCase(6UL, 5UL, true)]
-    public void A_stretch_is_there_if_none_of_its_entries_is_missing(ulong first, ulong last, bool isThere) =>
+    public void HasAll_is_true_only_if_no_entry_in_the_range_is_missing(ulong first, ulong last, bool isThere) =>
         Assert.That(Of(Sketch.Node("n1", [.. Sketch.Empty(2, 4), .. Sketch.Empty(6, 7)])).HasAll(first, last), Is.EqualTo(isThere));
 
     [TestCase("", true)]
@@ -23,14 +23,14 @@ public sealed class LoggedVersionsTests
     [TestCase("02", true)]
     [TestCase("05", true)]
     [TestCase("050106", false)]
-    public void An_entry_counts_if_it_is_understood(string payload, bool counts) =>
+    public void An_entry_counts_as_present_only_if_it_can_be_decoded(string payload, bool counts) =>
         Assert.That(Of(Sketch.Node("n1", Sketch.Entry(2, Convert.FromHexString(payload)))).HasAll(2, 2), Is.EqualTo(counts));
 
     [Test]
-    public void One_that_does_not_open_is_not() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 201, Sealer.Proposal(1, [2])))).HasAll(201, 201), Is.False);
+    public void An_entry_that_cannot_be_decrypted_counts_as_missing() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 201, Sealer.Proposal(1, [2])))).HasAll(201, 201), Is.False);
 
     [Test]
-    public void What_may_yet_be_committed_counts_only_above_all_that_is()
+    public void Uncommitted_entries_count_only_above_the_last_committed_index()
     {
         var log = Of(Sketch.Node("n1", Sketch.Empty(5, 6)).CommittedTo(5), Sketch.Node("n2", Sketch.Empty(4, 4)).CommittedTo(0));
 
@@ -41,7 +41,7 @@ public sealed class LoggedVersionsTests
     [TestCase("a", 3UL, false)]
     [TestCase("lost", 3UL, false)]
     [TestCase("!txn|lock", 9UL, true)]
-    public void A_transaction_writes_its_rows_and_what_transactions_note(string key, ulong index, bool mayHave)
+    public void A_transaction_may_write_its_own_rows_and_transaction_metadata(string key, ulong index, bool mayHave)
     {
         var log = Of(Sketch.Node("n1", Sketch.Put(2, "a", [1]), Sketch.Put(3, "lost", [1]), new ForgedEntry(3, 3, [])));
 
@@ -73,7 +73,7 @@ public sealed class LoggedVersionsTests
     }
 
     [Test]
-    public void Nor_is_one_without_a_framing() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 2, [0]))).HasAll(2, 2), Is.False);
+    public void An_entry_without_framing_counts_as_missing() => Assert.That(Of(Sketch.Node("n1", new ForgedEntry(2, 2, [0]))).HasAll(2, 2), Is.False);
 
     private static LoggedVersions Of(params ForgedNode[] nodes)
     {

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 public sealed class BeginningsTests
 {
     [Test]
-    public void Only_what_was_added_passes([Values(0, 64, 65_535)] int added)
+    public void The_prefix_filter_matches_only_added_prefixes([Values(0, 64, 65_535)] int added)
     {
         var beginnings = new Beginnings();
 

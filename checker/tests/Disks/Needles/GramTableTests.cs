@@ -7,7 +7,7 @@ public sealed class GramTableTests
     private const ulong Hash = 0x0123456789ABCDEF;
 
     [Test]
-    public void Numbers_of_one_hash_are_all_there_and_no_others([Values(0, 1, 2, 1000)] int count)
+    public void A_lookup_returns_exactly_the_numbers_added_under_that_hash([Values(0, 1, 2, 1000)] int count)
     {
         var table = new GramTable(2 * 1000);
         for (var number = 1U; number <= count; number++)
@@ -20,7 +20,7 @@ public sealed class GramTableTests
     }
 
     [Test]
-    public void A_hash_is_crowded_from_so_many_numbers_on()
+    public void A_hash_is_crowded_once_it_reaches_the_given_count()
     {
         var table = new GramTable(8);
         for (var number = 1U; number <= 4; number++)
@@ -44,7 +44,7 @@ public sealed class GramTableTests
 
     /// <summary>Four entries of six bits in a word: three given bits are all set in about one case of twenty-two.</summary>
     [Test]
-    public void Each_half_of_a_full_filter_of_two_bytes_an_entry_lets_few_strangers_pass()
+    public void Each_half_of_a_full_filter_has_a_low_false_positive_rate()
     {
         var random = new Random(1);
         ulong Next() => (ulong)random.NextInt64(long.MinValue, long.MaxValue);
@@ -60,7 +60,7 @@ public sealed class GramTableTests
     }
 
     [Test]
-    public void Hashes_that_want_one_slot_take_the_next_and_each_look_is_counted()
+    public void Colliding_hashes_take_the_next_slot_and_each_probe_is_counted()
     {
         var table = new GramTable(2);
 

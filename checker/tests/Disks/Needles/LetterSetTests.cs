@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Needles;
 public sealed class LetterSetTests
 {
     [Test]
-    public void What_stands_behind_the_text_is_no_part_of_a_run([Values(0, 10, 61, 100)] int before)
+    public void A_run_does_not_extend_past_the_end_of_the_span([Values(0, 10, 61, 100)] int before)
     {
         byte[] text = [.. new byte[before], .. "abcd"u8, .. new byte[200]];
 

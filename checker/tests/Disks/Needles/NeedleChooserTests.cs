@@ -10,7 +10,7 @@ public sealed class NeedleChooserTests
     [TestCase(260, 8, 100, 8)]
     [TestCase(17, 16, 20, 4)]
     [TestCase(17, 16, 17, 1)]
-    public void A_needle_begins_behind_what_more_than_sixteen_markers_share_as_far_as_there_is_room(int alike, int common, int length, int offset)
+    public void A_needle_skips_a_prefix_shared_by_more_than_sixteen_markers_if_there_is_room(int alike, int common, int length, int offset)
     {
         var random = new Random(1);
         var markers = Enumerable.Range(0, alike + 20).Select(_ => new byte[length]).ToList();

@@ -8,7 +8,7 @@ public sealed class PartIndexTests
     private readonly Random _random = new(7);
 
     [Test]
-    public void Sixteen_bytes_are_found_once_wherever_they_stand([Values(1, 20)] int count, [Values(0, 5, 24)] int start)
+    public void A_sixteen_byte_part_is_found_once_at_any_offset([Values(1, 20)] int count, [Values(0, 5, 24)] int start)
     {
         byte[][] values = [.. Enumerable.Range(0, count).Select(_ => Bytes(40))];
         var index = IndexOf(values);
@@ -22,7 +22,7 @@ public sealed class PartIndexTests
     }
 
     [Test]
-    public void A_part_is_neither_shorter_nor_the_whole([Values(1, 20)] int count, [Values(15, 39, 40)] int length)
+    public void A_partial_match_is_at_least_sixteen_bytes_and_less_than_the_whole_value([Values(1, 20)] int count, [Values(15, 39, 40)] int length)
     {
         byte[][] values = [.. Enumerable.Range(0, count).Select(_ => Bytes(40))];
 
@@ -34,7 +34,7 @@ public sealed class PartIndexTests
     [TestCase(null, 24, 24)]
     [TestCase(null, 20, 24, 24)]
     [TestCase(0, 28, 24, 24)]
-    public void Of_values_that_share_a_part_only_one_that_has_more_than_all_others_counts(int? found, params int[] shared)
+    public void A_shared_part_is_attributed_only_to_the_value_with_the_longest_match(int? found, params int[] shared)
     {
         var text = Bytes(30);
 
@@ -44,7 +44,7 @@ public sealed class PartIndexTests
     }
 
     [Test]
-    public void A_part_that_one_value_has_twice_is_its_own()
+    public void A_part_repeated_within_one_value_matches_once()
     {
         var part = Bytes(16);
 

@@ -18,7 +18,7 @@ public sealed class PartSearchTests
     }
 
     [Test]
-    public void Of_too_many_bytes_no_parts_are_searched_for()
+    public void Partial_search_is_disabled_when_the_values_are_too_large_in_total()
     {
         var value = new byte[1 << 16];
         new Random(1).NextBytes(value.AsSpan(0, RandomLook.Longest));

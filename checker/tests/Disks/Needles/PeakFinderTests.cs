@@ -10,7 +10,7 @@ public sealed class PeakFinderTests
 
     [Test]
     [Category("Slow")]
-    public void Every_largest_byte_of_every_window_is_a_peak_and_no_other_byte_away_from_the_ends(
+    public void Away_from_the_ends_the_peaks_are_exactly_the_window_maxima(
         [Values(8, 9, 15, 16, 17, 24, 31, 32)] int window, [Values(2, 5, 256)] int kinds)
     {
         for (var length = 0; length < 500; length++)

@@ -28,7 +28,7 @@ public sealed class PeakSieveTests
     }
 
     [Test]
-    public void A_full_sieve_of_four_bits_an_entry_still_drops_most_strangers()
+    public void A_full_sieve_still_rejects_most_unknown_peaks()
     {
         var text = new byte[1100];
         new Random(1).NextBytes(text);

@@ -14,6 +14,6 @@ public sealed class ShortestRunTests
     [TestCase(1, 16, 16)]
     [TestCase(23, 23, 47)]
     [TestCase(24, 48, 48)]
-    public void Fewer_than_24_different_ones_may_be_shorter_compressed(int different, int least, int most) =>
+    public void Values_with_under_24_distinct_bytes_may_be_shorter_when_compressed(int different, int least, int most) =>
         Assert.That(ShortestRun.Of([.. Enumerable.Range(0, 48).Select(i => (byte)('A' + (i % different)))]), Is.InRange(least, most));
 }

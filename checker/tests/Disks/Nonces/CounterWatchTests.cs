@@ -14,7 +14,7 @@ public sealed class CounterWatchTests
     [TestCase(10UL, ExpectedResult = null)]
     [TestCase(7UL, ExpectedResult = null)]
     [TestCase(6UL, ExpectedResult = 10UL)]
-    public ulong? A_count_may_fall_behind_by_as_many_as_are_on_their_way(ulong next)
+    public ulong? A_counter_may_regress_by_the_number_of_writes_in_flight(ulong next)
     {
         _watch.Fell(Key, new Nonce(Node, 1, 10));
 
@@ -41,7 +41,7 @@ public sealed class CounterWatchTests
     }
 
     [Test]
-    public void An_epoch_that_goes_back_is_told_with_the_one_before_it_every_time()
+    public void Every_epoch_regression_returns_the_highest_earlier_epoch()
     {
         ushort[] epochs = [1, 3, 3, 2, 1, 3];
 
@@ -49,7 +49,7 @@ public sealed class CounterWatchTests
     }
 
     [Test]
-    public void Epochs_of_another_key_or_node_are_others()
+    public void Epochs_are_tracked_per_key_and_node()
     {
         _watch.WentBack(Key, new Nonce(Node, 5, 1));
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Nonces;
 public sealed class NonceCheckerLimitsTests
 {
     [Test]
-    public void Nonces_beyond_the_limit_are_a_doubt()
+    public void Nonces_beyond_the_limit_give_an_inconclusive_finding()
     {
         var run = Sketch.Run(Sketch.Node("n1").WithSnapshot(150, Sketch.Writer(1, "n1"), Sketch.Sealed("a", 5), Sketch.Sealed("a", 6), Sketch.Sealed("a", 7)));
 
@@ -19,7 +19,7 @@ public sealed class NonceCheckerLimitsTests
     [TestCase(100, false, true)]
     [TestCase(101, false, false)]
     [TestCase(100, true, false)]
-    public void Rows_of_another_tell_only_against_a_node_that_applied_everything_since_the_cutover(int first, bool hasInstalled, bool isFound)
+    public void Shared_ciphertext_is_reported_only_if_the_node_applied_the_log_since_the_cutover(int first, bool hasInstalled, bool isFound)
     {
         var node = Sketch.Node("n2", [.. Sketch.Empty(first, first), new ForgedEntry(2, 150, []) { IsSnapshot = hasInstalled }])
             .WithSnapshot(150, [Sketch.Writer(1, "n1"), .. Enumerable.Range(1, 20).Select(version => Sketch.Sealed("a", (ulong)version))]);

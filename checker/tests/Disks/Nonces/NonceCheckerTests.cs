@@ -96,7 +96,7 @@ public sealed class NonceCheckerTests
 
     /// <summary>Its checksum is right, and it was changed all the same.</summary>
     [Test]
-    public void An_envelope_that_does_not_open_proves_no_repetition([Values] bool inLog)
+    public void An_envelope_that_does_not_decrypt_is_not_evidence_of_nonce_reuse([Values] bool inLog)
     {
         if (inLog)
             _cluster["n2"].Entry(220).Data.AsSpan(15, 12).CopyTo(_cluster["n2"].Entry(221).Data.AsSpan(15));
@@ -131,7 +131,7 @@ public sealed class NonceCheckerTests
     }
 
     [Test]
-    public void What_a_replica_sealed_before_its_registration_is_allowed_when_its_sidecar_has_the_epoch()
+    public void Rows_encrypted_before_registration_are_allowed_if_the_sidecar_has_the_epoch()
     {
         Reseal("n2", 220, Sealer.Nonce(_cluster["n2"].ShortId, 2, 1));
         _cluster["n2"].SidecarEdits!.Add(("\"local_epoch\": 1", "\"local_epoch\": 2"));
@@ -146,7 +146,7 @@ public sealed class NonceCheckerTests
     [TestCase("n2: 1=2, 3=1", true)]
     [TestCase("n2: 1=1, 3=2", false)]
     [TestCase("n1: 1=2, 3=2", false)]
-    public void So_it_is_when_the_sidecar_that_had_it_was_taken_away(string lost, bool isAllowed)
+    public void An_unregistered_epoch_is_allowed_if_a_removed_sidecar_had_it(string lost, bool isAllowed)
     {
         Reseal("n2", 220, Sealer.Nonce(_cluster["n2"].ShortId, 2, 1));
 
@@ -178,7 +178,7 @@ public sealed class NonceCheckerTests
     }
 
     [Test]
-    public void A_count_that_falls_back_is_found()
+    public void A_nonce_counter_regression_is_detected()
     {
         var far = Sealer.RaftEnvelope(_cluster.Keys[2], 2, Sealer.Nonce(_cluster["n1"].ShortId, 1, 1_000_000), [0]);
         _cluster["n1"].Entry(220).Data = Sealer.Proposal(220, far);

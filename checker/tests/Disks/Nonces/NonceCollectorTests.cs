@@ -13,13 +13,13 @@ public sealed class NonceCollectorTests
     [TestCase(199UL, 0)]
     [TestCase(200UL, 0)]
     [TestCase(201UL, 1)]
-    public void Only_what_is_above_the_cutover_is_taken_for_sealed(ulong index, int expected) =>
+    public void Only_entries_above_the_cutover_are_treated_as_encrypted(ulong index, int expected) =>
         Assert.That(Sealed(new ForgedEntry(2, index, Sketch.Entry(201, [2]).Data)), Is.EqualTo(expected));
 
     [TestCase(0, 2, TestName = "The context of a read")]
     [TestCase(VersionAt, 2, TestName = "An envelope of another version")]
     [TestCase(KeyIdEndsAt, 9, TestName = "An envelope under an unknown key")]
-    public void What_only_looks_like_a_sealed_proposal_is_not(int place, byte value)
+    public void An_entry_that_only_resembles_an_encrypted_proposal_is_ignored(int place, byte value)
     {
         var entry = Sketch.Entry(201, [2]);
         entry.Data[place] = value;
@@ -29,7 +29,7 @@ public sealed class NonceCollectorTests
 
     [TestCase("n1", false)]
     [TestCase("n2", true)]
-    public void Before_it_is_registered_a_writer_seals_only_registrations_of_its_own(string registered, bool isTooEarly)
+    public void An_unregistered_writer_may_encrypt_only_its_own_registration(string registered, bool isTooEarly)
     {
         var result = Check(
             Sketch.Entry(201, ForgedCluster.Rotation(1, 4, 2, [], Sketch.Node("n3"))),

@@ -16,7 +16,7 @@ public sealed class NonceFindingTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void Everything_that_was_looked_at_is_counted() =>
+    public void The_result_counts_everything_that_was_checked() =>
         Assert.That(Check().Looked, Is.EqualTo(new Dictionary<string, long>
         {
             ["nonces"] = 112,
@@ -28,7 +28,7 @@ public sealed class NonceFindingTests
         }));
 
     [Test]
-    public void A_reused_nonce_of_a_row()
+    public void Nonce_reuse_in_rows_is_reported_with_both_operations()
     {
         Reseal(221, NonceOf(220));
 
@@ -61,7 +61,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void A_reused_nonce_of_an_entry()
+    public void Nonce_reuse_in_entries_is_reported_with_both_operations()
     {
         var one = _cluster["n1"].Entry(220);
         _cluster["n1"].Entry(221).Data = Sealer.Proposal(221, Sealer.RaftEnvelope(_cluster.Keys[2], 2, one.Data[15..27], Request(221)));
@@ -74,7 +74,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void A_count_of_zero()
+    public void A_nonce_counter_of_zero_is_reported_with_its_location()
     {
         Reseal(220, Sealer.Nonce(_cluster["n2"].ShortId, 1, 0));
 
@@ -87,7 +87,7 @@ public sealed class NonceFindingTests
 
     [TestCase((ushort)0x1234, (ushort)1, "names node 1234 in epoch 1, but that node never registered under this key")]
     [TestCase(null, (ushort)2, "names node {0} in epoch 2, but that node's highest registered epoch is 1")]
-    public void An_unregistered_writer(ushort? node, ushort epoch, string what)
+    public void An_unregistered_writer_is_reported_with_its_location(ushort? node, ushort epoch, string what)
     {
         Reseal(220, Sealer.Nonce(node ?? _cluster["n2"].ShortId, epoch, 1));
 
@@ -100,7 +100,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void A_count_that_fell_in_the_log()
+    public void A_counter_regression_in_the_log_is_reported_with_its_location()
     {
         _cluster["n1"].Entry(220).Data = Sealer.Proposal(220, Sealer.RaftEnvelope(_cluster.Keys[2], 2, Sealer.Nonce(_cluster["n1"].ShortId, 1, 5000), Request(220)));
 
@@ -113,7 +113,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void An_epoch_that_fell_in_the_log()
+    public void An_epoch_regression_in_the_log_is_reported_with_its_location()
     {
         _cluster.Raise(_cluster["n1"], 2);
         _cluster["n1"].Entry(320).Data = Sealer.Proposal(320, Sealer.RaftEnvelope(_cluster.Keys[4], 4, Sealer.Nonce(_cluster["n1"].ShortId, 2, 1), Request(320)));
@@ -126,7 +126,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void A_proposal_before_its_writer_registered()
+    public void A_proposal_before_its_writer_registered_is_reported_with_its_location()
     {
         var (node, writer) = (_cluster["n1"], _cluster["n2"]);
         node.Entry(320).Data = Sealer.Proposal(320, Sealer.RaftEnvelope(_cluster.Keys[4], 4, Sealer.Nonce(writer.ShortId, 1, 7), Request(320)));
@@ -140,7 +140,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void One_key_under_two_ids()
+    public void The_same_key_material_under_two_ids_is_reported()
     {
         _cluster.Wrapped[4] = Sealer.Wrap(_cluster.Kek, _cluster.Keys[3], _cluster.Bytes(12));
 
@@ -150,7 +150,7 @@ public sealed class NonceFindingTests
     /// <summary>Twenty rows that a node applied and did not seal itself are no accident.</summary>
     [TestCase(19, false)]
     [TestCase(20, true)]
-    public void Rows_of_another_among_ones_own(int rows, bool isFound)
+    public void Enough_rows_encrypted_by_another_node_are_reported_as_shared_ciphertext(int rows, bool isFound)
     {
         var (one, other) = (_cluster["n1"].Snapshots[ForgedCluster.LastSnapshot], _cluster["n3"].Snapshots[ForgedCluster.LastSnapshot]);
         foreach (var index in Enumerable.Range(0, other.Count).Where(index => other[index].Value is [2, ..]).Take(rows).ToList())
@@ -164,7 +164,7 @@ public sealed class NonceFindingTests
 
     /// <summary>What came before the log began it has from somebody else.</summary>
     [Test]
-    public void Rows_of_another_on_a_node_whose_log_begins_later()
+    public void Rows_of_another_node_are_allowed_if_the_log_starts_after_the_cutover()
     {
         foreach (var snapshot in _cluster["n3"].Snapshots.Keys.ToList())
             _cluster["n3"].Snapshots[snapshot] = [.. _cluster["n1"].Snapshots[snapshot].Select(row => row.Copy())];
@@ -174,7 +174,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void Without_any_nonce_nothing_is_proven()
+    public void Finding_no_nonces_is_inconclusive_except_in_phase_0()
     {
         foreach (var node in _cluster.Nodes)
         {
@@ -191,7 +191,7 @@ public sealed class NonceFindingTests
 
     [TestCase(112, null)]
     [TestCase(111, "1 nonces beyond the limit of 111 were not compared")]
-    public void More_than_can_be_compared(int most, string? doubt)
+    public void Exceeding_the_nonce_limit_is_inconclusive(int most, string? doubt)
     {
         var result = new NonceChecker(most).Check(_cluster.Run(), CancellationToken.None);
 
@@ -200,7 +200,7 @@ public sealed class NonceFindingTests
     }
 
     [Test]
-    public void It_can_be_stopped() =>
+    public void A_cancelled_nonce_check_throws() =>
         Assert.That(() => new NonceChecker().Check(_cluster.Run(), new CancellationToken(canceled: true)), Throws.InstanceOf<OperationCanceledException>());
 
     private string Id(string node) => $"{_cluster[node].ShortId:x4}";

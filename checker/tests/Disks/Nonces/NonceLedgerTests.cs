@@ -9,7 +9,7 @@ public sealed class NonceLedgerTests
     private static readonly DiskImage Image = new("n1", "final", []);
 
     [Test]
-    public void A_second_use_for_other_content_is_told_with_the_first()
+    public void Reusing_a_nonce_for_other_content_returns_the_first_use()
     {
         var ledger = new NonceLedger();
         var nonce = new Nonce(1, 1, 1);
@@ -24,7 +24,7 @@ public sealed class NonceLedgerTests
     }
 
     [Test]
-    public void What_comes_too_late_is_counted_and_what_is_known_still_compared()
+    public void A_full_ledger_counts_dropped_nonces_and_still_compares_stored_ones()
     {
         var ledger = new NonceLedger(most: 2);
         for (ulong count = 1; count <= 4; count++)

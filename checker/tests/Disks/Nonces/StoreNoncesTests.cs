@@ -17,7 +17,7 @@ public sealed class StoreNoncesTests
     private ForgedNode Writer => _cluster["n2"];
 
     [Test]
-    public void Nonces_that_rise_are_right()
+    public void Increasing_nonces_are_valid()
     {
         var result = Check(Own(1, 100), Own(1, 101), Own(1, 5000));
 
@@ -56,7 +56,7 @@ public sealed class StoreNoncesTests
 
     /// <summary>They may have come with another's snapshot.</summary>
     [Test]
-    public void What_the_store_began_with_is_left_out()
+    public void Nonce_order_is_not_checked_in_the_initial_rows_of_a_store()
     {
         var store = new ForgedPebbleLog(4).Batch(1, Row(0, Own(1, 100)), Row(1, Own(1, 99)), (Applied, ForgedSnapshot.Little(400))).Batch(4, Row(2, Own(1, 50)), (Applied, ForgedSnapshot.Little(401)));
 

@@ -10,7 +10,7 @@ public sealed class EndedKeysTests
 {
     /// <summary>The sidecar of n1 lists key 1, that of n2 does not.</summary>
     [Test]
-    public void A_key_has_ended_if_the_run_ended_one_and_neither_the_own_sidecar_nor_the_newest_registry_has_it([Values] bool isRetiring)
+    public void A_key_is_retired_if_a_retirement_ran_and_its_sidecar_and_newest_registry_lack_it([Values] bool isRetiring)
     {
         var run = Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2").WithSidecar("\"1\": {", "\"7\": {"));
         run = run with { Timeline = isRetiring ? [new RunEvent(1, RunEventKind.RolloutBegin, "retire-storage", [], null)] : [] };

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Registry;
 public sealed class KnownWritersTests
 {
     [Test]
-    public void Rows_and_entries_that_were_not_lost_tell_who_registered_and_when()
+    public void Registrations_are_collected_from_rows_and_surviving_entries()
     {
         ForgedEntry[] log =
         [

@@ -21,12 +21,12 @@ public sealed class RegistrationTimeTests
     [TestCase(0, "n1", false)]
     [TestCase(1, "n1", true)]
     [TestCase(2, "n2", false)]
-    public void So_is_the_word_of_the_leader_since(int second, string node, bool isEnough) => Assert.That(
+    public void Confirmation_by_the_leader_after_healing_is_enough_time_to_register(int second, string node, bool isEnough) => Assert.That(
         WasEnough(At(1, RunEventKind.Healed), At(second, RunEventKind.Note, RunNote.WritersRegistered, node), At(3, RunEventKind.Capture, "final")), Is.EqualTo(isEnough));
 
     [TestCase(RunEventKind.Healed)]
     [TestCase(RunEventKind.Capture)]
-    public void A_time_without_a_beginning_or_an_end_is_enough(string kind) => Assert.That(WasEnough(At(1, kind, "final")), Is.True);
+    public void Registration_time_counts_as_enough_without_a_heal_or_capture_event(string kind) => Assert.That(WasEnough(At(1, kind, "final")), Is.True);
 
     private static RunEvent At(int second, string kind, string name = "", string node = "n1") => new(second * 1_000_000_000L, kind, name, [node], null);
 

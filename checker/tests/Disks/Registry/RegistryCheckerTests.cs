@@ -46,7 +46,7 @@ public sealed class RegistryCheckerTests
     }
 
     [Test]
-    public void A_registration_that_a_leader_left_behind_which_was_cut_off_is_none()
+    public void A_discarded_registration_of_a_partitioned_leader_is_ignored()
     {
         var full = _cluster["n3"].FullId;
         foreach (var node in _cluster.Nodes)
@@ -61,7 +61,7 @@ public sealed class RegistryCheckerTests
     }
 
     [Test]
-    public void A_snapshot_that_was_not_written_to_its_end_has_lost_nothing()
+    public void A_truncated_snapshot_is_reported_as_unreadable_and_not_as_losing_rows()
     {
         var rows = _cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].ToList();
         rows.Remove(Row(ForgedCluster.LastSnapshot, 1));
@@ -72,7 +72,7 @@ public sealed class RegistryCheckerTests
 
     [TestCase(14, "registry-late")]
     [TestCase(15, "registry-missing")]
-    public void A_node_has_time_to_register(long seconds, string kind)
+    public void A_missing_registration_is_a_violation_only_after_the_grace_period(long seconds, string kind)
     {
         foreach (var node in _cluster.Nodes)
             node.Snapshots[ForgedCluster.LastSnapshot].RemoveAll(row => IsRegistry(row, 3, _cluster["n2"].ShortId));
@@ -86,7 +86,7 @@ public sealed class RegistryCheckerTests
 
     [TestCase(RunNote.WritersRegistered, Verdict.Invalid)]
     [TestCase(RunNote.NotRegistered, Verdict.Unknown)]
-    public void What_a_run_saw_of_the_registration_counts(string note, Verdict verdict)
+    public void Registration_events_in_the_timeline_affect_the_verdict(string note, Verdict verdict)
     {
         foreach (var node in _cluster.Nodes)
             node.Snapshots[ForgedCluster.LastSnapshot].RemoveAll(row => IsRegistry(row, 3, _cluster["n2"].ShortId));
@@ -120,7 +120,7 @@ public sealed class RegistryCheckerTests
     [TestCase("retire-storage-key", 3, ExpectedResult = "")]
     [TestCase("retire-storage-key", 2, ExpectedResult = "registry-lost registry-stray", TestName = "One row of an ended key is left")]
     [TestCase("rotate-storage", 3, ExpectedResult = "registry-lost registry-stray", TestName = "No key was ended")]
-    public string A_key_that_was_ended_takes_its_writers_along(string step, int gone)
+    public string Retiring_a_key_removes_its_registry_rows(string step, int gone)
     {
         _cluster.Keys.Remove(1);
         foreach (var node in _cluster.Nodes)
@@ -158,7 +158,7 @@ public sealed class RegistryCheckerTests
     }
 
     [Test]
-    public void A_row_for_a_key_that_nobody_lists_is_found()
+    public void A_row_for_a_key_in_no_sidecar_is_reported()
     {
         _cluster["n2"].Snapshots[ForgedCluster.LastSnapshot].Add(ForgedCluster.Registry(9, _cluster["n2"].ShortId, _cluster["n2"].FullId, 1, 1));
 

@@ -16,7 +16,7 @@ public sealed class RegistryRulesTests
     private static string N1 => $"{Sketch.Node("n1").FullId:x16}";
 
     [Test]
-    public void Each_mistake_in_a_row_is_named()
+    public void Each_defect_of_a_registry_row_is_reported()
     {
         ForgedRow[] rows = [ForgedCluster.Registry(1, 7, 8, 1, 1), Sketch.Writer(2, "n1", 3, 2), Sketch.Writer(9, "n1"), new(Sketch.Writer(3, "n1").Key, [])];
 
@@ -43,7 +43,7 @@ public sealed class RegistryRulesTests
     }
 
     [Test]
-    public void Rows_stay_and_epochs_do_not_fall()
+    public void Lost_rows_and_epoch_regressions_between_snapshots_are_reported()
     {
         var findings = Check(Sketch.Node("n1").WithSnapshot(8, Sketch.Writer(1, "n1", 1, 2), Sketch.Writer(2, "n1")).WithSnapshot(9, Sketch.Writer(1, "n1")));
 
@@ -56,7 +56,7 @@ public sealed class RegistryRulesTests
     }
 
     [Test]
-    public void What_the_log_registers_is_missed_above_its_first_committed_entry()
+    public void A_registry_row_is_required_after_its_first_committed_registration()
     {
         ForgedEntry[] log = [Sketch.Register(5, 2, "n1", 1), Sketch.Register(6, 1, "n1", 1), Sketch.Register(7, 2, "n1", 1), Sketch.Register(8, 4, "n1", 1)];
 
@@ -91,7 +91,7 @@ public sealed class RegistryRulesTests
     [TestCase(4UL, false)]
     [TestCase(5UL, true)]
     [TestCase(6UL, false)]
-    public void An_epoch_needs_an_entry_where_the_log_is_whole_since_its_key_came(ulong index, bool isFound)
+    public void An_epoch_needs_a_log_entry_if_the_log_is_complete_since_its_key_was_added(ulong index, bool isFound)
     {
         var said = $"registry-not-logged: {Of} lists node {N1} under key 3 in epoch 2, which no log entry registers, although the log is complete since that key was introduced";
 
@@ -100,7 +100,7 @@ public sealed class RegistryRulesTests
 
     [TestCase(5UL, false)]
     [TestCase(6UL, true)]
-    public void An_epoch_falls_in_the_log_unless_the_higher_one_was_replaced(ulong index, bool isFound)
+    public void An_epoch_regression_in_the_log_is_reported_unless_the_entry_was_overwritten(ulong index, bool isFound)
     {
         var findings = Check(Sketch.Node("n1", Sketch.Register(5, 1, "n1", 2), Sketch.Register(index, 1, "n1", 1)));
 
@@ -127,7 +127,7 @@ public sealed class RegistryRulesTests
     }
 
     [Test]
-    public void A_node_that_had_no_time_or_was_waited_for_in_vain_is_a_doubt()
+    public void A_node_that_had_too_little_time_or_timed_out_registering_is_inconclusive()
     {
         RunEvent[] events =
             [new(1, RunEventKind.Healed, "", [], null), new(2, RunEventKind.Note, RunNote.NotRegistered, ["n2"], "why"), new(3, RunEventKind.Capture, "final", [], null)];
@@ -143,7 +143,7 @@ public sealed class RegistryRulesTests
     }
 
     [Test]
-    public void Without_any_registry_nobody_is_missing_from_it() =>
+    public void Without_any_registry_only_the_missing_positive_control_is_reported() =>
         Assert.That(AtRest(Sketch.Run(Sketch.Node("n1"))).Said(), Is.EqualTo(["control-dark? positive control not found: keys were bootstrapped, but no disk has a writer registry row"]));
 
     [Test]

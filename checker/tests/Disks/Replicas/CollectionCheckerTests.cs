@@ -49,7 +49,7 @@ public sealed class CollectionCheckerTests
     }
 
     [Test]
-    public void A_collected_deletion_is_none() => Assert.That(
+    public void A_collected_tombstone_is_not_a_violation() => Assert.That(
         new CollectionChecker().Check(Collect(row => IsString(row) && row.Header.IsTombstone), default).Findings,
         Is.Empty);
 

@@ -20,7 +20,7 @@ public sealed class ElectionsTests
     private static readonly byte[] ThreeMembers = Captured.Bytes(Captured.WholeFolder().Files.Single(file => file.Name == RaftPeers.FileName));
 
     [Test]
-    public void A_term_that_had_a_leader_and_no_vote_is_told_once()
+    public void A_term_with_a_leader_but_no_persisted_vote_is_reported_once()
     {
         var result = Check(Silent, Silent, Silent);
 
@@ -34,16 +34,16 @@ public sealed class ElectionsTests
     [TestCase(Founded, TestName = "A log ends before the term")]
     [TestCase(Founded + "? 2::1", TestName = "A log is damaged")]
     [TestCase(null, TestName = "A disk is missing")]
-    public void No_vote_is_missed_where_one_may_have_been(string? third) => Assert.That(Told(third is null ? Check(Silent, Silent) : Check(Silent, Silent, third)), Is.Empty);
+    public void A_missing_vote_is_not_reported_if_the_logs_are_incomplete(string? third) => Assert.That(Told(third is null ? Check(Silent, Silent) : Check(Silent, Silent, third)), Is.Empty);
 
     [Test]
-    public void Nobody_votes_for_the_entries_that_found_a_group() => Assert.That(Told(Check([.. Enumerable.Repeat("0::0 " + Founded, 3)])), Is.Empty);
+    public void Bootstrap_entries_need_no_vote() => Assert.That(Told(Check([.. Enumerable.Repeat("0::0 " + Founded, 3)])), Is.Empty);
 
     [Test]
-    public void Disks_that_list_no_members_prove_nothing() => Assert.That(Told(CheckWith([], Silent, Silent, Silent)), Is.Empty);
+    public void Votes_are_not_checked_on_disks_without_a_member_list() => Assert.That(Told(CheckWith([], Silent, Silent, Silent)), Is.Empty);
 
     [Test]
-    public void A_leader_that_commits_an_older_entry_first_is_told_once() => Assert.That(
+    public void A_leader_that_commits_an_older_term_entry_first_is_reported_once() => Assert.That(
         Told(Check(Counting, Backlog)),
         Is.EqualTo([$"older-term-committed n1 final wal/0.wal {Log(Backlog + "3.5 3:n1:2").Length}: n1 led term 3 and committed entry 3, from an older term, before any entry of its own term"]));
 
@@ -52,7 +52,7 @@ public sealed class ElectionsTests
     [TestCase(Backlog + "3.5 3:n1:2 3:n1:3 4:n2:3 4.6", Backlog, TestName = "It may have led no more")]
     [TestCase(Counting, Founded + "3:n2:1", TestName = "It lost the election")]
     [TestCase(Backlog, Counting, TestName = "It follows")]
-    public void Older_entries_may_be_committed_otherwise(string first, string second) => Assert.That(Told(Check(first, second)), Is.Empty);
+    public void Legal_commits_of_older_term_entries_are_not_reported(string first, string second) => Assert.That(Told(Check(first, second)), Is.Empty);
 
     private static IEnumerable<string> Told(CheckResult result) =>
         result.Findings.Where(finding => !finding.IsDoubt).Select(finding => $"{finding.Kind} {finding.Node} {finding.Capture} {finding.File} {finding.Offset}: {finding.Message}");

@@ -10,7 +10,7 @@ public sealed class LogComparisonTests
     [TestCase(2UL, 3, 5UL, "has different contents on each")]
     [TestCase(3UL, 2, 5UL, "has term 3 on one and term 2 on the other")]
     [TestCase(3UL, 3, 4UL, null)]
-    public void What_two_nodes_have_committed_is_the_same(ulong term, byte payload, ulong commit, string? what)
+    public void Committed_entries_must_match_across_nodes(ulong term, byte payload, ulong commit, string? what)
     {
         var notes = new AuditNotes();
 

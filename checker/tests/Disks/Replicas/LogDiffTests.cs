@@ -36,7 +36,7 @@ public sealed class LogDiffTests
     }
 
     [Test]
-    public void An_entry_is_applied_as_a_whole_but_for_its_fences()
+    public void An_entry_must_be_applied_atomically_except_for_its_fences()
     {
         Judge([Sketch.Put(2, "a", [1], ("b", [1]), ("fence", []))], 2, Row("a", 2));
 
@@ -47,7 +47,7 @@ public sealed class LogDiffTests
 
     [TestCase(1UL, 0UL)]
     [TestCase(2UL, 1UL << 62)]
-    public void Nothing_is_missed_of_a_store_that_is_behind_or_drops_old_versions(ulong index, ulong retained)
+    public void Missing_rows_are_not_reported_if_the_store_lags_or_drops_old_versions(ulong index, ulong retained)
     {
         Judge([Sketch.Put(2, "a", [1], ("b", [1]))], index, Row("a", 2), Sketch.Meta("min_retained_ts", retained));
 
@@ -55,7 +55,7 @@ public sealed class LogDiffTests
     }
 
     [Test]
-    public void A_deletion_is_missed_only_if_it_hides_a_value([Values] bool hides)
+    public void A_missing_deletion_is_reported_only_if_it_should_hide_a_value([Values] bool hides)
     {
         Judge([Sketch.Put(2, "a", null, ("b", [1]))], 3, Row("b", 2), Row("a", 3), hides ? Row("a", 1) : Sealer.Tombstone("a", Sketch.Version(1)));
 
@@ -63,7 +63,7 @@ public sealed class LogDiffTests
     }
 
     [Test]
-    public void Entries_that_left_nothing_are_a_doubt()
+    public void Entries_that_left_no_rows_are_inconclusive()
     {
         Judge([Sketch.Put(2, "a", [1]), Sketch.Put(3, "fence", []), Sketch.Put(4, "gone", null), Sketch.Put(5, "b", [1], ("c", [1])), Sketch.Put(6, "later", [1])], 5);
 
@@ -74,7 +74,7 @@ public sealed class LogDiffTests
     }
 
     [Test]
-    public void Rows_in_which_the_nodes_differ_are_not_told_again()
+    public void Rows_already_reported_as_replica_differences_are_skipped()
     {
         _told.UnionWith([RowDigest.Of(Row("b", 2).Key), RowDigest.Of(Row("c", 2).Key)]);
 
@@ -84,7 +84,7 @@ public sealed class LogDiffTests
     }
 
     [Test]
-    public void Nor_is_an_entry_missed_whose_only_row_was_told()
+    public void An_entry_whose_only_row_was_already_reported_is_skipped()
     {
         _told.Add(RowDigest.Of(Row("a", 2).Key));
 

@@ -14,7 +14,7 @@ public sealed class OwnSnapshotTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void A_store_that_holds_the_same_is_valid_and_the_pairs_are_counted()
+    public void A_store_that_matches_its_snapshots_is_valid_and_the_pairs_are_counted()
     {
         var result = Check((_, rows) => rows);
 
@@ -26,7 +26,7 @@ public sealed class OwnSnapshotTests
     }
 
     [Test]
-    public void Another_value_is_found() => Expect("holds a different value", (node, rows) =>
+    public void A_value_that_differs_between_store_and_snapshot_is_reported() => Expect("holds a different value", (node, rows) =>
     {
         var other = Sealer.Sealed(_cluster.Keys[1], 1, node.NextNonce(), "!redis|str|" + Key, ForgedCluster.TimestampAt(Written), Sealer.StringBody([1, 2, 3]));
         return rows.Select(row => row.Key.AsSpan().SequenceEqual(other.Key) ? other : row);
@@ -43,7 +43,7 @@ public sealed class OwnSnapshotTests
     }
 
     [Test]
-    public void A_version_that_is_lost_with_all_that_was_written_with_it_is_a_doubt()
+    public void A_version_lost_with_its_whole_transaction_is_inconclusive()
     {
         foreach (var node in _cluster.Nodes)
             node.Extra[$"data/{node.Name}/raft-engine"] = "etcd\n"u8.ToArray();

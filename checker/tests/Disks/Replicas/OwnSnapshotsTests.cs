@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Replicas;
 public sealed class OwnSnapshotsTests
 {
     [Test]
-    public void What_a_store_has_changed_or_lost_is_named_and_a_missing_part_only_of_a_whole_folder([Values] bool isWhole)
+    public void Changed_and_lost_rows_are_reported_and_missing_parts_only_for_complete_folders([Values] bool isWhole)
     {
         var snapshot = Sketch.State("n1", 8, Row("a", 5), Row("b", 5), Row("c", 5), Sealer.Tombstone("d", 5), Row("e", 6), Row("f", 6));
         var store = Sketch.State("n1", 9, Sketch.Sealed("a", 5), Sealer.Clear("c", 5, [2]));

@@ -47,7 +47,7 @@ public sealed class ReplicaCheckerTests
     }
 
     [Test]
-    public void Another_value_is_named()
+    public void Differing_values_are_reported()
     {
         Reseal("n3", 225, Sealer.StringBody([1, 2, 3]), expireAt: 0);
 
@@ -55,7 +55,7 @@ public sealed class ReplicaCheckerTests
     }
 
     [Test]
-    public void Another_expiry_is_named()
+    public void Differing_expiries_are_reported()
     {
         var value = _cluster.Canaries.First(canary => canary.Key == "k0225").Value;
         Reseal("n3", 225, Sealer.StringBody(value.Span), expireAt: 77);
@@ -90,7 +90,7 @@ public sealed class ReplicaCheckerTests
     }
 
     [Test]
-    public void Without_two_states_to_compare_the_answer_is_unknown()
+    public void Without_two_states_to_compare_the_verdict_is_unknown()
     {
         foreach (var node in _cluster.Nodes)
             node.Snapshots.Clear();
@@ -113,7 +113,7 @@ public sealed class ReplicaCheckerTests
     }
 
     [Test]
-    public void Stores_at_different_indexes_may_lag_but_a_difference_is_doubtful()
+    public void Stores_at_different_indexes_may_lag_but_a_difference_is_inconclusive()
     {
         var old = Sealer.Clear("!redis|str|a", 7, [1]);
         var young = Sealer.Clear("!redis|str|b", 900, [1]);

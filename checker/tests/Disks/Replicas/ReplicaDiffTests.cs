@@ -32,7 +32,7 @@ public sealed class ReplicaDiffTests
     }
 
     [Test]
-    public void At_different_indexes_only_what_both_retain_and_have_applied_is_missed([Range(4, 8)] int version, [Values] bool isSwapped)
+    public void At_different_indexes_only_versions_that_both_retain_and_applied_are_required([Range(4, 8)] int version, [Values] bool isSwapped)
     {
         var ahead = Sketch.State("n1", 10, Row("a", (ulong)version), Sketch.Writer(1, "n1"), Sketch.Meta("last_commit_ts", 9));
         var behind = Sketch.State("n2", 9, Sketch.Meta("min_retained_ts", 5), Sketch.Meta("last_commit_ts", 7));
@@ -44,7 +44,7 @@ public sealed class ReplicaDiffTests
     }
 
     [Test]
-    public void Rows_are_compared_opened_and_counted_where_that_is_needed_and_fails()
+    public void Rows_are_compared_decrypted_and_decryption_failures_are_counted()
     {
         static ForgedRow Broken(string key) => new(Sealer.RowKey(key, 5), Sketch.Sealed("other", 5).Value);
 

@@ -14,7 +14,7 @@ public sealed class UnloggedRowsTests
     private readonly AuditNotes _notes = new();
 
     [Test]
-    public void A_whole_log_explains_every_version()
+    public void With_a_complete_log_every_version_must_have_an_entry()
     {
         Judge(logFrom: 2, Sketch.State("n1", 9, Row("a"), Row("told"), Sketch.Applied(9)));
 
@@ -27,7 +27,7 @@ public sealed class UnloggedRowsTests
     [TestCase("n1", 9UL, true)]
     [TestCase("n1", 10UL, false)]
     [TestCase("n2", 5UL, false)]
-    public void A_log_from_an_own_snapshot_on_explains_what_that_lacks(string node, ulong index, bool isFound)
+    public void With_a_log_from_a_local_snapshot_every_newer_version_must_have_an_entry(string node, ulong index, bool isFound)
     {
         Judge(logFrom: 6, Snapshot(node, index, Row("old")), Sketch.State("n1", 9, Row("a"), Row("old")));
 

@@ -13,14 +13,14 @@ public sealed class ExpectedSidecarTests
     private const ulong EarlyRotation = 110;
 
     [Test]
-    public void A_rotation_that_no_log_holds_any_more_makes_no_sidecar_wrong() => Assert.That(Kinds(lastFrom: 310), Is.Empty);
+    public void A_rotation_compacted_out_of_all_logs_gives_no_sidecar_finding() => Assert.That(Kinds(lastFrom: 310), Is.Empty);
 
     [Test]
-    public void A_log_that_shows_everything_since_convicts() => Assert.That(Kinds(lastFrom: 105), Does.Contain("sidecar-not-as-logged"));
+    public void A_sidecar_that_contradicts_a_complete_log_is_reported() => Assert.That(Kinds(lastFrom: 105), Does.Contain("sidecar-not-as-logged"));
 
     /// <summary>The first two entries that enable name keys which are not active.</summary>
     [Test]
-    public void Each_field_that_the_log_tells_otherwise_is_named()
+    public void Each_sidecar_field_that_contradicts_the_log_is_reported()
     {
         ForgedEntry[] log = [Sketch.Rotate(5, 1), Sketch.Rotate(6, 2), Sketch.Enable(7, 3), Sketch.Enable(8, 4), Sketch.Enable(9, 1), Sketch.Enable(10, 2)];
 
@@ -47,10 +47,10 @@ public sealed class ExpectedSidecarTests
     public void A_sidecar_that_is_ahead_of_all_logs_may_have_other_keys() => Assert.That(Differences(sidecar => sidecar, Sketch.Rotate(5, 1), Sketch.Rotate(6, 2)), Is.Empty);
 
     [Test]
-    public void What_is_not_committed_changes_nothing() => Assert.That(Differences(sidecar => sidecar, Sketch.Rotate(401, 1)), Is.Empty);
+    public void Uncommitted_entries_do_not_change_the_expected_sidecar() => Assert.That(Differences(sidecar => sidecar, Sketch.Rotate(401, 1)), Is.Empty);
 
     [Test]
-    public void Behind_a_gap_any_key_may_be_the_active_one()
+    public void After_a_log_gap_any_key_may_be_active()
     {
         ForgedEntry[] log = [Sketch.Rotate(5, 1), Sketch.Rotate(6, 2), Sketch.Enable(9, 3), Sketch.Enable(10, 4)];
         var run = Sketch.Run(Sketch.Node("n1", log[..2]), Sketch.Node("n2", log[2..]));

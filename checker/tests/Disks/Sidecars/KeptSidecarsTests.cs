@@ -20,7 +20,7 @@ public sealed class KeptSidecarsTests
     [TestCase(300, 320, 2, "4", ExpectedResult = "keys.4 active")]
     [TestCase(300, 0, 4, null, ExpectedResult = "raft_applied_index")]
     [TestCase(301, 0, 2, null, ExpectedResult = "active")]
-    public string A_sidecar_that_was_repaired_is_held_to_the_log_as_far_as_its_node_had_applied_it(
+    public string A_sidecar_saved_before_a_repair_is_checked_against_the_applied_log(
         int index, int snapshot, int raftKey, string? missing)
     {
         var cluster = new ForgedCluster();

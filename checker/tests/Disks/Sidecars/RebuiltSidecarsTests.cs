@@ -11,7 +11,7 @@ public sealed class RebuiltSidecarsTests
     [TestCase(1, "n2", 9, false, false)]
     [TestCase(1, "n1", 10, false, false)]
     [TestCase(1, "n1", 9, true, false)]
-    public void It_has_the_keys_that_its_node_lost_before_unless_the_leader_was_behind_or_keys_ended(int second, string node, int applied, bool isRetiring, bool isFound)
+    public void A_rebuilt_sidecar_must_have_the_lost_keys_unless_the_leader_lagged_or_keys_retired(int second, string node, int applied, bool isRetiring, bool isFound)
     {
         var findings = RebuiltSidecars.Judge(
         [

@@ -29,7 +29,7 @@ public sealed class SidecarAgreementTests
     [TestCase(KeyPurpose.Storage, 1U, true, "holds the same key 1, but wrapped differently than")]
     [TestCase(KeyPurpose.Storage, 1U, false, "holds different key material for key 1 than")]
     [TestCase(KeyPurpose.Storage, 3U, true, "holds different key material for key 1 than")]
-    public void So_is_how_a_key_differs(KeyPurpose purpose, uint bytesOf, bool hasKek, string what)
+    public void A_differing_key_is_reported_with_the_kind_of_difference(KeyPurpose purpose, uint bytesOf, bool hasKek, string what)
     {
         var kek = Sketch.Run().Kek;
         var key = new SidecarKey(purpose, Sealer.Wrap(kek.ToArray(), Sketch.Key(bytesOf), new byte[12]), 1);

@@ -96,7 +96,7 @@ public sealed class SidecarCheckerTests
 
     [TestCase(3, Verdict.Invalid, "sidecar-missing")]
     [TestCase(1, Verdict.Unknown, "not-at-rest")]
-    public void What_was_captured_before_the_cluster_was_healed_need_not_agree(long captured, Verdict verdict, string kind)
+    public void Sidecars_captured_before_healing_need_not_agree(long captured, Verdict verdict, string kind)
     {
         RunEvent[] events = [new(captured, RunEventKind.Capture, "final", ["n1", "n2"], null), new(2, RunEventKind.Healed, "healed", ["n1", "n2"], null)];
 
@@ -136,7 +136,7 @@ public sealed class SidecarCheckerTests
     }
 
     [Test]
-    public void Without_the_kek_the_answer_is_unknown()
+    public void Without_the_KEK_the_verdict_is_unknown()
     {
         var disk = new Disk("n1").With(Path, Upstream.Sidecar, Private);
 
@@ -170,7 +170,7 @@ public sealed class SidecarCheckerTests
 
     [TestCase("\"local_epoch\": 0", "\"local_epoch\": 3", Verdict.Valid)]
     [TestCase("\"raft_applied_index\": 477", "\"raft_applied_index\": 478", Verdict.Invalid)]
-    public void A_sidecar_that_was_made_anew_may_have_forgotten_epochs_only(string now, string before, Verdict verdict)
+    public void A_rebuilt_sidecar_may_lose_only_its_epochs(string now, string before, Verdict verdict)
     {
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace(now, before)), Private);
         var last = new Disk("n1").With(Path, Upstream.Sidecar, Private);
@@ -184,7 +184,7 @@ public sealed class SidecarCheckerTests
     [TestCase("retire-raft-key", RolloutOutcome.Done, Verdict.Valid)]
     [TestCase("retire-raft-key", RolloutOutcome.Unavailable, Verdict.Invalid)]
     [TestCase("rotate-raft", RolloutOutcome.Done, Verdict.Invalid)]
-    public void A_key_may_be_gone_once_one_was_ended(string step, string outcome, Verdict verdict)
+    public void A_key_may_disappear_after_a_retirement_step(string step, string outcome, Verdict verdict)
     {
         var earlier = new Disk("n1", "before").With(Path, Encoding.UTF8.GetBytes(Text.Replace("\"2\": {", "\"7\": {")), Private);
         var last = new Disk("n1").With(Path, Upstream.Sidecar, Private);

@@ -11,7 +11,7 @@ public sealed class SidecarFileTests
     [TestCase("backup/2026-01-01/encryption/keys.json")]
     [TestCase("zz/keys.json")]
     [TestCase("data/n2/web/keys.json")]
-    public void Another_file_of_that_name_is_no_sidecar(string path)
+    public void A_file_with_the_sidecar_name_at_another_path_is_ignored(string path)
     {
         var cluster = new ForgedCluster();
         foreach (var node in cluster.Nodes)
@@ -21,7 +21,7 @@ public sealed class SidecarFileTests
     }
 
     [Test]
-    public void The_one_at_the_path_that_the_node_was_given_counts_wherever_it_lies()
+    public void The_sidecar_is_read_from_the_configured_path()
     {
         var cluster = new ForgedCluster();
         cluster["n2"].Extra["etc/secrets.json"] = Encoding.UTF8.GetBytes(cluster.SidecarText(1));
@@ -35,7 +35,7 @@ public sealed class SidecarFileTests
 
     [TestCase(false)]
     [TestCase(true)]
-    public void Without_a_sidecar_that_can_be_read_nothing_is_proven(bool isThere)
+    public void Without_a_readable_sidecar_the_verdict_is_unknown(bool isThere)
     {
         var cluster = new ForgedCluster();
         foreach (var node in cluster.Nodes)

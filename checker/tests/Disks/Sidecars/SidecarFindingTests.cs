@@ -9,36 +9,36 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 public sealed class SidecarFindingTests
 {
     [Test]
-    public void No_sidecar_at_all_is_a_doubt() =>
+    public void No_sidecar_on_any_disk_is_inconclusive() =>
         Assert.That(Told(Sketch.Run(Sketch.Node("n1").WithoutSidecar())), Is.EqualTo(["no-sidecar? no disk has a sidecar, although keys were bootstrapped"]));
 
     [Test]
-    public void One_that_is_missing_is_a_violation_and_a_missing_kek_a_doubt() => Assert.That(
+    public void A_missing_sidecar_is_a_violation_and_a_missing_KEK_is_inconclusive() => Assert.That(
         Told(Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2").WithoutSidecar()) with { Kek = default }),
         Is.EqualTo(["sidecar-missing: n2 has no sidecar, although keys were bootstrapped", "no-kek? the data keys cannot be unwrapped without the KEK"]));
 
     [Test]
-    public void Of_two_candidates_none_is_taken() => Assert.That(
+    public void Two_candidate_sidecars_are_reported_as_ambiguous() => Assert.That(
         Told(Sketch.RunOf(new Disk("n1").With("a/keys.json", []).With("b/keys.json", []).Image)),
         Is.EqualTo(["sidecar-ambiguous? n1 has several files that could be its sidecar, so none was used: a/keys.json, b/keys.json"]));
 
     [TestCase(3, "sidecar-version? the sidecar of n1 has a newer version than this suite can read: version 3 is not 1 or 2 [version]")]
     [TestCase(0, "sidecar-illegal: the sidecar of n1 cannot be read: version 0 is not 1 or 2")]
-    public void Only_a_later_version_is_no_fault(int version, string told) =>
+    public void An_unknown_sidecar_version_is_a_violation_unless_it_is_newer(int version, string told) =>
         Assert.That(Told(Sketch.Run(Sketch.Node("n1").WithSidecar("\"version\": 2", $"\"version\": {version}"))), Is.EqualTo([told]));
 
     [Test]
-    public void A_wrong_mode_and_a_key_that_does_not_open_are_named() => Assert.That(
+    public void A_wrong_file_mode_and_a_key_that_cannot_be_unwrapped_are_reported() => Assert.That(
         Told(Sketch.RunOf(new DiskImage("n1", "final", [ForgedSidecar.Of("n1").File with { Mode = UnixFileMode.UserRead }])) with { Kek = new byte[32] })[..2],
         Is.EqualTo(["sidecar-mode: the sidecar of n1 has file mode 400 instead of 600", "key-unwrap: key 1 in the sidecar of n1 cannot be unwrapped with the KEK [keys.1]"]));
 
     [Test]
-    public void So_is_what_the_log_tells_otherwise() => Assert.That(
+    public void A_sidecar_that_contradicts_the_log_is_reported() => Assert.That(
         Told(Sketch.Run(Sketch.Node("n1", Sketch.Rotate(302, 3)))),
         Is.EqualTo(["sidecar-not-as-logged: the sidecar of n1 has applied index 301, but the log has a later key change at index 302 [raft_applied_index]"]));
 
     [Test]
-    public void Nodes_that_are_not_at_rest_for_one_reason_are_told_together()
+    public void Nodes_that_are_unsettled_for_the_same_reason_share_one_finding()
     {
         var run = Sketch.Run(Sketch.Node("n1"), Sketch.Node("n2")) with { Timeline = [new RunEvent(1, RunEventKind.Healed, "", ["n3"], null)] };
 

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Sidecars;
 public sealed class SidecarHistoryTests
 {
     [Test]
-    public void All_that_fell_is_named_but_for_what_the_run_explains([Values] bool mayEnd, [Values] bool wasRebuilt, [Values] bool wasRewrapped)
+    public void Every_sidecar_regression_is_reported_unless_the_run_explains_it([Values] bool mayEnd, [Values] bool wasRebuilt, [Values] bool wasRewrapped)
     {
         var last = ForgedSidecar.Of("n1", change: sidecar => sidecar with
         {

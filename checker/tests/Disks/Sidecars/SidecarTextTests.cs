@@ -12,7 +12,7 @@ public sealed class SidecarTextTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void Another_key_on_the_first_node_makes_no_rows_of_others_broken()
+    public void A_different_key_on_the_first_node_does_not_mark_other_rows_as_broken()
     {
         Rewrap("n1", _cluster.Bytes(32));
 
@@ -21,7 +21,7 @@ public sealed class SidecarTextTests
 
     [TestCase(true, "holds the same key 1, but wrapped differently")]
     [TestCase(false, "holds different key material for key 1 than")]
-    public void A_key_that_was_wrapped_anew_is_told_from_another(bool isSame, string text)
+    public void A_rewrapped_key_is_distinguished_from_a_different_key(bool isSame, string text)
     {
         Rewrap("n2", isSame ? _cluster.Keys[1] : _cluster.Bytes(32));
 
@@ -29,7 +29,7 @@ public sealed class SidecarTextTests
     }
 
     [Test]
-    public void What_cannot_be_parsed_is_named_where_it_stands()
+    public void A_parse_error_is_reported_with_its_offset()
     {
         _cluster["n2"].SidecarEdits!.Add(("\"keys\": {", "\"keys\": !"));
 

@@ -18,7 +18,7 @@ public sealed class PebbleStateTests
     }
 
     [Test]
-    public void A_store_with_damaged_tables_is_not_put_together([Values(1, 2)] int tables)
+    public void A_store_with_damaged_tables_yields_no_state([Values(1, 2)] int tables)
     {
         var table = ForgedTable.Of([Sketch.Applied(8)]);
         table[5] ^= 1;
@@ -32,7 +32,7 @@ public sealed class PebbleStateTests
     }
 
     [Test]
-    public void Nor_is_one_with_a_file_that_cannot_be_opened([Values("000005.log", "000005.sst")] string name, [Values] bool isFirst)
+    public void A_store_with_an_unreadable_file_yields_no_state([Values("000005.log", "000005.sst")] string name, [Values] bool isFirst)
     {
         var image = new Disk("n1").With(Sketch.Store, Sketch.StoreLog(4, 1, Sketch.Applied(9))).Image;
         var file = new DiskFile($"data/n1/fsm.db/{name}", 4096, () => throw new IOException());

@@ -10,7 +10,7 @@ public sealed class ReplicaStatesTests
     private readonly AuditNotes _notes = new();
 
     [Test]
-    public void A_disk_shows_its_snapshots_by_their_names_and_its_store_by_what_it_notes()
+    public void Snapshots_are_indexed_by_file_name_and_the_store_by_its_applied_index()
     {
         var states = ReplicaStates.Of(Sketch.Node("n1").WithSnapshot(9, Sketch.Applied(8)).WithStore(Sketch.Applied(11), Sketch.Applied(12)).Image("final"), _notes);
 

@@ -11,7 +11,7 @@ public sealed class StoreOrderTests
     [TestCase(2UL, 20UL, 30UL)]
     [TestCase(4UL, 20UL, 30UL)]
     [TestCase(5UL, 30UL, null)]
-    public void An_operation_stands_between_two_notes_of_which_the_very_first_proves_nothing(ulong sequence, ulong before, ulong? behind)
+    public void An_operation_is_bounded_by_the_adjacent_applied_indexes_except_the_very_first(ulong sequence, ulong before, ulong? behind)
     {
         var order = StoreOrder.Of(TwoLogs());
 
@@ -19,11 +19,11 @@ public sealed class StoreOrderTests
     }
 
     [Test]
-    public void Numbers_that_no_log_of_the_store_has_are_a_gap() => Assert.That(StoreGaps.Of(TwoLogs()), Is.EqualTo([(3UL, 5UL)]));
+    public void Sequence_numbers_missing_from_all_store_logs_are_a_gap() => Assert.That(StoreGaps.Of(TwoLogs()), Is.EqualTo([(3UL, 5UL)]));
 
     [TestCase(1UL, ulong.MaxValue)]
     [TestCase(2UL, 7UL)]
-    public void A_note_of_the_highest_index_is_one_like_any_other(ulong sequence, ulong behind) => Assert.That(
+    public void The_maximum_applied_index_is_handled_like_any_other(ulong sequence, ulong behind) => Assert.That(
         StoreOrder.Of(Sketch.Node("n1").WithStore(Sketch.Applied(ulong.MaxValue), Sketch.Applied(ulong.MaxValue), Sketch.Applied(7)).Image("final")).AppliedBehind(sequence),
         Is.EqualTo(behind));
 

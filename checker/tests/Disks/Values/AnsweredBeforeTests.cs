@@ -15,11 +15,11 @@ public sealed class AnsweredBeforeTests
     private readonly ForgedCluster _cluster = new();
 
     [Test]
-    public void A_store_that_applied_all_proposals_of_all_logs_holds_everything_that_was_answered() =>
+    public void A_store_that_applied_every_logged_proposal_must_hold_all_acknowledged_writes() =>
         Assert.That(In(Run("n1", "n2", "n3"), applied: 329), Is.EqualTo(2));
 
     [Test]
-    public void One_that_has_not_is_only_behind() => Assert.That(In(Run("n1", "n2", "n3"), applied: 328), Is.Null);
+    public void A_store_with_unapplied_proposals_need_not_hold_all_acknowledged_writes() => Assert.That(In(Run("n1", "n2", "n3"), applied: 328), Is.Null);
 
     [Test]
     public void Two_logs_of_three_are_enough() => Assert.That(In(Run("n2", "n3"), applied: 329), Is.EqualTo(2));
@@ -28,7 +28,7 @@ public sealed class AnsweredBeforeTests
     public void A_node_that_was_captured_alone_may_have_been_cut_off() => Assert.That(In(Run("n2"), applied: 329), Is.Null);
 
     [Test]
-    public void A_cluster_that_was_captured_at_work_was_so_at_no_one_moment()
+    public void A_capture_without_healing_gives_no_acknowledgement_bound()
     {
         var run = Run("n1", "n2", "n3");
 

@@ -11,7 +11,7 @@ public sealed class CompressedBodyTests
     [TestCase(1, "", null)]
     [TestCase(1, "020007", null)]
     [TestCase(1, "FFFFFFFF0F", null)]
-    public void What_is_flagged_is_unpacked_if_it_is_whole_and_not_too_long(byte flag, string held, string? body)
+    public void A_flagged_body_is_decompressed_if_complete_and_within_the_size_limit(byte flag, string held, string? body)
     {
         ReadOnlySpan<byte> plain = Convert.FromHexString(held);
 

@@ -40,7 +40,7 @@ public sealed class NewestValuesTests
     }
 
     [Test]
-    public void A_write_that_nobody_acknowledged_need_not_be_there()
+    public void An_unacknowledged_write_may_be_absent()
     {
         Overwrite(acknowledged: false);
 
@@ -48,7 +48,7 @@ public sealed class NewestValuesTests
     }
 
     [Test]
-    public void A_write_that_was_answered_after_the_last_write_on_the_disk_need_not_be_there()
+    public void A_write_acknowledged_after_the_last_stored_write_may_be_absent()
     {
         var value = _cluster.Bytes(40);
         _cluster.Canaries.Add(new Canary(Phase.RotatedRaft, Key, value, Acked: true) { Operation = 90, Acknowledgement = 91 });
@@ -111,7 +111,7 @@ public sealed class NewestValuesTests
     }
 
     [Test]
-    public void Values_without_any_row_to_compare_make_the_answer_unknown()
+    public void Values_without_any_row_to_compare_make_the_verdict_unknown()
     {
         _cluster.Canaries.RemoveAll(_ => true);
         _cluster.Canaries.Add(new Canary(Phase.Phase0, "another", _cluster.Bytes(40), Acked: true));

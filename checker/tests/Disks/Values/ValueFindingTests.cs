@@ -17,7 +17,7 @@ public sealed class ValueFindingTests
     [TestCase(1, null)]
     [TestCase(2, "0 wrote")]
     [TestCase(4, "2 read")]
-    public void A_key_is_missed_by_the_last_proof_before_the_capture(long before, string? proof)
+    public void A_lost_key_cites_the_last_operation_that_proves_it_before_the_capture(long before, string? proof)
     {
         _history.Read(OperationValue.Of("a"), 2, 3);
 
@@ -29,7 +29,7 @@ public sealed class ValueFindingTests
     [TestCase(4, 5UL, 1)]
     [TestCase(4, 4UL, 2)]
     [TestCase(4, 1UL, 2)]
-    public void A_later_write_makes_a_value_stale_and_is_missed_above_the_retention_mark(long before, ulong retained, int findings)
+    public void A_missing_later_write_is_a_stale_value_and_above_the_retention_mark_a_lost_version(long before, ulong retained, int findings)
     {
         _history.Write(OperationValue.Of("b"), 2, 3);
 
@@ -59,7 +59,7 @@ public sealed class ValueFindingTests
         Is.EqualTo(isFound ? "value-twice: n1 holds the value of operation 0 as version 5 of x, and also as version 6, although it was written once" : null));
 
     [Test]
-    public void A_compressed_version_is_booked_like_any_other() =>
+    public void A_compressed_version_is_also_checked_for_duplicates() =>
         Assert.That(Judge("a", 2, Row(5, "a"), Sketch.Compressed("!redis|str|x", 6, [4, 3 << 2, .. Sealer.StringBody("a"u8)])), Has.One.StartsWith("value-twice"));
 
     private static ForgedRow Row(ulong version, string value) => Sealer.Clear("!redis|str|x", version, Sealer.StringBody(Encoding.ASCII.GetBytes(value)));

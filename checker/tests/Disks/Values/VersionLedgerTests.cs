@@ -53,7 +53,7 @@ public sealed class VersionLedgerTests
 
     /// <summary>The version that a disk holds may be that of the first write: then it does not show that the node knew of what came before the second.</summary>
     [Test]
-    public void A_value_that_is_written_again_after_the_capture_demands_nothing()
+    public void A_value_written_again_after_the_capture_gives_no_finding()
     {
         var cluster = new ForgedCluster();
         var canary = cluster.Canaries.Single(canary => canary.Key == ForgedCluster.KeyAt(Written));

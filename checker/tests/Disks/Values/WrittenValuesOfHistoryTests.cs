@@ -11,7 +11,7 @@ public sealed class WrittenValuesOfHistoryTests
 {
     [TestCase(null, 0L, null)]
     [TestCase(2L, 2L, 3L)]
-    public void A_value_is_of_the_call_that_its_canary_names_or_else_of_the_first(long? named, long invoked, long? acknowledged)
+    public void A_value_belongs_to_the_call_named_by_its_canary_or_else_to_its_first_write(long? named, long invoked, long? acknowledged)
     {
         var value = Of(new HistoryBuilder().UnknownWrite(OperationValue.Of("v"), 0, 1).Write(OperationValue.Of("v"), 2, 3), Written("v", named)).All.Single();
 
@@ -30,7 +30,7 @@ public sealed class WrittenValuesOfHistoryTests
     }
 
     [Test]
-    public void Beside_a_malformed_history_the_canaries_tell() =>
+    public void Canaries_supply_the_operations_when_the_history_is_malformed() =>
         Assert.That(Of(new HistoryBuilder().Write(OperationValue.Of("v"), 1, 0), Written("v", 7)).OperationsOfKey("x"), Is.EqualTo([7L]));
 
     [Test]
@@ -47,7 +47,7 @@ public sealed class WrittenValuesOfHistoryTests
     }
 
     [Test]
-    public void A_value_is_found_at_the_begin_however_many_lengths_there_are([Values(1, 5)] int lengths)
+    public void A_value_at_the_start_of_a_row_is_found_for_any_number_of_value_lengths([Values(1, 5)] int lengths)
     {
         var values = Of(new HistoryBuilder(), [.. Enumerable.Range(0, lengths).Select(i => Written(new string((char)('a' + i), 2 + i), i))]);
 
@@ -56,7 +56,7 @@ public sealed class WrittenValuesOfHistoryTests
 
     [TestCase("bbaa")]
     [TestCase("-bbaa")]
-    public void Of_two_values_in_a_row_that_at_its_begin_counts(string held) =>
+    public void A_row_with_two_values_matches_the_one_at_its_start(string held) =>
         Assert.That(Of(new HistoryBuilder(), Written("aa", 0), Written("bb", 1)).Find("x", Encoding.ASCII.GetBytes(held))?.Invoked, Is.EqualTo(1));
 
     [TestCase(0, 0)]

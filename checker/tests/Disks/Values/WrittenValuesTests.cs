@@ -22,11 +22,11 @@ public class WrittenValuesTests
     [TestCase("r1", "", true)]
     [TestCase("r1", "\u0002", false)]
     [TestCase("r2", "\u0001", false)]
-    public void A_value_too_short_to_be_searched_for_is_known_all_the_same(string key, string value, bool isKnown) =>
+    public void A_value_too_short_for_the_scan_is_still_recognized(string key, string value, bool isKnown) =>
         Assert.That(_values.IsShort(key, System.Text.Encoding.ASCII.GetBytes(value)), Is.EqualTo(isKnown));
 
     [Test]
-    public void A_value_is_found_wherever_it_stands_in_what_a_row_holds([Values(0, 1, 2, 500)] int before, [Values(0, 1, 900)] int after)
+    public void A_value_is_found_at_any_offset_in_a_row([Values(0, 1, 2, 500)] int before, [Values(0, 1, 900)] int after)
     {
         byte[] held = [.. new byte[before], .. Canary, .. new byte[after]];
 

@@ -26,7 +26,7 @@ public sealed class AuditNotesTests
     }
 
     [Test]
-    public void A_thousand_keys_are_told_once_each_and_all_are_counted()
+    public void Up_to_a_thousand_keys_are_reported_once_each_and_all_findings_are_counted()
     {
         for (var i = 0; i < 2002; i++)
             _notes.ViolationOfKey("kind", "n1", $"{i / 2}", () => new Finding("kind", $"{i}"));
@@ -35,7 +35,7 @@ public sealed class AuditNotesTests
     }
 
     [Test]
-    public void What_is_found_in_a_damaged_file_is_damage_and_takes_no_room_from_violations()
+    public void Findings_in_a_damaged_file_are_inconclusive_and_do_not_use_the_listing_limit()
     {
         Add("old", 21);
         _notes.Provisionally(() => Add("new", 1), () => false);
@@ -50,7 +50,7 @@ public sealed class AuditNotesTests
         Assert.That(() => _notes.Provisionally(() => _notes.Count("rows"), () => throw new IOException()), Throws.Nothing);
 
     [Test]
-    public void Damage_is_told_with_its_place()
+    public void Damage_is_reported_with_its_file_and_offset()
     {
         _notes.Unreadable(new Disk("n1").Image, "f", [(9, "torn")]);
 

@@ -10,7 +10,7 @@ public sealed class DiskWalkTests
     [TestCase(Sketch.Wal, "wal")]
     [TestCase(Sketch.Store, Sketch.Store)]
     [TestCase("data/n1/fsm.db/store.db", "fsm.db")]
-    public void What_cannot_be_opened_is_a_doubt(string path, string named)
+    public void A_file_that_cannot_be_opened_is_inconclusive(string path, string named)
     {
         var image = new DiskImage("n1", "final", [new DiskFile(path, 4096, () => throw new IOException("gone"))]);
         var notes = new AuditNotes();
@@ -23,7 +23,7 @@ public sealed class DiskWalkTests
     }
 
     [Test]
-    public void So_is_a_record_of_the_log_that_holds_no_entry()
+    public void A_log_record_without_an_entry_is_inconclusive()
     {
         var notes = new AuditNotes();
 

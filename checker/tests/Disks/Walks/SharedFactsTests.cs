@@ -50,7 +50,7 @@ public sealed class SharedFactsTests
     }
 
     [Test]
-    public void Every_checker_is_told_of_damage_that_the_first_one_found()
+    public void Cached_damage_is_reported_to_every_checker()
     {
         var image = Sketch.Node("n1").WithFile("data/n1/fsm-snap/000000000000000a.fsm", [1, 2, 3]).Image("final");
 

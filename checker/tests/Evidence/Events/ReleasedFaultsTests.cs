@@ -33,7 +33,7 @@ public sealed class ReleasedFaultsTests
     [TestCase("store", ExpectedResult = Place.Store)]
     [TestCase("snapshots", ExpectedResult = Place.Snapshots)]
     [TestCase("sidecar", ExpectedResult = Place.Sidecar)]
-    public Place? A_write_error_has_the_place_of_its_own_note(string part)
+    public Place? The_location_of_a_write_error_comes_from_its_own_note(string part)
     {
         var begin = new RunEvent(5, RunEventKind.FaultBegin, "write-error", ["n1"], "f1");
         var note = begin with { Kind = RunEventKind.Note };

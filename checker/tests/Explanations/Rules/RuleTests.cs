@@ -60,7 +60,7 @@ public sealed class RuleTests
 
     /// <summary>Some edits leave a lawful run. The snapshot shows when a rule begins to accept more, or less.</summary>
     [TestCaseSource(nameof(Names))]
-    public void A_rule_keeps_its_report_and_its_bounds(string name)
+    public void The_report_and_bounds_of_each_rule_match_their_snapshot(string name)
     {
         var (rule, run) = (Table[name], Table[name].Create(true));
         var (listed, unproven) = (rule.Check(run, [rule.Entry]), rule.Check(rule.Create(false), [rule.Entry]));

@@ -23,7 +23,7 @@ public sealed class DynamoStepTests
     [TestCase(Update, Two, "a1", null, StepEffects.NothingStored, true)]
     [TestCase(Update, Two, "a1", "a3", StepEffects.WrongValue, true)]
     [TestCase(Update, Two, "a2", "a3", StepEffects.WrongReply, false)]
-    public void The_reply_and_the_rows_are_blamed_apart(
+    public void Wrong_replies_and_wrong_rows_are_reported_separately(
         string request, string reply, string before, string? after, string? effect, bool hasWrongRows)
     {
         var result = Check(request, reply, before, after);

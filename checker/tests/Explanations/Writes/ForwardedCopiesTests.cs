@@ -12,7 +12,7 @@ public sealed class ForwardedCopiesTests
     [TestCase("n1 n1 n1 n1", 5, ExpectedResult = "a write was applied more than 2 times for each leader")]
     [TestCase("n1 n2 n2 n1", 2, ExpectedResult = "a repeated write was sent to the leader, not forwarded")]
     [TestCase("n1", 2, ExpectedResult = "the logs do not show which node led term 3")]
-    public string? Another_node_must_have_led_since_it_was_sent(string leaders, int copies) =>
+    public string? A_forwarded_duplicate_requires_a_leader_change_since_the_request(string leaders, int copies) =>
         FindObjection(CreateRun(leaders, copies));
 
     [Test]

@@ -18,7 +18,7 @@ public sealed class MissedWritesTests
     private const string One = "\0\0\0\0\0\0\0\u0001";
 
     [Test]
-    public void A_quarantine_does_not_take_a_proven_race_that_no_issue_lists()
+    public void A_quarantine_does_not_cover_a_proven_race_that_no_issue_lists()
     {
         var checker = new ModelChecker("redis", "redis");
         var context = LoggedRun.Read("setnx").CreateContext(new MissedWritesExplanation(), checker);

@@ -15,7 +15,7 @@ public sealed class OrphanedLocksTests
     [TestCase("EVAL", "no answer: timeout", 1, ExpectedResult = Verdict.Invalid)]
     [TestCase("EVAL", "txn locked", 2, ExpectedResult = Verdict.Invalid)]
     [TestCase("GET", "no answer: timeout", 2, ExpectedResult = Verdict.Invalid)]
-    public Verdict Busy_replies_are_excused_only_while_two_scripts_wait_for_the_lock(
+    public Verdict Busy_replies_are_explained_only_while_two_scripts_wait_for_the_lock(
         string command, string error, int waiting)
     {
         var logged = new LoggedRun().Entry(1, 1, TestRows.Text("o1", "5")).As(RequestPhase.Prepare);

@@ -58,7 +58,7 @@ public sealed class ProvenFailuresTests
     [TestCase("o1", false, ExpectedResult = true)]
     [TestCase("o2", false, ExpectedResult = false)]
     [TestCase("o1", true, ExpectedResult = false)]
-    public bool Without_a_log_a_missing_chunk_is_excused_but_not_tested(string logged, bool isReplaced)
+    public bool Without_a_log_a_missing_chunk_is_explained_but_listed_as_not_tested(string logged, bool isReplaced)
     {
         var run = new LoggedRun { RequestOf = call => Sends(call, call.Function == "read" ? "GetObject" : "PutObject") }
             .Calls("write o1 CNRYc").Fails("write o1 CNRYa", "internal error")

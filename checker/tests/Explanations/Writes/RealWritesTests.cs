@@ -78,7 +78,7 @@ public sealed class RealWritesTests
     }
 
     [Test]
-    public void The_second_write_with_one_commit_timestamp_is_taken_back()
+    public void The_second_write_with_the_same_commit_timestamp_is_treated_as_skipped()
     {
         var run = LoggedRun.Read("timestamp");
 

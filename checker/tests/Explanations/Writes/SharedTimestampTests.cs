@@ -12,7 +12,7 @@ public sealed class SharedTimestampTests
 {
     [TestCase(1, ExpectedResult = "known")]
     [TestCase(9, ExpectedResult = "new")]
-    public string The_version_of_a_skipped_write_must_hold_its_rival(byte held) =>
+    public string The_version_of_a_skipped_write_must_hold_the_competing_value(byte held) =>
         Explain(Run([Batch(2, Put("w7", 5, 1), Put("w7", 5, 2))], Row("w7", 5, held)));
 
     [TestCase(6UL, ExpectedResult = "")]
@@ -24,7 +24,7 @@ public sealed class SharedTimestampTests
 
     [TestCase("other", ExpectedResult = "known")]
     [TestCase("w7", ExpectedResult = "new")]
-    public string An_unknown_opcode_spoils_only_the_rows_that_it_changed(string changed) => Explain(Run(
+    public string An_unknown_opcode_invalidates_the_replay_only_for_rows_that_it_changed(string changed) => Explain(Run(
         [Sketch.Entry(2, [0x42, 1]), Batch(3, Put("w7", 5, 1), Put("w7", 5, 2))],
         Row(changed, 4, 9),
         Row("w7", 5, 1)));

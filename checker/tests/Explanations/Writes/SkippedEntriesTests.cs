@@ -21,7 +21,7 @@ public sealed class SkippedEntriesTests
     [TestCase("n2", 14, 100, ExpectedResult = "known new")]
     [TestCase("n2", 211, 211, ExpectedResult = "new")]
     [TestCase("n1", 14, 211, ExpectedResult = "new")]
-    public string Only_the_backlog_of_the_restarted_node_is_excused(string node, int applied, int commit) =>
+    public string Only_the_backlog_of_the_restarted_node_is_explained(string node, int applied, int commit) =>
         Explain(Disks.Value, node, applied, commit);
 
     /// <summary>n3 has a copy of n2's disk, and no backlog of its own. Only polling has the time of its install.</summary>

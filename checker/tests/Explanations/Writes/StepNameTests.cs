@@ -7,7 +7,7 @@ public sealed class StepNameTests
 {
     /// <summary>Users' lists match these names, so they are a stored format.</summary>
     [Test]
-    public void Mechanisms_keep_their_released_names() => Assert.That(
+    public void Failure_modes_keep_their_released_names() => Assert.That(
         Enum.GetValues<RaceReason>().Cast<RaceReason?>().Append(null).Select(StepEffects.Of)
             .Concat(Enum.GetValues<DropReason>().Select(StepEffects.Of)),
         Is.EqualTo([

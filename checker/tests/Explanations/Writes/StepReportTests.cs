@@ -37,14 +37,14 @@ public sealed class StepReportTests
         StepEffects.Unrequested);
 
     [Test]
-    public void A_request_without_an_answer_may_commit_later() => AssertSteps(
+    public void A_request_without_a_response_may_commit_later() => AssertSteps(
         Set().Entry(2, 3, Text("y.b", "CNRYb")).Entry(3, 4, Text("y.a", null))
             .Fails("command y [[DEL y.a nil]]", "no answer: timeout").Calls("command y [[SET y.b CNRYb OK]]")
             .Calls("read y [[GET y.a nil]]").Calls("read y [[GET y.b nil]]"),
         "GET on a string: nothing is found");
 
     [Test]
-    public void An_answered_request_cannot_commit_later() => AssertSteps(
+    public void An_acknowledged_request_cannot_commit_later() => AssertSteps(
         Set().Entry(2, 3, Text("y.b", "CNRYb")).Entry(3, 4, Text("y.a", null))
             .Calls("command y [[DEL y.a 1]]").Calls("command y [[SET y.b CNRYb OK]]").Calls("read y [[GET y.a CNRYa]]"),
         "DEL on a string: nothing is stored", StepEffects.Unrequested);
@@ -80,7 +80,7 @@ public sealed class StepReportTests
 
     [TestCase(false, ExpectedResult = "SET on a set: old rows stay")]
     [TestCase(true, ExpectedResult = "SET leaves the wrong contents")]
-    public string? One_client_keeps_the_models_name_unless_old_rows_explain_its_reply(bool isClean)
+    public string? A_single_client_finding_keeps_its_model_variant_unless_old_rows_explain_it(bool isClean)
     {
         string[] removal = isClean ? [Member("y.a", "m", null), Header("st", "y.a", null)] : [];
         var run = new LoggedRun().Entry(1, 2, Member("y.a", "m"), Header("st", "y.a", 1))

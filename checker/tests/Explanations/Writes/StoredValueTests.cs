@@ -102,7 +102,7 @@ public sealed class StoredValueTests
     [TestCase("y.a", "SADD on an absent key", true, ExpectedResult = false)]
     [TestCase("y.b", "SADD on an absent key", false, ExpectedResult = false)]
     [TestCase("y.a", "SADD on a set", false, ExpectedResult = false)]
-    public bool An_unlisted_error_is_excused_while_its_key_is_damaged(string key, string trigger, bool isRepaired)
+    public bool An_unlisted_error_is_explained_while_its_key_is_damaged(string key, string trigger, bool isRepaired)
     {
         var run = new LoggedRun().Entry(1, 2, Member("y.a", "a")).Calls("command y [[SADD y.a a 1]]");
         if (isRepaired)
@@ -114,7 +114,7 @@ public sealed class StoredValueTests
     [TestCase("q", "a commit landed *", ExpectedResult = true)]
     [TestCase("p", "a commit landed *", ExpectedResult = false)]
     [TestCase("q", "a longer name *", ExpectedResult = false)]
-    public bool So_is_one_of_a_damaged_queue(string key, string step) => new LoggedRun()
+    public bool An_unlisted_error_is_explained_while_its_queue_is_damaged(string key, string step) => new LoggedRun()
         .Race(Push("q", 0, "CNRYa"), Push("q", 0, "CNRYb")).Calls("enqueue q CNRYa", "enqueue q CNRYb")
         .Fails($"dequeue {key} nil", "ERR bad header").ExcusesLastFailure(new WrongStepsExplanation { Steps = [step] });
 

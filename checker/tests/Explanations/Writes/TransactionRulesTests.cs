@@ -37,7 +37,7 @@ public sealed class TransactionRulesTests
     [TestCase("P 1 1 a; C 2 3 a", ExpectedResult = "Refused")]
     [TestCase("P 1 1 a; A 2 3 a", ExpectedResult = "Applied")]
     [TestCase("P 1 1 a; A 2 3 a; C 1 4 a", ExpectedResult = "Applied a")]
-    public string The_last_entry_ends_as_in_elastickv(string log)
+    public string The_outcome_of_the_last_entry_follows_the_elastickv_transaction_rules(string log)
     {
         var (rules, result) = (new TransactionRules((_, _) => true), "");
         foreach (var words in log.Split("; ").Select(entry => entry.Split(' ')))

@@ -28,7 +28,7 @@ public sealed class TriggeredStepsTests
     [TestCase("read y [[SISMEMBER y.a n 1]]", ExpectedResult = false, Description = "invented")]
     [TestCase("command y [[SETNX y.a CNRYb 1]]", ExpectedResult = false, Description = "no entry")]
     [TestCase("command y [[RENAME y.a y.c OK]]", ExpectedResult = false, Description = "no entry")]
-    public bool Beside_a_late_commit(string call)
+    public bool A_wrong_step_is_accepted_only_when_a_late_commit_explains_it(string call)
     {
         Assert.That(IsAccepted(Replace(overtaker: 50, call), Late), Is.False, "without the trigger");
         return IsAccepted(Replace(overtaker: 52, call), Late);

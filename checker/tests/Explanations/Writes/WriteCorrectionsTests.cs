@@ -20,7 +20,7 @@ public sealed class WriteCorrectionsTests
     [TestCase("1", ExpectedResult = true)]
     [TestCase("nil", ExpectedResult = false)]
     [TestCase("2", ExpectedResult = false)]
-    public bool Two_increments_give_one_sum(string read) => IsExplained("counter", Lost, new LoggedRun()
+    public bool Two_racing_increments_that_return_one_sum_are_explained_as_a_lost_update(string read) => IsExplained("counter", Lost, new LoggedRun()
         .Race([Text("c", "1")], [Text("c", "1")])
         .Calls("incr c 1", "incr c 1").Calls($"read c {read}"));
 
@@ -48,7 +48,7 @@ public sealed class WriteCorrectionsTests
 
     [TestCase("[CNRYa]", ExpectedResult = true)]
     [TestCase("[]", ExpectedResult = false)]
-    public bool Write_skew(string read) => IsExplained("list-append", Lost, new LoggedRun()
+    public bool Write_skew_of_racing_appends_is_explained_but_further_loss_is_not(string read) => IsExplained("list-append", Lost, new LoggedRun()
         .Race([Item("l", 0, "CNRYa")], [Item("m", 0, "CNRYb")])
         .Calls("txn - [[append l CNRYa] [r m []]]", "txn - [[append m CNRYb] [r l []]]")
         .Calls($"txn - [[r l {read}] [r m [CNRYb]]]"));
@@ -56,13 +56,13 @@ public sealed class WriteCorrectionsTests
     [TestCase("[b0 100] [b1 105]", ExpectedResult = true)]
     [TestCase("[b0 100] [b1 104]", ExpectedResult = false)]
     [TestCase("[b0 95] [b1 100]", ExpectedResult = false)]
-    public bool A_transfer_lands_within_a_read(string read) => IsExplained("bank-balances", Lost, new LoggedRun()
+    public bool A_read_torn_by_a_racing_transfer_is_explained(string read) => IsExplained("bank-balances", Lost, new LoggedRun()
         .Race([Text("b0", "95 CNRYa"), Text("b1", "105 CNRYb")], ["!other="])
         .Calls("transfer b [b0 b1 5 CNRYa CNRYb]", $"read b [{read}]").Calls("read b [[b0 95] [b1 105]]"));
 
     [TestCase("[CNRYc]", ExpectedResult = true)]
     [TestCase("[]", ExpectedResult = false)]
-    public bool Two_pushes_leave_a_hole(string rest) => IsExplained("queue", Lost, new LoggedRun()
+    public bool A_queue_gap_left_by_two_racing_pushes_is_explained(string rest) => IsExplained("queue", Lost, new LoggedRun()
         .Race([Item("q", 0, "CNRYa")], [Item("q", 0, "CNRYb")]).Entry(53, 54, Item("q", 2, "CNRYc"))
         .Entry(54, 55, Claim(0), Item("q", 0)).Entry(55, 56, Claim(1))
         .Calls("enqueue q CNRYa", "enqueue q CNRYb").Calls("enqueue q CNRYc")
@@ -70,7 +70,7 @@ public sealed class WriteCorrectionsTests
 
     [TestCase("[CNRYc]", ExpectedResult = true)]
     [TestCase("[]", ExpectedResult = false)]
-    public bool Two_pops_return_one_element_and_skip_the_next(string rest) => IsExplained("queue", Lost, new LoggedRun()
+    public bool Racing_pops_that_return_one_element_and_skip_the_next_are_explained(string rest) => IsExplained("queue", Lost, new LoggedRun()
         .Entry(1, 2, Item("q", 0, "CNRYa")).Entry(2, 3, Item("q", 1, "CNRYb")).Entry(3, 4, Item("q", 2, "CNRYc"))
         .Race([Claim(0), Item("q", 0)], [Claim(0), Item("q", 0)])
         .Calls("enqueue q CNRYa").Calls("enqueue q CNRYb").Calls("enqueue q CNRYc")
@@ -78,7 +78,7 @@ public sealed class WriteCorrectionsTests
 
     [TestCase("nil", ExpectedResult = true)]
     [TestCase("CNRYa", ExpectedResult = false)]
-    public bool Two_receives_get_one_message(string third)
+    public bool Racing_receives_of_one_message_are_explained(string third)
     {
         const string Message = $"!sqs|msg|data|{Queue}aWQ={{\"body\":\"Q05SWWE=\"}}", Visible =
             $"!sqs|msg|vis|{Queue}1";
@@ -89,7 +89,7 @@ public sealed class WriteCorrectionsTests
 
     [TestCase("CNRYb", ExpectedResult = true)]
     [TestCase("nil", ExpectedResult = false)]
-    public bool Two_conditional_writes_succeed(string read) => IsExplained("redis", Lost, new LoggedRun()
+    public bool Two_racing_conditional_writes_that_both_succeed_are_explained(string read) => IsExplained("redis", Lost, new LoggedRun()
         .Race([Text("y.a", "CNRYa")], [Text("y.a", "CNRYb")])
         .Calls("command y [[SET y.a CNRYa NX OK]]", "command y [[SET y.a CNRYb NX OK]]")
         .Calls($"read y [[GET y.a {read}]]"));
@@ -106,7 +106,7 @@ public sealed class WriteCorrectionsTests
     [TestCase(2, "[CNRYa CNRYa]", ExpectedResult = true)]
     [TestCase(2, "[CNRYa CNRYa CNRYa]", ExpectedResult = false)]
     [TestCase(3, "[CNRYa CNRYa CNRYa]", ExpectedResult = false)]
-    public bool A_forwarded_push_runs_again(int copies, string read)
+    public bool A_duplicate_push_is_explained_only_by_copies_in_the_log(int copies, string read)
     {
         var (list, queue) = (new LoggedRun(), new LoggedRun());
         for (var copy = 0; copy < copies; copy++)

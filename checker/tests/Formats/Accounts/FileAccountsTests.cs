@@ -22,13 +22,13 @@ public sealed class FileAccountsTests
     }
 
     [Test]
-    public void A_sidecar_that_does_not_read_is_not_accounted_for()
+    public void An_unparsable_sidecar_is_not_accounted_for()
     {
         Assert.That(Count("keys.json", Utf8("{}")), Is.EqualTo((0, 0)));
     }
 
     [Test]
-    public void The_torn_end_of_a_Raft_log_is_left_behind_but_damage_is_not()
+    public void A_torn_Raft_log_tail_counts_as_leftover_bytes_but_damage_does_not()
     {
         var log = new ForgedWal().ToArray(0);
 
@@ -48,7 +48,7 @@ public sealed class FileAccountsTests
     }
 
     [Test]
-    public void An_older_log_behind_that_of_Pebble_is_left_behind([Values("1.log", "MANIFEST-1")] string name)
+    public void Old_records_in_a_recycled_Pebble_log_count_as_leftover_bytes([Values("1.log", "MANIFEST-1")] string name)
     {
         var older = new ForgedPebbleLog(1).Record(Filled(39)).Record(Filled(39)).ToArray();
 
@@ -76,7 +76,7 @@ public sealed class FileAccountsTests
     }
 
     [Test]
-    public void A_trunk_names_no_more_free_pages_than_it_has_room_for()
+    public void A_freelist_trunk_is_read_only_up_to_its_capacity()
     {
         var trunk = Changed(Changed(new byte[512], 0, Hex("00000003 ffffffff")), 508, Big(4u));
 
@@ -88,7 +88,7 @@ public sealed class FileAccountsTests
     [TestCase("a-shm", 32_768, 1u, ExpectedResult = 0)]
     [TestCase("a-shm", 32_769, 0u, ExpectedResult = 0)]
     [TestCase("a", 32_768, 0u, ExpectedResult = 0)]
-    public int The_index_of_a_log_is_known_by_name_and_length_and_version(string name, int length, uint version) =>
+    public int A_SQLite_WAL_index_is_recognized_by_name_length_and_version(string name, int length, uint version) =>
         Count(name, Changed(new byte[length], 0, Little(version))).Parsed;
 
     [TestCase(1u, 536, ExpectedResult = 536)]
@@ -96,7 +96,7 @@ public sealed class FileAccountsTests
     [TestCase((1u << 20) + 1, 536, ExpectedResult = 0)]
     [TestCase(0u, 536, ExpectedResult = 0)]
     [TestCase(1u, 535, ExpectedResult = 0)]
-    public int Whole_frames_of_an_older_log_of_a_database_are_left_behind(uint page, int length)
+    public int Complete_frames_of_an_older_SQLite_WAL_count_as_leftover_bytes(uint page, int length)
     {
         var (parsed, left) = Count("a-wal", [.. ForgedDatabase.Log(false, (1, true, Filled(512))), .. Changed(Filled(length), 0, Big(page))]);
 

@@ -35,7 +35,7 @@ public sealed class ByteCursorTests
     }
 
     [Test]
-    public void Numbers_are_big_endian_and_zero_where_there_are_none()
+    public void Numbers_are_read_big_endian_and_are_zero_past_the_end()
     {
         var cursor = new ByteCursor(Hex("01 0002 00000003 0000000000000004"));
 

@@ -12,7 +12,7 @@ public sealed class ByteRangesTests
     [TestCase(new[] { 1, 8, 2, 3 }, ExpectedResult = "(0, 1) (8, 10), 7 covered")]
     [TestCase(new[] { 5, 5, 7, 6 }, ExpectedResult = "(0, 10), 0 covered")]
     [TestCase(new[] { 0, 3, 12, 14 }, ExpectedResult = "(3, 10), 3 covered")]
-    public string Gaps_are_what_no_range_covers_of_ten_bytes(int[] borders)
+    public string Gaps_are_the_bytes_that_no_range_covers(int[] borders)
     {
         var (ranges, copy) = (new ByteRanges(), new ByteRanges());
         foreach (var range in borders.Chunk(2))

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 public sealed class Crc32Tests
 {
     [Test]
-    public void The_check_value_of_the_standard_comes_out_wherever_the_text_is_divided([Values(0, 1, 4, 8)] int at)
+    public void Incremental_checksums_match_the_standard_check_value_at_any_split([Values(0, 1, 4, 8)] int at)
     {
         var text = Utf8("123456789");
 

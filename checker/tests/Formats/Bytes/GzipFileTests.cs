@@ -31,7 +31,7 @@ public sealed class GzipFileTests
     }
 
     [Test]
-    public void A_member_may_end_anywhere_around_the_end_of_what_is_read_at_once([Values(65_505, 65_513, 65_514, 65_520, 65_521, 65_522)] int length)
+    public void A_gzip_member_may_end_anywhere_near_a_buffer_boundary([Values(65_505, 65_513, 65_514, 65_520, 65_521, 65_522)] int length)
     {
         Assert.That(Unpacked([.. Member(Filled(length)), .. Member(Utf8("end"))]), Is.EqualTo(new string('x', length) + "end"));
     }
@@ -52,7 +52,7 @@ public sealed class GzipFileTests
     }
 
     [Test]
-    public void Nothing_else_may_follow([Values("41", "0041")] string rest)
+    public void Trailing_uncompressed_data_is_rejected([Values("41", "0041")] string rest)
     {
         Assert.That(
             () => Unpacked([.. Member(Utf8("a")), .. Hex(rest)]),
@@ -60,13 +60,13 @@ public sealed class GzipFileTests
     }
 
     [Test]
-    public void A_trailer_may_stand_at_the_beginning_of_what_is_read_at_once([Values(8186, 8187, 8188)] int length)
+    public void A_gzip_trailer_may_start_at_a_buffer_boundary([Values(8186, 8187, 8188)] int length)
     {
         Assert.That(Unpacked(Member(Filled(length))), Has.Length.EqualTo(length));
     }
 
     [Test]
-    public void An_empty_member_as_gzip_writes_it_may_stand_before_another()
+    public void An_empty_gzip_member_may_precede_another()
     {
         Assert.That(Unpacked([.. Hex("1f8b0800000000000003 0300 00000000 00000000"), .. Member(Utf8("a"))]), Is.EqualTo("a"));
     }

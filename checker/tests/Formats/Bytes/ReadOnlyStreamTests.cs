@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 public sealed class ReadOnlyStreamTests
 {
     [Test]
-    public void It_can_only_be_read_and_may_count_how_far()
+    public void Wrapper_streams_are_read_only_and_count_their_position()
     {
         using var stream = new CountedStream(new PrefixedStream(Utf8("abc"), new MemoryStream(Utf8("de"))));
         var buffer = new byte[5];
@@ -17,7 +17,7 @@ public sealed class ReadOnlyStreamTests
     }
 
     [Test]
-    public void Each_closes_what_it_reads_from()
+    public void Disposing_a_wrapper_stream_closes_its_source()
     {
         var source = new MemoryStream();
         new CountedStream(new PrefixedStream(default, new SnappyFrames(new GzipFile(new WindowStream(source, 0, 0))))).Dispose();

@@ -16,7 +16,7 @@ public sealed class SnappyFramesTests
     [TestCase(Plain + "01 030000 000000" + Plain, ExpectedResult = "ab")]
     [TestCase(Plain + "00 080000 00000000", ExpectedResult = "ab")]
     [TestCase(Plain + "01 080000 00000000 63", ExpectedResult = "abc")]
-    public string Chunks_are_read_until_something_else_stands_there(string frames) => TextOf(Drain(new SnappyFrames(new MemoryStream(Hex(frames)))));
+    public string Snappy_chunks_are_read_until_the_framing_ends(string frames) => TextOf(Drain(new SnappyFrames(new MemoryStream(Hex(frames)))));
 
     [Test]
     public void A_length_has_three_bytes([Values(300, 65_536)] int length)

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Bytes;
 public sealed class SpillStoreTests
 {
     [Test]
-    public void Bytes_leave_in_the_order_they_came()
+    public void Bytes_are_taken_in_the_order_they_were_added()
     {
         using var store = new SpillStore();
         var two = new byte[2];
@@ -20,7 +20,7 @@ public sealed class SpillStoreTests
     }
 
     [Test]
-    public void Nothing_is_lost_when_they_become_too_many_for_memory()
+    public void No_bytes_are_lost_when_the_store_spills_to_disk()
     {
         using var store = new SpillStore();
         var two = new byte[2];

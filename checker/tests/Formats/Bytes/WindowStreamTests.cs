@@ -9,7 +9,7 @@ public sealed class WindowStreamTests
     [TestCase(2, SeekOrigin.Current, ExpectedResult = "3 fg")]
     [TestCase(-1, SeekOrigin.End, ExpectedResult = "4 g")]
     [TestCase(1, SeekOrigin.End, ExpectedResult = "6 ")]
-    public string It_seeks_and_ends_within_its_part(int offset, SeekOrigin origin)
+    public string A_window_stream_seeks_and_ends_within_its_range(int offset, SeekOrigin origin)
     {
         var window = new WindowStream(new MemoryStream(Utf8("abcdefghij")), 2, 5) { Position = 1 };
 

@@ -15,7 +15,7 @@ public sealed class PebbleFolderTests
     [TestCase("1.log MANIFEST-2" + Marks, ExpectedResult = "the options file of its store (fsm.db/OPTIONS-…)")]
     [TestCase("1.log OPTIONS-1 MANIFEST-1", ExpectedResult = "a marker file of its store (fsm.db/marker.manifest.…) a marker file of its store (fsm.db/marker.format-version.…)")]
     [TestCase("1.log OPTIONS-1 marker.format-version.1", ExpectedResult = "the manifest of its store (fsm.db/MANIFEST-…) a marker file of its store (fsm.db/marker.manifest.…)")]
-    public string What_a_store_cannot_open_without_is_missed(string names) => Listed(PebbleFolder.Missing(ImageOf(Store(names))));
+    public string Missing_files_that_Pebble_needs_to_open_are_reported(string names) => Listed(PebbleFolder.Missing(ImageOf(Store(names))));
 
     [TestCase("0205", "000005.log", ExpectedResult = "")]
     [TestCase("0205", "000006.log", ExpectedResult = "")]
@@ -23,7 +23,7 @@ public sealed class PebbleFolderTests
     [TestCase("67 00 07 09 00 00 01 02 01", "000007.sst", ExpectedResult = "")]
     [TestCase("67 00 07 09 00 00 01 02 01", "000008.sst", ExpectedResult = "the table 000007.sst, which the manifest of its store lists")]
     [TestCase("0205 7f", "000004.log", ExpectedResult = "")]
-    public string What_the_manifest_names_is_missed(string edit, string names) =>
+    public string Missing_files_listed_in_the_manifest_are_reported(string edit, string names) =>
         Listed(PebbleFolder.MissingContent(ImageOf([.. Store(names + Marks), FileOf(new ForgedPebbleLog(1).Record(Hex(edit)).ToArray(), "fsm.db/MANIFEST-2")])));
 
     [TestCase("fsm.db/MANIFEST-1", ExpectedResult = true)]

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 public sealed class PebbleRowsTests
 {
     [Test]
-    public void A_batch_of_one_version_tells_at_which_index_it_was_applied()
+    public void A_batch_with_a_single_version_gives_its_applied_index()
     {
         var log = new ForgedPebbleLog(1).Batch(10, Row("a", 5), Row("b", 5), Applied(1)).Batch(20, Row("a", 6), Row("b", 7), Row("c", 7), Applied(2))
             .Batch(30, Row("a", 8)).Batch(40, Applied(4));
@@ -21,7 +21,7 @@ public sealed class PebbleRowsTests
     }
 
     [Test]
-    public void A_table_tells_what_was_applied_before_the_next_operation()
+    public void The_applied_index_in_a_table_holds_from_the_next_sequence_number()
     {
         var table = ForgedTable.Of([new ForgedRow(Applied(3).Key, Applied(3).Value), Sealer.Clear("a", 5, [])]);
 

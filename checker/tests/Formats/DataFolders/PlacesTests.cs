@@ -22,7 +22,7 @@ public sealed class PlacesTests
     [TestCase("node.log", ExpectedResult = Place.NodeLog)]
     [TestCase("node.log (deleted)", ExpectedResult = Place.NodeLog)]
     [TestCase("corer", ExpectedResult = Place.Other)]
-    public Place A_path_tells_the_place(string path) => Places.Of(path);
+    public Place Files_are_classified_by_path(string path) => Places.Of(path);
 
     [Test]
     public void Dumps_are_known_by_name([Values("core", "core.1", "core_1", "a.core", "a.dmp", "a.mdmp", "a.hprof", "a.pprof", "a.gcdump")] string name)
@@ -36,7 +36,7 @@ public sealed class PlacesTests
     [TestCase("a", "7f454c46", "04", ExpectedResult = Place.Other)]
     [TestCase("a", "7f454c47", "0400", ExpectedResult = Place.Other)]
     [TestCase("fsm.db/a", "7f454c46", "0400", ExpectedResult = Place.Store)]
-    public Place A_core_is_known_by_its_header_where_the_path_does_not_tell(string path, string magic, string type) =>
+    public Place A_core_dump_is_recognized_by_its_header_if_the_path_is_not_conclusive(string path, string magic, string type) =>
         Places.Of(FileOf([.. Hex(magic), .. new byte[12], .. Hex(type)], path));
 
     [Test]

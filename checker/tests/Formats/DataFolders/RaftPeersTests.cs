@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.DataFolders;
 public sealed class RaftPeersTests
 {
     [Test]
-    public void A_list_of_each_version_is_whole_only_as_it_was_written([Range(1u, 3u)] uint version)
+    public void A_peer_list_of_any_version_is_intact_only_when_unmodified([Range(1u, 3u)] uint version)
     {
         var list = Peers(version, "n1", "n2");
 

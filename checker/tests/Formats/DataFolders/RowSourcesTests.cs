@@ -15,7 +15,7 @@ public sealed class RowSourcesTests
     [TestCase("fsm.db/1.log", false, true, "(0, the data here is neither a log record nor an end-of-log marker)")]
     [TestCase("fsm.db/1.sst", false, true, "(30, it has no table footer)")]
     [TestCase("fsm-snap/1.fsm", true, false, "(0, its store part begins with 7878787878787878, an unsupported format)")]
-    public void Each_source_tells_its_damage(string path, bool isWhole, bool isIntact, string damage)
+    public void Each_row_source_reports_its_damage(string path, bool isWhole, bool isIntact, string damage)
     {
         var source = RowSources.Of(ImageOf(FileOf(Filled(30), path), FileOf([], "backup/2.log"), FileOf([], "fsm.db/LOCK"))).Single();
 
@@ -29,7 +29,7 @@ public sealed class RowSourcesTests
     }
 
     [Test]
-    public void The_log_of_a_database_stands_beside_it()
+    public void The_WAL_of_a_database_is_taken_from_the_same_folder()
     {
         var image = ImageOf(FileOf([], "a/rows.db"), FileOf([], "b/rows.db-wal"), FileOf([], "a/rows.db-wal"));
 

@@ -27,7 +27,7 @@ public sealed class EncryptionEntryTests
     [TestCase("05 01 01 00000005 01 000000ff" + Writer)]
     [TestCase("04 01 00000005 000000ff 00000006 00000000 00000000")]
     [TestCase("04 01 00000005 00000000 00000006 000000ff 00000000")]
-    public void An_unknown_number_or_a_wrong_length_makes_it_none(string payload)
+    public void An_entry_with_an_unknown_code_or_a_wrong_length_parses_to_null(string payload)
     {
         Assert.That(EncryptionEntry.Parse(Hex(payload)), Is.Null);
     }

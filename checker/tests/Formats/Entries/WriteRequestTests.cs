@@ -11,7 +11,7 @@ public sealed class WriteRequestTests
     private static readonly byte[] Put = [.. Field(3, First), .. Mutation(0, "k", Utf8("v"))];
 
     [Test]
-    public void Mutations_are_written_at_the_start_unless_a_commit_is_named()
+    public void Mutations_use_the_start_timestamp_unless_a_commit_timestamp_is_given()
     {
         Assert.That(Told([0, .. Put, .. Mutation(1, "d", []), .. Field(5, "r"u8)]), Is.EqualTo("whole: 0-0 k=v d deleted reads r"));
         Assert.That(Told([0, .. Field(1, 1), .. Field(2, 0), .. Meta(First + 3), .. Put]), Is.EqualTo("whole: 0-3 k=v reads "));
@@ -19,7 +19,7 @@ public sealed class WriteRequestTests
     }
 
     [Test]
-    public void What_is_malformed_or_one_step_of_several_tells_nothing()
+    public void Malformed_and_multi_phase_requests_yield_no_rows()
     {
         byte[][] payloads =
         [
@@ -50,7 +50,7 @@ public sealed class WriteRequestTests
     [TestCase("SET k v NX", ExpectedResult = "")]
     [TestCase("APPEND k v", ExpectedResult = "")]
     [TestCase("SET k v;SET l w", ExpectedResult = "")]
-    public string Of_commands_only_a_single_plain_SET_tells_its_row(string commands)
+    public string Only_a_single_plain_SET_command_yields_a_row(string commands)
     {
         var request = WriteRequest.Of((byte[])[0, .. Field(1, First), .. commands.Split(';').SelectMany(Command)]).Single();
 

@@ -29,7 +29,7 @@ public sealed class EnvelopeTests
     public ulong The_id_of_a_node_is_the_FNV_hash_of_its_name(string name) => FullNodeId.Of(name);
 
     [Test]
-    public void A_header_that_is_made_that_of_a_sealed_row_keeps_its_expiry()
+    public void SealedHeader_sets_the_encrypted_flag_and_keeps_the_expiry()
     {
         Assert.That(AssociatedData.SealedHeader(Hex("05 0102030405060708")), Is.EqualTo(Hex("02 0102030405060708")));
     }

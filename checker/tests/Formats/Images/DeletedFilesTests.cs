@@ -25,7 +25,7 @@ public sealed class DeletedFilesTests
     [TestCase("a/b.log (deleted 3)", ExpectedResult = "b.log")]
     [TestCase("a/ (deleted)", ExpectedResult = "")]
     [TestCase("b.log", ExpectedResult = "b.log")]
-    public string The_mark_is_no_part_of_a_name(string path) => FileOf([], path).Name;
+    public string The_deleted_suffix_is_not_part_of_a_file_name(string path) => FileOf([], path).Name;
 
     private static string Found(string path) => Listed(DeletedFiles.Of(Environment.ProcessId)
         .Where(file => Path.GetFileName(file.Name) == Path.GetFileName(path)).Select(file => File.ReadAllText(file.Handle)));

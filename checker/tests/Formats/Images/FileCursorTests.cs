@@ -16,7 +16,7 @@ public sealed class FileCursorTests
     public void Remove() => File.Delete(_file);
 
     [Test]
-    public void Zeros_are_told_from_what_follows_them(
+    public void OnlyZerosLeft_detects_a_nonzero_byte_at_any_position(
         [Values(-1, 3, 4, 70_000, Length / 2, Length - 1)] int written, [Values] bool isSparse, [Values] bool isFile)
     {
         using (var stream = File.Create(_file))

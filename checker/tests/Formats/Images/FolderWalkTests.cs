@@ -36,7 +36,7 @@ public sealed class FolderWalkTests
     }
 
     [Test]
-    public void A_folder_whose_name_only_begins_the_same_lies_elsewhere()
+    public void A_link_to_a_sibling_with_the_same_name_prefix_is_outside_the_folder()
     {
         File.CreateSymbolicLink(_folder + "/link", _folder + "2/a");
         Assert.That(Listed(new FolderWalk(_folder).Run().Unseen), Does.Contain($"{_folder}2/a").And.Contain("outside"));

@@ -12,7 +12,7 @@ public sealed class TarContentTests
     [TestCase("n1/link", "../n1/data/a", true)]
     [TestCase("n1/link", "dat", false)]
     [TestCase("n1/link", "/data", false)]
-    public void A_link_is_told_unless_it_leads_to_files_of_the_archive(string name, string target, bool isInside)
+    public void A_link_is_reported_unless_its_target_is_in_the_archive(string name, string target, bool isInside)
     {
         using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Member('0', "n1/data/a"), ForgedArchive.Member('2', name, "", (157, target))));
 
@@ -23,7 +23,7 @@ public sealed class TarContentTests
     }
 
     [Test]
-    public void Only_folders_without_files_stand_beside_them()
+    public void Only_empty_folders_are_listed_as_metadata()
     {
         var folders = "./ ab/ ab/c/ a/".Split(' ').Select(name => ForgedArchive.Member('5', name));
         using var archive = TarImage.Read(ForgedArchive.Of([.. folders, ForgedArchive.Member('0', "ab/c/d")]));
@@ -44,7 +44,7 @@ public sealed class TarContentTests
     }
 
     [Test]
-    public void A_name_may_begin_like_half_of_the_mark_of_gzip([Values("\u001fa", "ċ")] string name)
+    public void A_name_that_matches_one_byte_of_the_gzip_magic_is_read_as_tar([Values("\u001fa", "ċ")] string name)
     {
         using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Member('0', name)));
 
@@ -52,13 +52,13 @@ public sealed class TarContentTests
     }
 
     [Test]
-    public void An_empty_archive_was_cut_off()
+    public void An_empty_archive_is_rejected_as_truncated()
     {
         Assert.That(() => TarImage.Read(new MemoryStream()), Throws.TypeOf<InvalidDataException>().With.Message.EqualTo("it is truncated: the end-of-archive marker is missing"));
     }
 
     [Test]
-    public void A_link_whose_name_or_target_no_file_system_allows_leads_nowhere([Values("path=a?/b linkpath=c", "linkpath=a?b")] string records)
+    public void A_link_with_a_NUL_in_its_name_or_target_is_reported_as_not_scanned([Values("path=a?/b linkpath=c", "linkpath=a?b")] string records)
     {
         using var archive = TarImage.Read(ForgedArchive.Of(ForgedArchive.Pax(records.Replace('?', '\0')), ForgedArchive.Member('2', "link")));
 

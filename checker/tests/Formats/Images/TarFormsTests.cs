@@ -11,7 +11,7 @@ public sealed class TarFormsTests
     private static readonly string[] Forms = ["gnu", "posix-0.0", "posix-0.1", "posix-1.0"];
 
     [TestCaseSource(nameof(Forms))]
-    public void Sparse_files_are_as_long_as_they_were_and_hold_every_byte_where_it_stood(string form)
+    public void Sparse_files_keep_their_length_and_byte_offsets(string form)
     {
         using var image = TarImage.Read(new MemoryStream(Upstream.Read($"tar/{form}.tar.gz")));
 
@@ -30,7 +30,7 @@ public sealed class TarFormsTests
     }
 
     [TestCaseSource(nameof(Forms))]
-    public void Long_names_and_links_are_kept_and_what_is_no_file_is_not(string form)
+    public void Long_names_and_hard_links_are_listed_as_files_but_symlinks_are_not(string form)
     {
         using var image = TarImage.Read(new MemoryStream(Upstream.Read($"tar/{form}.tar.gz")));
 
@@ -83,7 +83,7 @@ public sealed class TarFormsTests
     }
 
     [Test]
-    public void A_size_of_almost_everything_is_refused()
+    public void A_huge_binary_size_field_is_rejected()
     {
         var block = Plain("gnu")[..512];
         block.AsSpan(124, 12).Fill(0xFF);

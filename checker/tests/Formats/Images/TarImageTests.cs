@@ -64,7 +64,7 @@ public sealed class TarImageTests
     }
 
     [Test]
-    public void What_is_no_file_is_kept_beside_them_and_a_link_that_leads_elsewhere_is_told()
+    public void Other_members_are_kept_as_metadata_and_an_external_link_is_reported()
     {
         var bytes = new MemoryStream();
         using (var tar = new TarWriter(bytes, leaveOpen: true))

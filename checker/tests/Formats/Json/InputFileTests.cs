@@ -25,7 +25,7 @@ public sealed class InputFileTests
     }
 
     [Test]
-    public void What_is_no_gzip_is_read_as_it_is_even_while_it_is_written([Values("", "1f", "1f00", "008b")] string content)
+    public void An_uncompressed_file_is_read_unchanged_even_while_open_for_writing([Values("", "1f", "1f00", "008b")] string content)
     {
         using var written = JsonLinesWriter<int>.CreateFile(_folder + "/f");
         written.Write(Hex(content));
@@ -33,7 +33,7 @@ public sealed class InputFileTests
     }
 
     [Test]
-    public void What_is_no_file_is_refused()
+    public void A_folder_or_missing_path_is_rejected()
     {
         Assert.That(
             () => InputFile.Open(_folder),

@@ -11,7 +11,7 @@ public sealed class JsonTextTests
     [TestCase("{\"a\":{}}", ExpectedResult = false)]
     [TestCase("{?", ExpectedResult = false)]
     [TestCase("[", ExpectedResult = false)]
-    public bool An_object_breaks_off_when_it_is_right_as_far_as_it_goes(string text) => JsonText.BreaksOff(Utf8(text));
+    public bool BreaksOff_is_true_for_a_valid_but_truncated_object(string text) => JsonText.BreaksOff(Utf8(text));
 
     [TestCase("""{"text":"a","text":null,"number":-1,"flag":true,"flag":false} """, ExpectedResult = "a null -1 True False")]
     [TestCase("""{"text":1}""", ExpectedResult = "\"text\" is not a string")]
@@ -47,7 +47,7 @@ public sealed class JsonTextTests
 
     [TestCase(false, ExpectedResult = "[\"<é>\"]")]
     [TestCase(true, ExpectedResult = "[\n  \"<é>\"\n]")]
-    public string Text_is_written_for_people(bool indented)
+    public string JSON_output_does_not_escape_HTML_or_accented_characters(bool indented)
     {
         var bytes = new MemoryStream();
         using (var writer = new Utf8JsonWriter(bytes, indented ? JsonText.Indented : JsonText.Compact))

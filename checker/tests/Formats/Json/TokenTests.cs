@@ -36,7 +36,7 @@ public sealed class TokenTests
     }
 
     [Test]
-    public void Only_what_is_expected_is_taken()
+    public void Token_methods_consume_only_the_expected_token()
     {
         var (text, at) = (Utf8("[null"), 0);
 

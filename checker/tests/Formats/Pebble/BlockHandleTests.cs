@@ -11,7 +11,7 @@ public sealed class BlockHandleTests
     [TestCase("808080808080808020 00", ExpectedResult = null)]
     [TestCase("00 808080808080808020", ExpectedResult = null)]
     [TestCase("02", ExpectedResult = null)]
-    public long? Its_end_cannot_overflow(string bytes)
+    public long? The_end_offset_of_a_block_handle_cannot_overflow(string bytes)
     {
         var cursor = new ByteCursor(Hex(bytes));
         return BlockHandle.TryParse(ref cursor, out var handle) ? handle.End : null;

@@ -37,7 +37,7 @@ public sealed class BlockWalkTests
     }
 
     [Test]
-    public void Blocks_are_found_across_the_ends_of_what_is_read_at_once()
+    public void Blocks_are_found_across_buffer_boundaries()
     {
         var block = Literal(1_000_000);
         byte[] file = [0, .. block, .. block, .. block, .. block, .. block];
@@ -46,7 +46,7 @@ public sealed class BlockWalkTests
     }
 
     [Test]
-    public void Hostile_bytes_make_it_give_up_and_say_where()
+    public void The_block_search_stops_on_pathological_input_and_reports_the_offset()
     {
         // Every sixth byte begins a block of 16383 bytes that decodes until the range ends.
         byte[] file = [.. new byte[9000], .. Enumerable.Repeat(Hex("10 000000 ff7f"), 1500).SelectMany(unit => unit)];

@@ -40,7 +40,7 @@ public sealed class ColumnTableTests
     }
 
     [Test]
-    public void A_footer_with_a_wrong_checksum_is_not_believed()
+    public void A_footer_with_a_wrong_checksum_is_rejected()
     {
         using var table = new TableFile(RawBytes.FileOf(RawBytes.Changed(ForgedColumns.Table(6), ^20, 1)));
 

@@ -15,7 +15,7 @@ public sealed class LogChunkTests
     [TestCase(12, ExpectedResult = "Last of 7, 19")]
     [TestCase(13, ExpectedResult = null)]
     [TestCase(0, ExpectedResult = null)]
-    public string? The_type_tells_the_part_and_the_form_of_the_header(byte type)
+    public string? The_chunk_type_determines_the_record_part_and_header_format(byte type)
     {
         var bytes = ForgedBlocks.Chunk(type, []);
 

@@ -25,7 +25,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void What_a_recycled_file_holds_behind_its_log_is_not_read()
+    public void Old_records_in_a_recycled_log_file_are_not_read()
     {
         var old = new ForgedPebbleLog(3).Batch(1, ("old"u8.ToArray(), [1])).Batch(2, ("old"u8.ToArray(), [2])).ToArray();
         var young = new ForgedPebbleLog(4).Batch(9, ("new"u8.ToArray(), [1])).ToArray();
@@ -49,7 +49,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void A_gap_with_more_of_the_log_behind_it_is_damage()
+    public void A_gap_followed_by_more_records_is_damage()
     {
         var log = new ForgedPebbleLog(4).Batch(1, ("a"u8.ToArray(), [1]));
         var start = log.Length;
@@ -109,7 +109,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void Chunks_that_tell_how_far_the_log_was_synced_are_read()
+    public void Chunks_with_a_sync_offset_are_read()
     {
         byte[] batch = [.. ForgedSnapshot.Little(9), 1, 0, 0, 0, 1, 1, (byte)'a', 1, 5];
         byte[] covered = [9, 4, 0, 0, 0, .. new byte[8], .. batch];

@@ -15,10 +15,10 @@ public sealed class LogRestTests
     [TestCase("02 03 04 01", ExpectedResult = "(0, 3) (24, 1); ")]
     [TestCase("02 01", ExpectedResult = "(8, 1); (8, the previous record is incomplete)")]
     [TestCase("04 01 04", ExpectedResult = "(8, 1); (0, a record has no beginning) (16, a record has no beginning)")]
-    public string A_record_needs_both_its_ends(string types) => Told([.. Hex(types).SelectMany(type => ForgedBlocks.Chunk(type, [1]))]);
+    public string A_record_needs_its_first_and_last_chunk(string types) => Told([.. Hex(types).SelectMany(type => ForgedBlocks.Chunk(type, [1]))]);
 
     [Test]
-    public void Less_than_a_header_at_the_end_of_the_file_is_a_torn_one()
+    public void Trailing_bytes_shorter_than_a_header_are_a_torn_header()
     {
         Assert.That(Told([.. Own, .. Filled(18)]), Is.EqualTo(End));
         Assert.That(Told([.. Own, .. Filled(19)]), Is.EqualTo(NoEnd));
@@ -34,7 +34,7 @@ public sealed class LogRestTests
     }
 
     [Test]
-    public void An_older_log_explains_anything_but_a_spoiled_chunk_of_this_one()
+    public void An_older_log_explains_trailing_bytes_except_a_corrupt_chunk_of_the_current_log()
     {
         Assert.That(Told([.. Own, .. Filled(30), .. Older, .. Filled(30)]), Is.EqualTo(End));
         Assert.That(Told([.. Own, .. Changed(Older, ^1, 0), .. Older]), Is.EqualTo(End));
@@ -64,7 +64,7 @@ public sealed class LogRestTests
         Told(Changed([.. Own, .. ForgedBlocks.Chunk(5, Filled(end - 23))], written, new byte[end - written]));
 
     [Test]
-    public void The_log_is_found_again_behind_a_gap()
+    public void Reading_resumes_after_a_gap()
     {
         var empty = ForgedBlocks.Chunk(1, []);
 
@@ -87,7 +87,7 @@ public sealed class LogRestTests
     }
 
     [Test]
-    public void A_spoiled_chunk_without_a_number_may_be_of_an_older_log()
+    public void A_corrupt_chunk_without_a_log_number_may_belong_to_an_older_log()
     {
         var chunk = ForgedBlocks.Chunk(1, [1]);
 

@@ -35,7 +35,7 @@ public sealed class ManifestFileTests
 
     [TestCase(0, false)]
     [TestCase(30, true)]
-    public void Something_behind_the_edits_is_damage(int more, bool isDamaged)
+    public void Trailing_bytes_after_the_manifest_edits_are_damage(int more, bool isDamaged)
     {
         var file = FileOf([.. ForgedBlocks.Chunk(1, [2, 5]), .. Filled(more)]);
 

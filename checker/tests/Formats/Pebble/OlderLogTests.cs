@@ -10,6 +10,6 @@ public sealed class OlderLogTests
     [TestCase(32_770, ExpectedResult = "(32770, 32778) (32778, 32785)")]
     [TestCase(32_772, ExpectedResult = "(32772, 32785)")]
     [TestCase(32_785, ExpectedResult = "")]
-    public string Each_chunk_explains_what_stands_before_it_in_its_block(int end) =>
+    public string An_old_chunk_accounts_for_the_preceding_bytes_of_its_block(int end) =>
         Listed(OlderLog.Behind(FileOf([.. Filled(32_770), .. ForgedBlocks.Chunk(1, [1]), .. ForgedBlocks.Chunk(1, [])]), end));
 }

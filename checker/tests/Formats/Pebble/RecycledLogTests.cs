@@ -27,7 +27,7 @@ public sealed class RecycledLogTests
     }
 
     [Test]
-    public void Bytes_behind_the_end_of_the_older_log_stay_unexplained()
+    public void Bytes_after_the_end_of_the_older_log_stay_unexplained()
     {
         var file = RawBytes.FileOf([.. RawBytes.Changed(Older, 0, EndMark(7)), .. RawBytes.Noise(100)], "fsm.db/000007.log");
 

@@ -98,7 +98,7 @@ public sealed class TableDamageTests
     }
 
     [Test]
-    public void A_block_that_no_index_names_is_told_and_found()
+    public void A_block_referenced_by_no_index_is_reported_and_still_read()
     {
         var forged = new ForgedBlocks();
         forged.Add(Hex("02 04 6162"), 1);

@@ -18,7 +18,7 @@ public sealed class ValueBlocksTests
     [TestCase("00 08 010201 00", Two, ExpectedResult = null)]
     [TestCase("00 08 0102", Two, ExpectedResult = null)]
     [TestCase("00 08 000000", Two, ExpectedResult = null)]
-    public string? The_index_names_blocks_in_order_within_a_file_of_300_bytes(string entry, string index) =>
+    public string? Value_block_handles_must_be_in_order_and_within_the_file(string entry, string index) =>
         Read(entry, index) is { } blocks ? Listed(blocks.Handles.Select(handle => (handle.Offset, handle.Length))) : null;
 
     [TestCase("05 00 00", ExpectedResult = "at 10")]
@@ -32,7 +32,7 @@ public sealed class ValueBlocksTests
 
     [TestCase(1, ExpectedResult = 200)]
     [TestCase(2, ExpectedResult = 128)]
-    public int Handles_may_jump_64_times_for_each_block(int used)
+    public int Value_block_switches_are_limited_to_64_per_block(int used)
     {
         var blocks = Read("00 08 010201", Two)!;
         return Enumerable.Range(0, 200).TakeWhile(i => blocks.Find([1, (byte)(i % used), 0]) is not null).Count();

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 public sealed class RegistryRowTests
 {
     [Test]
-    public void Key_and_value_have_exactly_their_form()
+    public void A_registry_row_parses_only_with_the_exact_key_and_value_layout()
     {
         var (key, value) = (Hex("00000001 7c 0002"), Hex("0000000000000003 0004 0005"));
 

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Formats.Rows;
 public sealed class StoreMetaTests
 {
     [Test]
-    public void Notes_of_eight_bytes_are_legal([Values("applied_index", "last_commit_ts", "min_retained_ts", "pending_min_retained_ts", "encryption_applied_index")] string name)
+    public void Known_metadata_rows_must_be_eight_bytes([Values("applied_index", "last_commit_ts", "min_retained_ts", "pending_min_retained_ts", "encryption_applied_index")] string name)
     {
         Assert.That((StoreMeta.IsLegal(Note(name, Little(5))), new StoreMeta().Take(Note(name, Little(5)))), Is.EqualTo((true, true)));
         Assert.That((StoreMeta.IsLegal(Note(name, new byte[9])), new StoreMeta().Take(Note(name, new byte[9]))), Is.EqualTo((false, false)));
@@ -25,7 +25,7 @@ public sealed class StoreMetaTests
     [TestCase("min_retained_ts", 1u, ExpectedResult = ",,1,True")]
     [TestCase("min_retained_ts", 2u, ExpectedResult = ",,2,False")]
     [TestCase("pending_min_retained_ts", 2u, ExpectedResult = ",,,False")]
-    public string Each_note_is_kept_in_its_place(string name, uint value)
+    public string Each_metadata_row_sets_its_own_property(string name, uint value)
     {
         var meta = new StoreMeta();
         meta.Take(Note(name, Little(value)));

@@ -12,9 +12,9 @@ public sealed class StringValueTests
     [TestCase("ff01", ExpectedResult = null)]
     [TestCase("fe0100", ExpectedResult = null)]
     [TestCase("ff0200", ExpectedResult = null)]
-    public string? The_value_stands_behind_flags_and_expiry(string body) => StringValue.TryValue(Hex(body), out var value) ? TextOf(value) : null;
+    public string? The_string_value_follows_the_flags_and_expiry(string body) => StringValue.TryValue(Hex(body), out var value) ? TextOf(value) : null;
 
     [TestCase("!redis|str|k", ExpectedResult = "k")]
     [TestCase("!redis|set|k", ExpectedResult = null)]
-    public string? The_key_stands_behind_its_prefix(string row) => StringValue.TryKey(Utf8(row), out var key) ? TextOf(key) : null;
+    public string? The_user_key_follows_the_row_prefix(string row) => StringValue.TryKey(Utf8(row), out var key) ? TextOf(key) : null;
 }

@@ -12,6 +12,6 @@ public sealed class SidecarFileTests
     [TestCase("old-keys.json", null, ExpectedResult = null)]
     [TestCase("keys.json (deleted)", null, ExpectedResult = null)]
     [TestCase("keys.json,mine", "mine", ExpectedResult = "mine")]
-    public string? It_is_the_one_given_or_the_only_likeliest(string paths, string? given) =>
+    public string? The_sidecar_is_the_configured_path_or_the_single_best_candidate(string paths, string? given) =>
         SidecarFile.Of(ImageOf([.. paths.Split(',').Select(path => FileOf([], path))]) with { SidecarPath = given })?.Path;
 }

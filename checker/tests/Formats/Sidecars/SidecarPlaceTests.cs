@@ -12,26 +12,26 @@ public sealed class SidecarPlaceTests
     [TestCase("b z", ExpectedResult = 13L)]
     [TestCase("a c", ExpectedResult = 1L)]
     [TestCase("z", ExpectedResult = 0L)]
-    public long A_path_leads_as_far_as_it_can(string path) => SidecarPlace.Of(FileOf(Utf8("""{"a":{"b":1},"b":{"a":"c","c":2}}""")), path.Split(' '));
+    public long A_JSON_path_resolves_to_the_offset_of_its_deepest_existing_property(string path) => SidecarPlace.Of(FileOf(Utf8("""{"a":{"b":1},"b":{"a":"c","c":2}}""")), path.Split(' '));
 
     [TestCase("{\"a\":1}", ExpectedResult = 0L)]
     [TestCase("{\"a\":?}", ExpectedResult = 5L)]
-    public long Damage_is_where_JSON_ends(string json) => SidecarPlace.OfDamage(FileOf(Utf8(json)));
+    public long The_damage_offset_is_where_valid_JSON_ends(string json) => SidecarPlace.OfDamage(FileOf(Utf8(json)));
 
     [TestCase(0, ExpectedResult = "1 5")]
     [TestCase(1, ExpectedResult = "0 0")]
-    public string A_file_beyond_the_limit_has_no_places(int beyond)
+    public string An_oversized_file_yields_no_offsets(int beyond)
     {
         var file = FileOf(Utf8("{\"a\":?}")) with { Length = SidecarReader.MaximumLength + beyond };
         return $"{SidecarPlace.Of(file, "a")} {SidecarPlace.OfDamage(file)}";
     }
 
     [Test]
-    public void What_cannot_be_read_has_no_places()
+    public void An_unreadable_file_yields_offset_zero()
     {
         Assert.That((SidecarPlace.Of(Unreadable("f"), "a"), SidecarPlace.OfDamage(Unreadable("f")), SidecarPlace.Of(FileOf(Utf8("?")), "a")), Is.EqualTo((0L, 0L, 0L)));
     }
 
     [Test]
-    public void A_name_behind_an_object_is_not_in_it() => Assert.That(SidecarPlace.Of(FileOf(Utf8("""{"a":{},"b":1}""")), "a", "b"), Is.EqualTo(1));
+    public void A_property_after_an_object_is_not_resolved_as_its_child() => Assert.That(SidecarPlace.Of(FileOf(Utf8("""{"a":{},"b":1}""")), "a", "b"), Is.EqualTo(1));
 }

@@ -24,7 +24,7 @@ public sealed class SidecarReaderTests
     [TestCase("\"AAAA", "\"", ExpectedResult = "key 7 is wrapped in 57 bytes instead of 60")]
     [TestCase(":7", ":3", ExpectedResult = "the active Storage key 3 is not listed")]
     [TestCase(":0", ":8", ExpectedResult = "the active Raft key 8 has the purpose Storage")]
-    public string What_is_wrong_is_said(string right, string wrong)
+    public string An_invalid_sidecar_is_rejected_with_the_reason(string right, string wrong)
     {
         Assert.That(SidecarReader.Read(FileOf(Utf8(Json.Replace(right, wrong))), out var error), Is.Null);
         return error;
@@ -46,7 +46,7 @@ public sealed class SidecarReaderTests
     }
 
     [Test]
-    public void What_does_not_say_so_is_of_no_later_version([Values("{\"version\":2}", "{}", "[]", "{")] string json)
+    public void Invalid_JSON_without_a_higher_version_is_not_treated_as_a_later_version([Values("{\"version\":2}", "{}", "[]", "{")] string json)
     {
         Assert.That(SidecarReader.IsOfLaterVersion(FileOf(Utf8(json))), Is.False);
         Assert.That(SidecarReader.Read(FileOf(Utf8(json)), out _), Is.Null);

@@ -37,7 +37,7 @@ public sealed class SnapshotFileTests
     }
 
     [Test]
-    public void A_longer_second_header_is_read_over()
+    public void Extra_bytes_in_a_version_2_header_are_skipped()
     {
         var bytes = ForgedSnapshot.Of(Rows, 77);
         byte[] longer = [.. bytes[..8], 0, 20, .. bytes[10..26], 1, 2, 3, 4, .. bytes[26..]];
@@ -74,7 +74,7 @@ public sealed class SnapshotFileTests
     }
 
     [Test]
-    public void What_the_store_in_memory_writes_is_read_newest_version_first()
+    public void A_memory_store_snapshot_is_read_newest_version_first()
     {
         var (snapshot, rows) = Read(ForgedSnapshot.OfVersions(9, ("a", [(1, false, "one"u8.ToArray()), (5, true, [])]), ("b", [(2, false, [])])));
 
@@ -84,7 +84,7 @@ public sealed class SnapshotFileTests
     }
 
     [Test]
-    public void Tables_inside_a_snapshot_are_read_and_seen_through()
+    public void Tables_inside_a_snapshot_are_read_and_scanned_for_leaks()
     {
         var value = new byte[32];
         new Random(3).NextBytes(value);

@@ -32,7 +32,7 @@ public sealed class SnapshotPartTests
     [TestCase("EKVSSTI1", "0000000001000000", true, ExpectedResult = "the manifest of its tables is malformed")]
     [TestCase("EKVSSTI1", "0000000001000001", false, ExpectedResult = "the manifest of its tables is malformed")]
     [TestCase("EKVSSTI1", "0000000000000001" + Zero + Zero + Zero + Zero + "31", false, ExpectedResult = "the manifest of its tables has a wrong checksum")]
-    public string? What_is_cut_is_told_from_what_is_wrong(string magic, string rest, bool isCut)
+    public string? A_truncated_snapshot_is_distinguished_from_a_malformed_one(string magic, string rest, bool isCut)
     {
         var file = FileOf(WithFooter([.. Utf8(magic), .. Hex(rest)]));
         var snapshot = new SnapshotFile(file);

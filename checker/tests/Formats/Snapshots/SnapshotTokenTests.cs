@@ -13,7 +13,7 @@ public sealed class SnapshotTokenTests
     [TestCase("1.snap", 1 << 20, true)]
     [TestCase("1.snap", (1 << 20) + 1, false)]
     [TestCase("1.other", 100, false)]
-    public void It_stands_in_a_small_file_of_its_name(string name, int length, bool isFound)
+    public void A_token_is_read_only_from_a_small_file_with_a_snapshot_name(string name, int length, bool isFound)
     {
         Assert.That(SnapshotToken.Of(FileOf(Message(Content), name) with { Length = length }), Is.EqualTo(isFound ? new SnapshotToken(5, 6) : null));
     }

@@ -24,7 +24,7 @@ public sealed class TablesPartTests
     }
 
     [Test]
-    public void Tables_stand_one_behind_the_other()
+    public void Tables_are_read_consecutively_and_must_match_the_manifest()
     {
         var bytes = ForgedSnapshot.OfTables(5, Table, Table);
         var second = bytes.Length - 4 - Table.Length;

@@ -31,7 +31,7 @@ public sealed class SqlitePagesTests
     }
 
     [Test]
-    public void The_log_may_hold_all_there_is_and_both_files_are_closed()
+    public void The_WAL_may_hold_all_pages_and_disposing_closes_both_files()
     {
         var (database, log) = (new MemoryStream(), new MemoryStream(ForgedDatabase.Log(false, (1, true, ForgedDatabase.Of()))));
         using (var pages = new SqlitePages(new DiskFile("a", 0, () => database), new DiskFile("a-wal", log.Length, () => log)))
@@ -40,7 +40,7 @@ public sealed class SqlitePagesTests
     }
 
     [Test]
-    public void A_first_page_in_the_log_must_be_one()
+    public void An_invalid_first_page_in_the_WAL_is_rejected()
     {
         Assert.That(
             () => new SqlitePages(FileOf([]), FileOf(ForgedDatabase.Log(false, (1, true, Filled(512))))),
@@ -48,7 +48,7 @@ public sealed class SqlitePagesTests
     }
 
     [Test]
-    public void What_is_no_database_is_closed_again()
+    public void A_file_that_is_not_a_database_is_rejected_and_closed()
     {
         using var stream = new MemoryStream(new byte[512]);
 

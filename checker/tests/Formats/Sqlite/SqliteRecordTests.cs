@@ -9,7 +9,7 @@ public sealed class SqliteRecordTests
     [TestCase("81 80 00", ExpectedResult = "4000, 0 left")]
     [TestCase("8080808080808081 ff 01", ExpectedResult = "1ff, 1 left")]
     [TestCase("81", ExpectedResult = null)]
-    public string? The_ninth_byte_of_a_number_counts_whole(string bytes)
+    public string? The_ninth_byte_of_a_varint_contributes_all_eight_bits(string bytes)
     {
         ReadOnlySpan<byte> rest = Hex(bytes);
         return SqliteVarint.TryRead(ref rest, out var value) ? $"{value:x}, {rest.Length} left" : null;
@@ -25,7 +25,7 @@ public sealed class SqliteRecordTests
     [TestCase("06 908080800c", 9, ExpectedResult = null)]
     [TestCase("03 01", 0, ExpectedResult = null)]
     [TestCase("", 0, ExpectedResult = null)]
-    public string? The_type_of_a_column_tells_its_length(string header, int content)
+    public string? The_serial_type_determines_the_column_length(string header, int content)
     {
         var columns = new List<ReadOnlyMemory<byte>?>();
         return SqliteRecord.TryRead((byte[])[.. Hex(header), .. Filled(content)], columns) ? Listed(columns.Select(column => column?.Length)) : null;

@@ -67,7 +67,7 @@ public sealed class SqliteStoreTests(string name)
 
     /// <summary>Its halves are too short to be found as parts.</summary>
     [Test]
-    public void A_value_that_the_border_of_a_page_cuts_is_found()
+    public void A_value_split_across_pages_is_found()
     {
         var size = BinaryPrimitives.ReadUInt16BigEndian(_database.AsSpan(16));
         var value = "qT5vZ1mW8sRk3LxYb7NcWw2H"u8.ToArray();
@@ -112,7 +112,7 @@ public sealed class SqliteStoreTests(string name)
     }
 
     [Test]
-    public void Something_else_is_no_database() =>
+    public void A_file_that_is_not_a_database_is_rejected() =>
         Assert.That(() => Rows([.. Enumerable.Repeat((byte)7, 5000)], wal: null), Throws.TypeOf<InvalidDataException>());
 
     private static (Dictionary<string, byte[]> Rows, List<(long Offset, string Reason)> Damage) Rows(byte[] database, byte[]? wal)

@@ -16,7 +16,7 @@ public sealed class SqliteTreeTests
     [TestCase(10, 103, 39)]
     [TestCase(10, 610, 102)]
     [TestCase(10, 611, 39)]
-    public void A_long_payload_goes_on_in_overflow_pages(byte type, int length, int local)
+    public void A_long_payload_continues_in_overflow_pages(byte type, int length, int local)
     {
         var payload = Noise(length);
         byte[] cell = [.. ForgedDatabase.Number(length), .. new byte[type == 13 ? 1 : 0], .. payload[..local], .. local < length ? Big(3u) : []];
@@ -42,7 +42,7 @@ public sealed class SqliteTreeTests
     public string Damage_is_named_with_its_page(byte type, string head, int rest) => Told(ForgedDatabase.Page(type, [[.. Hex(head), .. Filled(rest)]]));
 
     [Test]
-    public void A_walk_does_not_go_in_circles_or_too_deep()
+    public void A_cyclic_or_too_deep_tree_is_reported_as_damage()
     {
         Assert.That(Told(ForgedDatabase.Page(5, [], 2)), Is.EqualTo("(512, page 2 cannot be read or is used twice)"));
         Assert.That(Told([.. Enumerable.Range(3, 40).Select(next => ForgedDatabase.Page(5, [], (uint)next))]), Is.EqualTo("(17408, page 35 cannot be read or is used twice)"));

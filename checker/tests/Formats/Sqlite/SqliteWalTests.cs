@@ -19,13 +19,13 @@ public sealed class SqliteWalTests
     }
 
     [Test]
-    public void A_log_of_impossible_pages_is_none()
+    public void A_WAL_with_an_invalid_page_size_is_ignored()
     {
         Assert.That(Pages(ForgedDatabase.Log(false, (1, true, Filled(256)))), Is.Null);
     }
 
     [Test]
-    public void An_empty_log_is_none()
+    public void An_empty_WAL_is_ignored()
     {
         Assert.That(Pages([]), Is.Null);
     }

@@ -9,7 +9,7 @@ public sealed class LogTermsTests
     [TestCase("11 31", ExpectedResult = "(1, 1, 1) (3, 3, 1); -1-1-")]
     [TestCase("11 21 32 23", ExpectedResult = "(1, 1, 1) (2, 2, 3); -13--")]
     [TestCase("11 22 32 23", ExpectedResult = "(1, 1, 1) (2, 2, 3); -13--")]
-    public string An_entry_of_index_and_term_replaces_all_from_its_index_on(string entries)
+    public string Writing_an_entry_replaces_all_entries_from_its_index_on(string entries)
     {
         var terms = new LogTerms();
         foreach (var entry in Hex(entries))

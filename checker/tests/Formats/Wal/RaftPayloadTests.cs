@@ -10,6 +10,6 @@ public sealed class RaftPayloadTests
     [TestCase("01 00000000000005", ExpectedResult = null)]
     [TestCase("00 0000000000000005", ExpectedResult = null)]
     [TestCase("04 0000000000000005", ExpectedResult = null)]
-    public string? There_are_three_framings(string data) =>
+    public string? The_three_payload_framings_are_parsed(string data) =>
         RaftPayload.TryParse(Hex(data), out var payload) ? $"{payload.Framing} {payload.Id} {TextOf(payload.Body.Span)}" : null;
 }

@@ -44,7 +44,7 @@ public sealed class WalLogTests
     /// <summary>Seen in a run whose nodes keep 100 entries: a segment was begun at entry 12, when the newest snapshot was that of entry 9.</summary>
     [TestCase(20u, false)]
     [TestCase(9u, true)]
-    public void What_was_released_behind_a_later_snapshot_is_no_hole(uint laterSnapshot, bool isHole)
+    public void Entries_covered_by_a_later_snapshot_are_not_a_hole(uint laterSnapshot, bool isHole)
     {
         var wal = new ForgedWal().Append(5, [0x08, 9, 0x10, 1]);
         for (var index = 12u; index <= 20; index++)

@@ -17,11 +17,11 @@ public sealed class WalRecordTests
     [TestCase(1u, "1a0161", ExpectedResult = "a record of type Metadata has unexpected contents")]
     [TestCase(5u, "1a0161", ExpectedResult = "")]
     [TestCase(5u, "ff", ExpectedResult = "a record of type Snapshot has unexpected contents")]
-    public string Its_content_must_fit_its_type(uint type, string data) =>
+    public string Record_content_must_match_the_record_type(uint type, string data) =>
         Listed(Read(new ForgedWal().Append(type, Hex(data)).ToArray()).Damage.Select(damage => damage.Reason));
 
     [Test]
-    public void One_that_is_filled_up_with_something_else_is_no_entry()
+    public void A_record_with_nonzero_padding_is_damage()
     {
         var log = Read(Changed(new ForgedWal().Entry(1, 1, [1]).ToArray(0), ^1, 1));
 
@@ -39,7 +39,7 @@ public sealed class WalRecordTests
     [TestCase("s21 e51 s51 e71", ExpectedResult = "installed 2, newest 5, committed 2, holes (6, 6)")]
     [TestCase("s21 e51 s42", ExpectedResult = "installed 4, newest 4, committed 4, holes ")]
     [TestCase("s21 e51 e61 s41 e71", ExpectedResult = "installed 2, newest 4, committed 2, holes ")]
-    public string Snapshots_and_hard_states_tell_where_the_log_stands(string records)
+    public string Snapshots_and_hard_states_determine_the_installed_and_committed_indexes(string records)
     {
         var wal = new ForgedWal();
         foreach (var (kind, index, term) in records.Split(' ').Select(word => (word[0], (ulong)(word[1] - '0'), (ulong)(word[2] - '0'))))
@@ -58,11 +58,11 @@ public sealed class WalRecordTests
     [TestCase("05 05", ExpectedResult = "True True")]
     [TestCase("00 05", ExpectedResult = "True True")]
     [TestCase("05 06", ExpectedResult = "True False")]
-    public string A_record_of_the_checksum_must_agree_with_the_chain_once_that_has_begun(string sums) =>
+    public string A_CRC_record_must_match_the_running_checksum_once_the_chain_has_started(string sums) =>
         Listed(new WalSegment(FileOf([.. Hex(sums).SelectMany(sum => Hex($"0400000000000084 0804 10{sum:x2} 00000000"))])).Records().Select(record => record.Intact));
 
     [Test]
-    public void An_entry_knows_where_its_record_stands()
+    public void An_entry_keeps_the_file_and_offsets_of_its_record()
     {
         var entry = WalEntry.Parse(new WalRecord(WalRecordType.Entry, ForgedWal.EntryOf(1, 2, []), 8, 32, Intact: true), "f")!;
 

@@ -44,7 +44,7 @@ public sealed class WalSegmentTests
     }
 
     [Test]
-    public void A_torn_tail_is_told_from_damage_wherever_the_crash_cut()
+    public void A_torn_tail_is_distinguished_from_damage_at_any_cut()
     {
         var wal = TwoEntries();
         var whole = wal.ToArray(preallocated: 0);
@@ -99,7 +99,7 @@ public sealed class WalSegmentTests
     }
 
     [Test]
-    public void Something_behind_a_zero_length_is_damage()
+    public void Data_after_a_zero_length_is_damage()
     {
         byte[] wal = [.. TwoEntries().ToArray(preallocated: 4096), 1];
 

@@ -20,7 +20,7 @@ public sealed class WalStopTests
     [TestCase("0200000000000000 0806", ExpectedResult = "Damaged: a frame of 2 bytes holds no record")]
     [TestCase("0300000000000000 0804 ff", ExpectedResult = "Damaged: a frame of 3 bytes holds no record")]
     [TestCase("0400000000000000 0804 2001", ExpectedResult = "Damaged: a frame of 4 bytes holds no record")]
-    public string It_says_why_reading_ended(string bytes) => Told(Hex(bytes));
+    public string The_reason_why_reading_stopped_is_reported(string bytes) => Told(Hex(bytes));
 
     [TestCase(512, "", ExpectedResult = "TornTail: the last record was only partly written")]
     [TestCase(512, "01", ExpectedResult = "Damaged: a frame of 2007 bytes has a wrong checksum and holes")]

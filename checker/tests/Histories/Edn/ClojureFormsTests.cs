@@ -17,7 +17,7 @@ public sealed class ClojureFormsTests
     ];
 
     [Test]
-    public void Whatever_clojure_prints_is_skipped_in_a_field_that_is_not_judged(
+    public void Any_Clojure_form_is_skipped_in_an_unchecked_field(
         [ValueSource(nameof(Forms))] string form, [Values("error", "exception")] string field)
     {
         var operations = Read($"{{:process 0, :{field} {form}, :type :ok, :f :read, :value 4, :{field} {form}}}");
@@ -28,10 +28,10 @@ public sealed class ClojureFormsTests
     [TestCase("{:value {:odd}, :process :nemesis, :type :info, :f :start}", 0)]
     [TestCase("{:process 0, :type :info, :f :write, :value [#'a/b \"\\q\"]}", 1)]
     [TestCase("INFO jepsen.util - 0\t:fail\t:write\t{:odd}", 1)]
-    public void A_value_that_is_not_judged_may_be_anything(string line, int count) => Assert.That(Read(line), Has.Count.EqualTo(count));
+    public void An_unchecked_value_may_have_any_form(string line, int count) => Assert.That(Read(line), Has.Count.EqualTo(count));
 
     [Test]
-    public void A_value_that_is_judged_must_be_readable() =>
+    public void A_checked_value_must_be_parsable() =>
         Assert.That(() => Read("{:process 0, :type :ok, :f :read, :value {:odd}}"), Throws.TypeOf<MalformedInputException>());
 
     private static List<Operation> Read(string text)

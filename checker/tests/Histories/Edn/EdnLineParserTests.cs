@@ -17,26 +17,26 @@ public sealed class EdnLineParserTests
     [TestCase("{:type :ok :f :read :error nil :node nil :key nil :process nil}")]
     [TestCase("""{:type "ok" :f "read"}""")]
     [TestCase("""#tag {:a/type :ok "value" 1 [2] 3 :other 4 :f :read}""")]
-    public void What_is_nil_or_unknown_says_nothing(string line) => Assert.That(Parse(line), Is.EqualTo(Least));
+    public void Nil_and_unknown_fields_are_ignored(string line) => Assert.That(Parse(line), Is.EqualTo(Least));
 
     [Test]
     public void A_node_may_be_a_number() => Assert.That(Parse("{:type :ok :f :read :node 2}")!.Node, Is.EqualTo("2"));
 
     [TestCase(" ; nothing")]
     [TestCase("{:process :nemesis :type :info}")]
-    public void What_is_of_no_client_is_skipped(string line) => Assert.That(Parse(line), Is.Null);
+    public void Events_that_are_not_from_a_client_are_skipped(string line) => Assert.That(Parse(line), Is.Null);
 
     [TestCase("]", "an unexpected ]")]
     [TestCase("}", "an unexpected }")]
     [TestCase("1", "something that is not an operation")]
     [TestCase("{:type :maybe}", "an operation has no :type that is :invoke, :ok, :fail or :info")]
-    public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+    public void A_malformed_line_is_rejected_with_the_reason(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
     [Test]
-    public void The_value_of_a_name_that_is_no_keyword_is_no_field() => Assert.That(Parse("""{"other" :value :type :ok :f :read}"""), Is.EqualTo(Least));
+    public void A_map_entry_whose_key_is_not_a_keyword_is_ignored() => Assert.That(Parse("""{"other" :value :type :ok :f :read}"""), Is.EqualTo(Least));
 
     [Test]
-    public void A_zero_byte_hides_no_operation() =>
+    public void A_zero_byte_before_an_operation_is_rejected() =>
         Assert.That(() => Parse("\0{:type :ok :f :read}"), Throws.TypeOf<FormatException>().With.Message.EqualTo("an unexpected zero byte"));
 
     private static Operation? Parse(string line) => new EdnLineParser().Parse(Encoding.UTF8.GetBytes(line));

@@ -14,7 +14,7 @@ public sealed class EdnNumberTests
         Assert.That((EdnNumber.TryPlain(Encoding.UTF8.GetBytes(text), out var number), number), Is.EqualTo((true, expected)));
 
     [Test]
-    public void Nothing_else_is_plain([Values("", "-", "+1", "01", "1:", "1/", "1000000000000000000")] string text) =>
+    public void TryPlain_rejects_other_number_formats([Values("", "-", "+1", "01", "1:", "1/", "1000000000000000000")] string text) =>
         Assert.That(EdnNumber.TryPlain(Encoding.UTF8.GetBytes(text), out _), Is.False);
 
     [TestCase("+12", 12)]
@@ -35,7 +35,7 @@ public sealed class EdnNumberTests
         Assert.That(Read(text), Is.EqualTo(OperationValue.Of(new Word(expected))));
 
     [Test]
-    public void What_is_no_whole_number_stays_as_it_is_written([Values("1.5M", "1/3", "0.5", "08", "0x", "0xG", "0x1.8", "2r", "2r2", "1.5r1")] string text) =>
+    public void A_token_that_is_not_an_integer_is_kept_verbatim([Values("1.5M", "1/3", "0.5", "08", "0x", "0xG", "0x1.8", "2r", "2r2", "1.5r1")] string text) =>
         Assert.That(Read(text), Is.EqualTo(OperationValue.Of(new Word(text))));
 
     private static OperationValue Read(string text) => EdnNumber.Read(Encoding.UTF8.GetBytes(text));

@@ -8,7 +8,7 @@ public sealed class EdnStringsTests
     [TestCase("plain", "plain")]
     [TestCase("""\n\t\r\b\f\"\\\/""", "\n\t\r\b\f\"\\/")]
     [TestCase(@"ä\u00e4b\u0041", "ääbA")]
-    public void Escapes_become_what_they_stand_for(string text, string expected) => Assert.That(EdnStrings.Unescape(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
+    public void String_escapes_are_decoded(string text, string expected) => Assert.That(EdnStrings.Unescape(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
 
     [TestCase(@"\u004", "a string has a broken escape")]
     [TestCase(@"\u00g1", "a string has a broken escape")]

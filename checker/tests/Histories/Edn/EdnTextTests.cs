@@ -24,7 +24,7 @@ public sealed class EdnTextTests
     public void A_value_is_read_to_its_end(string text, string expected) => Assert.That(Read(text).ToString(), Is.EqualTo(expected));
 
     [Test]
-    public void Nil_is_no_word() => Assert.That(Read("nil").IsNil, Is.True);
+    public void Nil_is_parsed_as_the_nil_value() => Assert.That(Read("nil").IsNil, Is.True);
 
     [TestCase("", "the text ends in the middle of a value")]
     [TestCase("#", "the text ends in the middle of a value")]
@@ -40,7 +40,7 @@ public sealed class EdnTextTests
     [TestCase("\"a\\nb", "the text ends in the middle of a string")]
     [TestCase("\\", "the text ends in the middle of a character")]
     [TestCase(":", "a colon without a name")]
-    public void What_is_wrong_is_named(string text, string message) => Assert.That(() => Read(text), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+    public void Malformed_EDN_is_rejected_with_the_reason(string text, string message) => Assert.That(() => Read(text), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
     [Test]
     public void Depth_is_limited_and_length_is_not()
@@ -56,7 +56,7 @@ public sealed class EdnTextTests
     public void A_symbol_that_ends_in_digits_is_no_number() => Assert.That(Read("--1"), Is.EqualTo(OperationValue.Of(new Word("--1"))));
 
     [Test]
-    public void An_empty_tag_takes_nothing_of_its_value() => Assert.That(Read("#(1 2)"), Is.EqualTo(OperationValue.Of(1, 2)));
+    public void An_empty_tag_does_not_consume_part_of_its_value() => Assert.That(Read("#(1 2)"), Is.EqualTo(OperationValue.Of(1, 2)));
 
     private static OperationValue Read(string text)
     {

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories.Edn;
 public sealed class EdnWordsTests
 {
     [Test]
-    public void A_word_that_returns_is_the_same_copy()
+    public void Repeated_words_share_one_instance()
     {
         var words = new EdnWords();
         var (first, other) = (words.Get(":a"u8), words.Get(":b"u8));

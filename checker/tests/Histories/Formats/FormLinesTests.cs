@@ -19,7 +19,7 @@ public sealed class FormLinesTests
     [TestCase("[[{a})]", "[{a}\n)")]
     [TestCase("[{a", "{a")]
     [TestCase("[{\"a", "{\"a")]
-    public void Each_map_of_edn_stands_on_a_line_of_its_own(string text, string expected) => Expect(text, isEdn: true, expected);
+    public void Each_EDN_map_is_split_onto_its_own_line(string text, string expected) => Expect(text, isEdn: true, expected);
 
     [TestCase("[{a},{b}]", "{a}\n{b}")]
     [TestCase("{a;b}", "{a;b}")]
@@ -28,13 +28,13 @@ public sealed class FormLinesTests
     public void Json_has_no_comments_discards_or_lists(string text, string expected) => Expect(text, isEdn: false, expected);
 
     [Test]
-    public void A_bracket_that_stays_open_is_missed_in_the_last_line() =>
+    public void An_unclosed_bracket_is_reported_at_the_last_line() =>
         Assert.That(
             () => Split("[{a\n\"b\nc\"}\n"u8.ToArray(), 0, isEdn: true),
             Throws.TypeOf<MalformedInputException>().With.Message.Match(@"test:4:.*closing bracket"));
 
     [Test]
-    public void The_source_is_closed_with_it()
+    public void Disposing_the_reader_closes_its_source()
     {
         var source = new MemoryStream();
         new FormLines(source, "test", isEdn: true).Dispose();

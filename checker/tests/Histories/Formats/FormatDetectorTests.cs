@@ -12,7 +12,7 @@ public sealed class FormatDetectorTests
     [TestCase("jepsen begins", HistoryFormat.JepsenLog)]
     [TestCase(":invoke", HistoryFormat.JepsenLog)]
     [TestCase("0 :invoke :read nil", HistoryFormat.JepsenLog)]
-    public void The_beginning_tells_the_format(string text, HistoryFormat expected) =>
+    public void The_format_is_detected_from_the_start_of_the_input(string text, HistoryFormat expected) =>
         Assert.That(FormatDetector.Detect(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
 
     [TestCase("{a}\n{", true)]
@@ -20,6 +20,6 @@ public sealed class FormatDetectorTests
     [TestCase("{a}", false)]
     [TestCase("{a\n}\n", false)]
     [TestCase("[{a}\n", false)]
-    public void The_first_line_tells_whether_each_is_an_object(string text, bool expected) =>
+    public void One_object_per_line_is_detected_from_the_first_line(string text, bool expected) =>
         Assert.That(FormatDetector.HasObjectALine(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
 }

@@ -16,7 +16,7 @@ public sealed class HistoryInputTests
     [TestCase("({:process 1 :type :invoke :f :read})", HistoryFormat.Edn)]
     [TestCase("#jepsen.history.Op{:process 1 :type :invoke :f :read}", HistoryFormat.Edn)]
     [TestCase("INFO  jepsen.util - 1\t:invoke\t:read\tnil", HistoryFormat.JepsenLog)]
-    public void The_format_shows_at_the_beginning(string text, HistoryFormat expected)
+    public void The_format_is_detected_from_the_start_of_the_input(string text, HistoryFormat expected)
     {
         using var input = Open(text);
         var operation = input.ReadAll().Single();
@@ -58,11 +58,11 @@ public sealed class HistoryInputTests
     [TestCase("{:process 0 :type :invoke :f :write :value [[:x 1] [:y 2]]} {:process 1 :type :invoke :f :read :value [[:x nil] [:y nil]]}", "0 Invoke write  [[:x 1] [:y 2]]")]
     [TestCase("{:process 0 :type :invoke :f :txn :value [:k [[:w 1 2] [:w 2 3]]]}", "0 Invoke txn :k [[:w 1 2] [:w 2 3]]")]
     [TestCase("{:process 0 :type :invoke :f :txn :value [[:w 1 2] [:w 2 3]]}", "0 Invoke txn  [[:w 1 2] [:w 2 3]]")]
-    public void What_may_be_a_value_is_no_key_until_a_later_invocation_tells(string text, string first) => Assert.That(Describe(Open(text))[0], Is.EqualTo(first));
+    public void An_ambiguous_pair_is_a_key_only_if_a_later_invocation_confirms_it(string text, string first) => Assert.That(Describe(Open(text))[0], Is.EqualTo(first));
 
     [TestCase(Independence.Yes, "0 Invoke add 1 2")]
     [TestCase(Independence.No, "0 Invoke add  [1 2]")]
-    public void Whether_values_have_keys_can_be_said(Independence independence, string expected)
+    public void The_independence_option_controls_whether_values_contain_keys(Independence independence, string expected)
     {
         using var input = HistoryInput.Read(Stream("{\"process\":0,\"type\":\"invoke\",\"f\":\"add\",\"value\":[1,2]}"), "test", independence: independence);
         Assert.That(Describe(input), Is.EqualTo(new[] { expected }));
@@ -89,16 +89,16 @@ public sealed class HistoryInputTests
     [TestCase("[1 ;} comment\n 2]", "[1 2]")]
     [TestCase("\"} {\"", "} {")]
     [TestCase("#inst \"2026\"", "2026")]
-    public void Every_value_of_edn_is_one(string value, string expected) =>
+    public void Every_EDN_value_type_is_parsed(string value, string expected) =>
         Assert.That(Describe(Open($"{{:process 0 :type :ok :f :read :value {value}}}")), Is.EqualTo(new[] { $"0 Ok read  {expected}" }));
 
     [TestCase("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1},{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1.5}]")]
     [TestCase("[\n  {\n    \"process\": 0,\n    \"type\": \"ok\",\n \"f\": \"read\",\n \"value\": 1\n  },\n  {\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1.5}\n]\n")]
     [TestCase("\ufeff{\"process\":\"0\",\"type\":\"ok\",\"f\":\"read\",\"value\":1}\n{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1.5}\n")]
-    public void Json_may_stand_in_any_layout(string text) => Assert.That(Describe(Open(text)), Is.EqualTo(new[] { "0 Ok read  1", "0 Ok read  1.5" }));
+    public void JSON_is_accepted_in_any_layout(string text) => Assert.That(Describe(Open(text)), Is.EqualTo(new[] { "0 Ok read  1", "0 Ok read  1.5" }));
 
     [Test]
-    public void An_array_that_is_not_closed_broke_off()
+    public void An_unclosed_array_is_a_torn_tail()
     {
         using var input = Open("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\",\"value\":1},\n");
         Assert.That((input.ReadAll().Count(), input.TornTail), Is.EqualTo((1, true)));
@@ -132,7 +132,7 @@ public sealed class HistoryInputTests
     [TestCase("{:process 0 :type :ok :f :read :value \"abc", "test:1: the text ends in the middle of a string")]
     [TestCase("INFO  jepsen.util - x\t:ok\t:read\t1", "test:1: \"x\" before :ok is not a process number")]
     [TestCase("INFO  jepsen.util - 0\t:ok\t:read\t[1", "test:1: the text ends before a ]")]
-    public void What_is_wrong_is_named_with_its_line(string text, string message)
+    public void Malformed_input_is_rejected_with_its_line_number(string text, string message)
     {
         using var input = Open(text);
         Assert.That(() => input.ReadAll().Count(), Throws.TypeOf<MalformedInputException>().With.Message.StartsWith(message));
@@ -173,7 +173,7 @@ public sealed class HistoryInputTests
     }
 
     [Test]
-    public void Several_gzip_files_in_one_are_one_text()
+    public void Concatenated_gzip_members_are_read_as_one_text()
     {
         byte[] packed = [.. Pack("{:process 0 :type :invoke :f :read}\n"), .. Pack("{:process 0 :type :fail :f :read}"), 0, 0, 0];
 
@@ -198,7 +198,7 @@ public sealed class HistoryInputTests
     }
 
     [Test]
-    public void A_format_that_is_told_is_believed()
+    public void An_explicit_format_overrides_detection()
     {
         using var input = HistoryInput.Read(Stream("0 :ok :read nil\n0 :ok :read 1"), "test", HistoryFormat.JepsenLog, NilReads.Unknown);
         Assert.That((input.ReadAll().Count(), input.UnknownReads, input.TornTail), Is.EqualTo((2, 1L, false)));
@@ -212,7 +212,7 @@ public sealed class HistoryInputTests
     }
 
     [Test]
-    public void What_cannot_be_read_is_closed()
+    public void An_unreadable_stream_is_rejected_and_closed()
     {
         var stream = Stream("this is not packed");
 

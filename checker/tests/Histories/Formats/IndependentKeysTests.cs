@@ -6,14 +6,14 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories.Formats;
 public sealed class IndependentKeysTests
 {
     [Test]
-    public void A_command_of_a_pair_waits_for_a_read_to_tell([Values("write", "cas", "add", "remove", "enqueue", "put", "append")] string function)
+    public void A_later_read_decides_whether_the_pair_in_a_command_contains_a_key([Values("write", "cas", "add", "remove", "enqueue", "put", "append")] string function)
     {
         Assert.That(Unwrap(Invoke(function, "[1 nil]"), Invoke("read", "nil"), Invoke("read", "[2 nil]")), Is.EqualTo("=[1 nil] =nil =[2 nil]"));
         Assert.That(Unwrap(Invoke(function, "[1 5]"), Invoke("read", "[2 nil]"), Invoke("read", "[3 nil]")), Is.EqualTo("1=5 2=nil 3=nil"));
     }
 
     [Test]
-    public void A_completion_tells_nothing() =>
+    public void Completions_are_ignored_when_detecting_independent_keys() =>
         Assert.That(Unwrap(Invoke("read", "7") with { Type = OperationType.Ok }, Invoke("read", "[2 nil]")), Is.EqualTo("=7 2=nil"));
 
     [Test]

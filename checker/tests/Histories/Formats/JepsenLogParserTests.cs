@@ -20,7 +20,7 @@ public sealed class JepsenLogParserTests
     [TestCase(" :ok :read", "\"\" before :ok is not a process number")]
     [TestCase("1 :ok", "the text ends in the middle of a value")]
     [TestCase("1 :ok 2", "the line has no f")]
-    public void What_is_wrong_is_named(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
+    public void A_malformed_line_is_rejected_with_the_reason(string line, string message) => Assert.That(() => Parse(line), Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
 
     [TestCase("1 :info :write :ok", "1 Info write :ok")]
     [TestCase("1 :ok :read :fail", "1 Ok read :fail")]

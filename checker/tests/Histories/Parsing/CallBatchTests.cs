@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Histories.Parsing;
 public sealed class CallBatchTests
 {
     [Test]
-    public void Events_are_given_once_and_keep_an_index_of_their_own()
+    public void Events_are_delivered_once_and_keep_an_explicit_index()
     {
         var log = new EventLog();
         var batch = new CallBatch(log);

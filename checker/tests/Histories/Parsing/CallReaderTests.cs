@@ -35,7 +35,7 @@ public sealed class CallReaderTests
 
     [TestCase(0)]
     [TestCase(0.5)]
-    public void Our_own_lines_are_read_as_their_operations_are(double casShare)
+    public void Parsing_written_lines_gives_the_same_calls_as_the_operations(double casShare)
     {
         var operations = new SyntheticRegisters(1) { Operations = 5000, Keys = 300, CasShare = casShare, IndeterminateShare = 0.05 }.Make()
             .Select(operation => operation with { Node = $"node-{operation.Process % 3}", Error = operation.Type == OperationType.Info ? "lost" : null })
@@ -47,7 +47,7 @@ public sealed class CallReaderTests
     }
 
     [Test]
-    public void A_log_has_the_events_as_they_were()
+    public void An_event_log_preserves_the_written_events()
     {
         var operations = new SyntheticRegisters(1) { Operations = 5000, Keys = 300, IndeterminateShare = 0.05 }.Make().Select(operation => operation with { Node = $"node-{operation.Process % 3}" }).ToList();
         var stream = new MemoryStream();
@@ -64,7 +64,7 @@ public sealed class CallReaderTests
 
     [Test]
     [Category("Slow")]
-    public void Whatever_stands_in_a_line_is_read_as_the_general_reader_does()
+    public void Mutated_lines_give_the_same_result_as_the_general_reader()
     {
         var original = Encoding.UTF8.GetBytes(Lines);
         var (read, refused) = (0, 0);
@@ -98,7 +98,7 @@ public sealed class CallReaderTests
     }
 
     [Test]
-    public void What_contradicts_the_lines_before_it_is_named_by_its_number_over_many_blocks()
+    public void A_contradictory_event_is_reported_with_its_line_number_across_blocks()
     {
         // Lines that are no events of clients count, too, and what comes after is not looked at.
         var pair = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n\n{\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"kill\"}\n{\"process\":0,\"type\":\"ok\",\"f\":\"read\"}\n";
@@ -110,7 +110,7 @@ public sealed class CallReaderTests
     }
 
     [Test]
-    public void Progress_is_told_now_and_then_and_in_the_end()
+    public void Progress_is_reported_every_4096_events_and_at_the_end()
     {
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat("0 :invoke :read\n", 4100)))), "test");
         var told = new List<long>();

@@ -13,7 +13,7 @@ public sealed class CallScannerTests
     [TestCase("""{"process":0,"type":"ok","f":"read","key":"1"}""")]
     [TestCase("""{"process":0,"type":"ok","f":"read","value":""")]
     [TestCase("""{"process":0,"type":"ok","f":"read","value":[}""")]
-    public void What_is_missing_or_takes_a_closer_look_is_left_alone(string line)
+    public void The_fast_scanner_declines_incomplete_or_unusual_lines(string line)
     {
         var found = default(CallEvent);
         Assert.That(new CallScanner(new CallNames()).TryScan(Encoding.UTF8.GetBytes(line), ref found), Is.False);
@@ -29,7 +29,7 @@ public sealed class CallScannerTests
     }
 
     [Test]
-    public void A_number_that_begins_like_the_last_is_another()
+    public void A_number_with_the_previous_one_as_prefix_is_parsed_separately()
     {
         var scanner = new CallScanner(new CallNames());
         Assert.That(new[] { Scan(scanner, "1"), Scan(scanner, "12") }, Is.EqualTo(new OperationValue[] { 1, 12 }));

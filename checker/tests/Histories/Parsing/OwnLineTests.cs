@@ -25,7 +25,7 @@ public sealed class OwnLineTests
     ];
 
     [Test]
-    public void As_operations([Range(0, 11)] int number)
+    public void Lines_written_by_the_suite_are_scanned_as_operations([Range(0, 11)] int number)
     {
         var fields = default(OperationFields);
         var operation = Operations[number];
@@ -37,7 +37,7 @@ public sealed class OwnLineTests
     }
 
     [Test]
-    public void As_events()
+    public void Lines_written_by_the_suite_are_scanned_as_events()
     {
         var names = new CallNames();
         var scanner = new CallScanner(names);
@@ -64,7 +64,7 @@ public sealed class OwnLineTests
     [TestCase("""{"index":1,"time":2,"process":0,"type":"ok","f":"read","other":1}""")]
     [TestCase("""[1]""")]
     [TestCase("")]
-    public void Anything_else_is_left_alone(string line)
+    public void The_fast_scanners_decline_other_lines(string line)
     {
         var (fields, found) = (default(OperationFields), default(CallEvent));
 

@@ -26,6 +26,6 @@ public sealed class LawfulErrorsTests
     [TestCase("MemberMissing", "PartitionCount > 1 requires every cluster peer to agree")]
     [TestCase("Conflict", "EXEC was answered with [-write conflict, -x]", "write conflict stack traceback: x")]
     [TestCase(null, "", "ERR ", "pebble: ", "write conflict: disk failed", "read row: EOF", "no write conflict")]
-    public void An_error_is_lawful_by_its_last_clause(string? meaning, params string[] errors) =>
+    public void An_allowed_error_is_classified_by_its_last_clause(string? meaning, params string[] errors) =>
         Assert.That(errors.Select(error => LawfulErrors.Classify(error, Run)?.ToString()), Is.All.EqualTo(meaning));
 }

@@ -102,7 +102,7 @@ public sealed class ReasonFinderTests
     [TestCase("DeleteMessage n2 20 20 ReceiptHandleIsInvalid: x", ExpectedResult = "an answer")]
     [TestCase("read n2 20 20 ERR unknown command x; read n1 1", ExpectedResult = "not a lawful error")]
     [TestCase("read n2 20 20 ERR unknown command x; read n1 1; upgrade n3 2 3", ExpectedResult = "an answer")]
-    public string Some_requests_are_their_own_reason(string request) => Explain(request, "").Detail;
+    public string Some_failures_are_explained_by_the_request_alone(string request) => Explain(request, "").Detail;
 
     [TestCase(1023, ExpectedResult = "not a lawful error")]
     [TestCase(1024, ExpectedResult = "an answer")]

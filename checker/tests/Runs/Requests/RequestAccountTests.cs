@@ -47,7 +47,7 @@ public sealed class RequestAccountTests
     }
 
     [Test]
-    public void No_run_is_valid_in_which_a_lawful_error_recurs_out_of_place(
+    public void No_run_is_valid_in_which_an_allowed_error_recurs_without_its_cause(
         [ValueSource(nameof(Lawful))] string error, [ValueSource(nameof(Functions))] string function)
     {
         var random = new Random(error.Length + function.Length);
@@ -84,7 +84,7 @@ public sealed class RequestAccountTests
     [TestCase(45, "n2", NoLeader, ExpectedResult = "unexplained")]
     [TestCase(45, "n2", "ERR unsupported command 'X'", ExpectedResult = "lawful")]
     [TestCase(45, "n2", "InvalidParameterValue: The receipt handle has expired.", ExpectedResult = "unexplained")]
-    public string A_failure_gets_the_reason_that_reaches_it(int time, string node, string error)
+    public string A_failure_is_attributed_to_the_disturbance_that_affected_it(int time, string node, string error)
     {
         var sketch = CreateTimeline().Calls(1, time, "n2", "read");
         sketch.Call(time, node, "write", "k", error, "1");
@@ -273,7 +273,7 @@ public sealed class RequestAccountTests
 
     [TestCase(2, ExpectedResult = Verdict.Valid)]
     [TestCase(9, ExpectedResult = Verdict.Unknown)]
-    public Verdict Lawful_refusals_must_leave_enough_to_check(int losers)
+    public Verdict Allowed_rejections_must_leave_enough_successes_to_check(int losers)
     {
         var sketch = new RunSketch();
         for (var call = 0; call < 20 * (losers + 1); call++)
@@ -292,7 +292,7 @@ public sealed class RequestAccountTests
         .Verdict;
 
     [Test]
-    public void Failed_and_excused_requests_are_not_decided()
+    public void Failed_and_explained_requests_are_not_counted_as_decided()
     {
         var sketch = new RunSketch();
         sketch.Call(1, "n1", "read", "k");

@@ -10,10 +10,10 @@ public sealed class CastagnoliTests
     [TestCase("FFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFF", 0x62A8AB43u)]
     [TestCase("000102030405060708090A0B0C0D0E0F101112131415161718191A1B1C1D1E1F", 0x46DD794Eu)]
     [TestCase("", 0u)]
-    public void Known_values(string hex, uint expected) => Assert.That(Castagnoli.Compute(Convert.FromHexString(hex)), Is.EqualTo(expected));
+    public void Checksums_match_known_values(string hex, uint expected) => Assert.That(Castagnoli.Compute(Convert.FromHexString(hex)), Is.EqualTo(expected));
 
     [Test]
-    public void Parts_chain_to_the_whole()
+    public void Incremental_updates_match_the_checksum_of_the_whole_input()
     {
         var data = Enumerable.Range(0, 100).Select(value => (byte)value).ToArray();
         for (var cut = 0; cut <= data.Length; cut++)

@@ -11,14 +11,14 @@ public sealed class ExtrasTests
         Assert.That(NodeOptionsReader.Read(Defective, _ => null).Defects, Is.EqualTo(["stale-read", "log-unsynced"]));
 
     [Test]
-    public void Switched_off_the_flag_is_as_unknown_as_upstream_has_it()
+    public void With_extras_disabled_the_defect_flag_is_undefined()
     {
         Assert.That(() => NodeOptionsReader.Read(Defective, Off), Throws.TypeOf<UsageException>().With.Message.EqualTo("flag provided but not defined: -defect"));
         Assert.That(NodeOptionsReader.Read(["--raftId", "n1"], Off).Defects, Is.Empty);
     }
 
     [Test]
-    public void A_step_to_end_at_is_a_number_from_1_on()
+    public void KillAtStep_must_be_positive_and_requires_extras()
     {
         Assert.That(NodeOptionsReader.Read(["--raftId", "n1", "--killAtStep", "7"], _ => null).KillAtStep, Is.EqualTo(7));
         Assert.That(NodeOptionsReader.Read(["--raftId", "n1"], _ => null).KillAtStep, Is.Null);
@@ -27,7 +27,7 @@ public sealed class ExtrasTests
     }
 
     [Test]
-    public void The_usage_shows_what_there_is()
+    public void Usage_lists_the_defect_flag_only_when_extras_are_enabled()
     {
         Assert.That(Usage(extras: true), Does.Contain("-defect"));
         Assert.That(Usage(extras: false), Does.Not.Contain("-defect"));

@@ -18,7 +18,7 @@ public sealed class HostPortTests
     [TestCase("127.0.0.1:65536")]
     [TestCase("::1:50051")]
     [TestCase("host:http")]
-    public void Anything_else_is_refused(string address) => Assert.Throws<FormatException>(() => HostPort.Split(address));
+    public void A_malformed_address_is_rejected(string address) => Assert.Throws<FormatException>(() => HostPort.Split(address));
 
     [Test]
     public void Empty_host_means_every_interface() =>

@@ -35,7 +35,7 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
-    public void A_defect_is_at_one_seam_unless_it_is_named_here()
+    public void Each_defect_changes_one_seam_except_for_the_listed_ones()
     {
         string[] onlyWatchAtSecond = ["spill-file", "values-in-journal", "nonce-count-per-term", "forwarded-writes-clear", "restored-clear", "snapshot-clear"];
         string[] needTheirOccasionAtSecond =
@@ -97,7 +97,7 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
-    public void A_number_plants_its_bug_alone() =>
+    public void An_upstream_bug_id_plants_only_that_bug() =>
         Assert.That(
             Seam.ChangedIn(DefectCatalogue.Plant(["u-04"])).Select(seam => seam.Name), Is.EqualTo(["Start.CheckGap"]));
 
@@ -111,11 +111,11 @@ public sealed partial class DefectCatalogueTests
     }
 
     [Test]
-    public void An_unknown_name_is_answered_with_the_known_ones() =>
+    public void An_unknown_defect_name_is_rejected_with_the_list_of_known_names() =>
         Assert.That(() => DefectCatalogue.Plant(["nonsense"]), Throws.TypeOf<UsageException>().With.Message.Contains("\"nonsense\"").And.Message.Contains("stale-read"));
 
     [Test]
-    public void The_list_has_a_line_a_defect_with_its_fields_parted_by_tabs()
+    public void The_list_has_one_tab_separated_line_per_defect()
     {
         using var list = new StringWriter();
         DefectCatalogue.Write(list);

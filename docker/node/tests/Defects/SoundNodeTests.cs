@@ -13,10 +13,10 @@ public sealed class SoundNodeTests
     private static readonly string[] Planters = ["Hosting/NodeProgram.cs"];
 
     [Test]
-    public void Without_a_defect_the_seams_are_those_of_a_sound_node() => Assert.That(DefectCatalogue.Plant([]), Is.SameAs(NodeSeams.Sound));
+    public void Without_a_defect_the_default_seams_are_used() => Assert.That(DefectCatalogue.Plant([]), Is.SameAs(NodeSeams.Sound));
 
     [Test]
-    public void No_part_of_a_sound_node_is_made_by_a_defect()
+    public void No_default_seam_is_implemented_by_a_defect()
     {
         var makers = Seam.All.Select(seam => seam.Get(NodeSeams.Sound)).OfType<Delegate>().ToList();
 
@@ -25,7 +25,7 @@ public sealed class SoundNodeTests
     }
 
     [Test]
-    public void No_other_part_of_the_node_knows_of_defects()
+    public void Only_the_planting_code_references_the_defects_namespace()
     {
         var sources = Directory.EnumerateFiles(Source(), "*.cs", SearchOption.AllDirectories)
             .Select(path => Path.GetRelativePath(Source(), path).Replace('\\', '/'))

@@ -261,7 +261,7 @@ public sealed class DynamoServerTests
     }
 
     [Test]
-    public async Task What_the_node_does_not_know_is_refused_by_name()
+    public async Task Unsupported_operations_and_expressions_are_rejected_by_name()
     {
         await Assert.ThatAsync(
             () => _node.Client.DescribeLimitsAsync(new DescribeLimitsRequest()), Throws.InstanceOf<AmazonDynamoDBException>().With.Property("ErrorCode").EqualTo("UnknownOperationException"));
@@ -273,7 +273,7 @@ public sealed class DynamoServerTests
     }
 
     [Test]
-    public async Task Clients_of_Redis_cannot_call_what_requests_travel_in()
+    public async Task Redis_clients_cannot_call_the_internal_DynamoDB_commands()
     {
         using RawClient redis = await ServerFixture.ConnectAsync(_node.Redis);
 

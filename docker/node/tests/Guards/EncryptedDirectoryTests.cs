@@ -19,7 +19,7 @@ public sealed class EncryptedDirectoryTests
     public void TearDown() => _directory.Dispose();
 
     [Test]
-    public void An_empty_or_plain_directory_is_none()
+    public void An_empty_or_cleartext_directory_shows_no_evidence_of_encryption()
     {
         Assert.That(EncryptedDirectory.Evidence(_directory.Path), Is.Null);
         WriteLog(new Entry(1, 1, EntryType.Normal, new byte[20]));

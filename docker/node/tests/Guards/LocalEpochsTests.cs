@@ -15,7 +15,7 @@ public sealed class LocalEpochsTests
     private static readonly NodeIdentity Node1 = NodeIdentity.Of("n1");
 
     [Test]
-    public void A_start_raises_the_active_keys_and_no_other()
+    public void A_start_raises_the_epochs_of_active_keys_only()
     {
         var raised = LocalEpochs.Raise(WithEpochs(5, 6));
         Assert.Multiple(() =>
@@ -27,7 +27,7 @@ public sealed class LocalEpochsTests
     }
 
     [Test]
-    public void The_raft_key_waits_for_its_cutover() =>
+    public void The_Raft_key_epoch_is_not_raised_before_its_cutover() =>
         Assert.That(EpochsOf(LocalEpochs.Raise(WithEpochs(5, 6) with { RaftEnvelopeCutoverIndex = 0 })), Is.EqualTo((6, 6)));
 
     [Test]
@@ -75,7 +75,7 @@ public sealed class LocalEpochsTests
             passes: false);
 
     [Test]
-    public void Recovery_goes_above_both()
+    public void A_recovered_epoch_exceeds_both_the_sidecar_and_the_registry()
     {
         Assert.Multiple(() =>
         {

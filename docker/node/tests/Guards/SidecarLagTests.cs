@@ -31,14 +31,14 @@ public sealed class SidecarLagTests
     [TestCase(476UL, true)]
     [TestCase(477UL, true)]
     [TestCase(478UL, false)]
-    public void The_store_remembers_what_the_sidecar_must_know(ulong remembered, bool passes)
+    public void The_sidecar_must_reach_the_encryption_index_recorded_in_the_store(ulong remembered, bool passes)
     {
         Write(batch => batch.SetEncryptionAppliedIndex(remembered));
         Check(UpstreamFiles.Sidecar, passes, []);
     }
 
     [Test]
-    public void No_sidecar_beside_a_store_that_applied_a_bootstrap_is_behind()
+    public void A_missing_sidecar_is_refused_if_the_store_applied_a_bootstrap()
     {
         Write(batch => batch.SetEncryptionAppliedIndex(119));
         Check(null, passes: false, []);
@@ -79,7 +79,7 @@ public sealed class SidecarLagTests
     }
 
     [Test]
-    public void Behind_a_compacted_log_the_registry_tells()
+    public void With_a_compacted_log_the_registry_reveals_a_stale_sidecar()
     {
         Write(batch => WriterRegistry.Apply(batch, new Registration(5, 1, 0)));
         Check(UpstreamFiles.Sidecar, passes: false, []);

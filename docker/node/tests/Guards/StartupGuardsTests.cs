@@ -26,7 +26,7 @@ public sealed class StartupGuardsTests
     public void TearDown() => _directory.Dispose();
 
     [Test]
-    public void A_sound_set_passes_and_changes_no_file() =>
+    public void A_valid_configuration_passes_and_changes_no_file() =>
         AssertUntouched(() => Assert.That(() => StartupGuards.Check(true, UpstreamFiles.Kek, _file), Throws.Nothing));
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class StartupGuardsTests
     }
 
     [Test]
-    public void A_key_that_is_not_active_counts_too()
+    public void An_inactive_key_that_cannot_be_unwrapped_is_refused()
     {
         var sidecar = UpstreamFiles.Sidecar;
         _file.Write(sidecar.WithKey(2, sidecar.Keys[2] with { Wrapped = [.. new byte[60]] }));
@@ -54,7 +54,7 @@ public sealed class StartupGuardsTests
     }
 
     [Test]
-    public void Exchanged_keys_are_refused_where_a_binding_tells()
+    public void Swapped_keys_are_refused_when_they_have_bindings()
     {
         var sidecar = UpstreamFiles.Sidecar;
         var bound = sidecar.Keys.Aggregate(sidecar, (done, pair) => done.WithKey(
@@ -75,7 +75,7 @@ public sealed class StartupGuardsTests
     }
 
     [Test]
-    public void An_exhausted_epoch_of_an_old_key_is_no_reason()
+    public void An_exhausted_epoch_of_an_inactive_key_is_accepted()
     {
         var sidecar = UpstreamFiles.Sidecar;
         _file.Write(sidecar.WithKey(1, sidecar.Keys[1] with { LocalEpoch = ushort.MaxValue }));

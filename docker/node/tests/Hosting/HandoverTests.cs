@@ -19,7 +19,7 @@ public sealed class HandoverTests
     public async Task Stop() => await _cluster.DisposeAsync();
 
     [Test]
-    public async Task A_member_that_is_down_does_not_take_over_and_the_leader_goes_on()
+    public async Task A_transfer_to_a_stopped_member_is_aborted_and_writes_continue()
     {
         await _cluster.StopAsync(2);
 
@@ -29,7 +29,7 @@ public sealed class HandoverTests
     }
 
     [Test]
-    public async Task Whoever_hands_over_leads_no_more_once_that_is_answered()
+    public async Task The_old_leader_has_stepped_down_when_the_transfer_returns()
     {
         var (before, after) = await HandOverAsync(null);
 

@@ -76,7 +76,7 @@ public sealed class KeyLifecycleTests
 
     [Test]
     [Category("Slow")]
-    public async Task Rewrite_goes_on_after_a_restart_by_itself()
+    public async Task A_rewrite_resumes_automatically_after_a_restart()
     {
         // At 20 rows a second it takes 20 s, which nobody waits for.
         await _cluster.AppliedEverywhereAsync(await WriteAsync("old", 400));

@@ -7,7 +7,7 @@ public sealed class LeadTermTests
 {
     /// <summary>H-05: a caller that judged the state in another lead of the same node is told, and nothing is proposed.</summary>
     [Test]
-    public async Task A_proposal_of_another_term_is_not_made()
+    public async Task A_proposal_for_another_term_is_rejected()
     {
         await using var cluster = new TestCluster(1);
         await cluster.StartAllAsync();

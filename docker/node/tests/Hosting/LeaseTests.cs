@@ -8,7 +8,7 @@ public sealed class LeaseTests
 {
     /// <summary>Spec §13.2: a lease rests on what the others promise, and they may be configured otherwise.</summary>
     [Test]
-    public async Task A_leader_whose_peer_is_hastier_than_its_lease_holds_none()
+    public async Task A_leader_holds_no_lease_if_the_election_timeout_of_a_peer_is_shorter()
     {
         await using var cluster = new TestCluster(2)
         {

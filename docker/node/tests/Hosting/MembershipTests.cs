@@ -51,7 +51,7 @@ public sealed class MembershipTests
     }
 
     [Test]
-    public async Task Learner_that_holds_too_little_is_not_promoted()
+    public async Task A_lagging_learner_is_not_promoted()
     {
         await _cluster.StartAsync(Joiner);
         await _members.AddLearnerAsync(Joiner);

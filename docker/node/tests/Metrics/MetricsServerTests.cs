@@ -21,7 +21,7 @@ public sealed class MetricsServerTests
     public void Close() => _http.Dispose();
 
     [Test]
-    public async Task The_page_tells_of_raft_redis_and_encryption()
+    public async Task The_page_exposes_Raft_Redis_and_encryption_metrics()
     {
         using FakeCluster cluster = await EncryptionAdminRequests.BootstrappedAsync();
         cluster.Counters = new EncryptionCounters(
@@ -79,7 +79,7 @@ public sealed class MetricsServerTests
     }
 
     [Test]
-    public async Task With_a_token_only_its_bearer_may_look()
+    public async Task A_configured_bearer_token_is_required_to_read_metrics()
     {
         using var cluster = new FakeCluster();
         await using HttpEndpoint server = await StartAsync(cluster, new RedisMetrics(TimeProvider.System), token: "secret");

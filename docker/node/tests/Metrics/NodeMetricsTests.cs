@@ -18,7 +18,7 @@ public sealed class NodeMetricsTests
     public void Close() => _http.Dispose();
 
     [Test]
-    public async Task Death_of_a_leader_is_a_change_of_leader_and_loses_messages()
+    public async Task Stopping_the_leader_raises_the_leader_change_and_dropped_message_counters()
     {
         _cluster = Cluster(3);
         await _cluster.StartAllAsync();

@@ -11,10 +11,10 @@ public sealed class LeaderLeaseTests
     public void MakeLease() => _lease = new LeaderLease(Length);
 
     [Test]
-    public void There_is_none_at_first() => Assert.That(_lease.IsHeld(0), Is.False);
+    public void No_lease_is_held_initially() => Assert.That(_lease.IsHeld(0), Is.False);
 
     [Test]
-    public void It_counts_from_the_question_not_from_the_answer()
+    public void The_lease_runs_from_the_time_of_the_request()
     {
         _lease.Confirm(term: 3, askedAt: 1000);
         using (Assert.EnterMultipleScope())
@@ -25,7 +25,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Test]
-    public void An_older_question_does_not_shorten_it()
+    public void Confirming_an_older_request_does_not_shorten_the_lease()
     {
         _lease.Confirm(term: 3, askedAt: 2000);
         _lease.Confirm(term: 3, askedAt: 1000);
@@ -33,7 +33,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Test]
-    public void A_question_asked_before_its_end_does_not_renew_it()
+    public void A_request_sent_before_the_lease_was_ended_does_not_renew_it()
     {
         _lease.Confirm(term: 3, askedAt: 1000);
         _lease.End(now: 1500);
@@ -44,7 +44,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Test]
-    public void The_most_hasty_member_sets_its_length()
+    public void The_shortest_member_limit_sets_the_lease_length()
     {
         _lease.Confirm(term: 3, askedAt: 1000);
         _lease.Limit(longest: 200, now: 1100);
@@ -59,7 +59,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Test]
-    public void A_member_that_promises_nothing_leaves_no_lease()
+    public void A_member_limit_of_zero_disables_the_lease()
     {
         _lease.Limit(longest: 0, now: 1000);
         _lease.Confirm(term: 3, askedAt: 2000);
@@ -67,7 +67,7 @@ public sealed class LeaderLeaseTests
     }
 
     [Test]
-    public void A_lead_that_was_being_handed_over_gets_none_again_in_its_term()
+    public void No_lease_is_granted_again_in_a_term_with_a_leadership_transfer()
     {
         _lease.Confirm(term: 3, askedAt: 1000);
         _lease.Bar(term: 3, now: 1100);

@@ -65,7 +65,7 @@ public sealed class RaftCoreTests
     }
 
     [Test]
-    public void A_founding_member_asks_again_until_the_others_are_there_and_hurries_no_later_election()
+    public void A_founder_retries_its_first_campaign_quickly_but_later_elections_use_normal_timing()
     {
         RaftCore[] cores = [Bootstrapped(1, [1, 2, 3], founds: true), Bootstrapped(2, [1, 2, 3]), Bootstrapped(3, [1, 2, 3])];
         Ticks(cores[0], 7, deliver: false);

@@ -34,7 +34,7 @@ public sealed class RedisServerTests
     }
 
     [Test]
-    public async Task Blpop_waits_until_something_comes_or_its_time_is_over()
+    public async Task BLPOP_waits_for_an_element_or_its_timeout()
     {
         await using var fixture = new ServerFixture();
         using RawClient client = await ConnectToLeaderAsync(fixture);
@@ -50,7 +50,7 @@ public sealed class RedisServerTests
     }
 
     [Test]
-    public async Task What_comes_after_a_waiting_client_has_left_stays()
+    public async Task An_element_pushed_after_a_blocked_client_disconnects_stays_in_the_list()
     {
         await using var fixture = new ServerFixture();
         using RawClient other = await ConnectToLeaderAsync(fixture);
@@ -154,7 +154,7 @@ public sealed class RedisServerTests
     }
 
     [Test]
-    public async Task A_queue_that_grows_too_long_spoils_the_transaction()
+    public async Task Exceeding_the_queue_limit_aborts_the_transaction()
     {
         await using var fixture = new ServerFixture();
         RedisServerOptions options = ServerFixture.Options with { Limits = ServerFixture.Options.Limits with { MaxQueuedCommands = 1 } };
@@ -259,7 +259,7 @@ public sealed class RedisServerTests
     }
 
     [Test]
-    public async Task More_clients_than_permitted_are_turned_away()
+    public async Task Connections_beyond_the_client_limit_are_closed()
     {
         await using var fixture = new ServerFixture();
         RedisServerOptions options = ServerFixture.Options with { Limits = ServerFixture.Options.Limits with { MaxConnections = 1 } };
@@ -284,7 +284,7 @@ public sealed class RedisServerTests
     }
 
     [Test]
-    public async Task The_port_is_free_again_after_the_end()
+    public async Task Disposing_the_server_closes_its_connections_and_port()
     {
         var fixture = new ServerFixture();
         RedisServer server = fixture.Start(fixture.Group.Member("n1"));

@@ -19,7 +19,7 @@ public sealed class S3ServerTests
     [TestCase("plain")]
     [TestCase("a/../b//c")]
     [TestCase("é +%2F?&= ~\ud83d\ude00")]
-    public async Task An_object_comes_back_under_any_name(string key)
+    public async Task An_object_round_trips_under_any_key(string key)
     {
         PutObjectResponse put = await _node.PutAsync(key, "hello");
         GetObjectMetadataResponse head = await _node.Client.GetObjectMetadataAsync(S3Fixture.Bucket, key);
@@ -63,7 +63,7 @@ public sealed class S3ServerTests
     }
 
     [Test]
-    public async Task What_is_deleted_or_was_never_there_is_named_so()
+    public async Task Deleted_objects_and_missing_buckets_return_their_error_codes()
     {
         await _node.PutAsync("d", "x");
         await _node.Client.DeleteObjectAsync(S3Fixture.Bucket, "d");
@@ -74,7 +74,7 @@ public sealed class S3ServerTests
     }
 
     [Test]
-    public async Task A_bucket_is_listed_and_goes_only_when_it_is_empty()
+    public async Task A_bucket_is_listed_and_can_be_deleted_only_when_empty()
     {
         await _node.PutAsync("b", "x");
 
@@ -125,7 +125,7 @@ public sealed class S3ServerTests
     }
 
     [Test]
-    public async Task An_upload_that_names_no_part_of_its_own_changes_nothing()
+    public async Task Completing_an_upload_with_foreign_parts_changes_nothing()
     {
         string upload = await _node.BeginAsync("w"), other = await _node.BeginAsync("w");
         PartETag foreign = await _node.PartAsync("w", other, 1, "foreign");
@@ -162,7 +162,7 @@ public sealed class S3ServerTests
     }
 
     [Test]
-    public async Task What_the_node_does_not_know_is_refused_by_name()
+    public async Task Unsupported_features_are_rejected_by_name()
     {
         await Assert.ThatAsync(
             () => _node.Client.PutObjectAsync(new PutObjectRequest { BucketName = S3Fixture.Bucket, Key = "u", ContentBody = "x", UseChunkEncoding = false, Metadata = { ["a"] = "b" } }),
@@ -176,7 +176,7 @@ public sealed class S3ServerTests
     }
 
     [Test]
-    public async Task Clients_of_Redis_cannot_call_what_requests_travel_in()
+    public async Task Redis_clients_cannot_call_the_internal_S3_commands()
     {
         using RawClient redis = await ServerFixture.ConnectAsync(_node.Redis);
 

@@ -120,7 +120,7 @@ public sealed class ShardedClusterTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_group_takes_no_step_that_is_ahead_of_the_keys()
+    public async Task A_group_refuses_a_step_whose_encryption_index_it_has_not_applied()
     {
         await StartWithLeadersApartAsync();
         var step = Step(ShardStep.Types.Kind.Commit, "k");
@@ -135,7 +135,7 @@ public sealed class ShardedClusterTests
     }
 
     [Test]
-    public async Task A_group_waits_for_keys_that_are_on_their_way()
+    public async Task A_group_waits_for_an_encryption_index_that_is_about_to_be_applied()
     {
         await StartWithLeadersApartAsync();
         await ExecuteAsync("SET a 1");

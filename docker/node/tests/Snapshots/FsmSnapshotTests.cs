@@ -107,7 +107,7 @@ public sealed class FsmSnapshotTests
     }
 
     [Test]
-    public void A_file_that_the_token_does_not_mean_is_refused()
+    public void A_missing_file_or_a_token_checksum_mismatch_is_rejected()
     {
         var snapshot = Write(new SnapshotHeader(7, 0));
         AssertError(() => FsmSnapshotReader.Open(_path, new SnapToken(1, snapshot.Checksum ^ 1)), SnapshotError.TokenCrc);
@@ -115,7 +115,7 @@ public sealed class FsmSnapshotTests
     }
 
     [Test]
-    public void One_that_cannot_be_written_takes_no_space()
+    public void A_failed_snapshot_write_leaves_no_file()
     {
         var view = _rows.OpenSnapshot();
         view.Dispose();
@@ -153,7 +153,7 @@ public sealed class FsmSnapshotTests
     }
 
     [Test]
-    public void An_upstream_snapshot_is_the_file_its_token_means()
+    public void An_upstream_snapshot_matches_its_token()
     {
         var record = SnapFile.Decode(UpstreamFiles.Bytes("0000000000000002-00000000000001e1.snap"));
         var snapshot = FsmSnapshotReader.Open(UpstreamFiles.Unpack(UpstreamFiles.Snapshot, _directory.Path), record.Token);

@@ -22,7 +22,7 @@ public sealed class SnapFileTests
     }
 
     [Test]
-    public void The_newest_sound_snap_file_comes_first_and_damaged_ones_are_left_out()
+    public void Valid_snap_files_are_listed_newest_first_and_damaged_ones_are_skipped()
     {
         using var directory = new TemporaryDirectory();
         foreach (var index in new ulong[] { 5, 30, 12 })

@@ -20,7 +20,7 @@ public sealed class SnapshotDirectoryTests
     public void TearDown() => _directory.Dispose();
 
     [Test]
-    public void Three_are_kept_and_what_was_never_recorded_goes_with_the_older_ones()
+    public void Three_snapshots_are_kept_and_older_unrecorded_files_are_deleted()
     {
         WriteFile(15);
         foreach (var index in new ulong[] { 10, 20, 30, 40 })
@@ -35,7 +35,7 @@ public sealed class SnapshotDirectoryTests
     }
 
     [Test]
-    public void Files_that_crashes_left_unrecorded_go_with_the_next_snapshot()
+    public void Unrecorded_files_left_by_crashes_are_deleted_at_the_next_snapshot()
     {
         Record(10);
         WriteFile(20);
@@ -60,7 +60,7 @@ public sealed class SnapshotDirectoryTests
     }
 
     [Test]
-    public void What_was_left_half_written_is_removed_and_nothing_else()
+    public void Cleanup_removes_only_temporary_files()
     {
         Record(10);
         foreach (var name in new[] { "fsm-snap/0000000000000014.fsm.tmp", "fsm-snap/incoming-1.tmp", "snap/0000000000000001-0000000000000014.snap.tmp" })

@@ -19,7 +19,7 @@ public sealed class SnapshotHeaderTests
     }
 
     [Test]
-    public void Every_ceiling_is_told_apart_from_a_version()
+    public void No_ceiling_value_is_mistaken_for_a_header_version()
     {
         for (var octet = 0; octet < 256; octet++)
         {
@@ -59,7 +59,7 @@ public sealed class SnapshotHeaderTests
     [TestCase("EKVTHLC1short")]
     [TestCase("EKVTHLC2")]
     [TestCase("EKVPBBL1 and more than sixteen bytes of it")]
-    public void Anything_else_is_a_snapshot_without_header(string payload)
+    public void Data_without_the_header_magic_is_a_headerless_snapshot(string payload)
     {
         Assert.Multiple(() =>
         {

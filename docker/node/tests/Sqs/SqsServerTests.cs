@@ -69,7 +69,7 @@ public sealed class SqsServerTests
     }
 
     [Test]
-    public async Task What_is_not_deleted_in_time_comes_again_and_its_first_receipt_is_void()
+    public async Task An_undeleted_message_is_redelivered_and_its_first_receipt_expires()
     {
         await SendAsync("one", "a");
         Message before = (await ReceiveAsync()).Single();
@@ -84,7 +84,7 @@ public sealed class SqsServerTests
     }
 
     [Test]
-    public async Task A_message_can_be_given_back_at_once()
+    public async Task A_visibility_timeout_of_zero_makes_a_message_visible_again()
     {
         await SendAsync("one", "a");
         Message message = (await ReceiveAsync()).Single();
@@ -96,7 +96,7 @@ public sealed class SqsServerTests
     }
 
     [Test]
-    public async Task A_message_that_is_sent_twice_is_there_once_and_a_purge_takes_all()
+    public async Task Duplicate_sends_are_deduplicated_and_a_purge_empties_the_queue()
     {
         SendMessageResponse one = await SendAsync("one", "a"), same = await SendAsync("one", "a");
         await SendAsync("one", "b");
@@ -107,7 +107,7 @@ public sealed class SqsServerTests
     }
 
     [Test]
-    public async Task What_the_node_does_not_know_is_refused_by_name()
+    public async Task Unsupported_operations_are_rejected_by_name()
     {
         await Assert.ThatAsync(() => _client.CreateQueueAsync("plain"), Throws.TypeOf<UnsupportedOperationException>().With.Message.Contains(".fifo"));
         await Assert.ThatAsync(() => _client.GetQueueUrlAsync("none.fifo"), Throws.TypeOf<QueueDoesNotExistException>());

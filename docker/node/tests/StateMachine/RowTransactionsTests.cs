@@ -28,7 +28,7 @@ public sealed class RowTransactionsTests
     [TestCase(20UL, 0UL, true)]
     [TestCase(30UL, 20UL, true)]
     [TestCase(30UL, 19UL, false)]
-    public void A_rival_version_at_the_present_or_previous_timestamp_passes_for_success(
+    public void A_competing_version_at_the_current_or_previous_timestamp_counts_as_success(
         ulong commit, ulong previous, bool succeeds)
     {
         using var fixture = new MvccFixture();

@@ -112,7 +112,7 @@ public sealed class TranscriptTests
     }
 
     [Test]
-    public void The_cut_has_every_command_that_the_suite_sends([Values(Leader, Follower)] string via)
+    public void The_replayed_transcripts_cover_every_command_that_the_suite_sends([Values(Leader, Follower)] string via)
     {
         IEnumerable<string> replayed = Read("redis").Concat(Read("scan"))
             .Where(line => line.Via == via)

@@ -104,7 +104,7 @@ public sealed class KestrelEndpointTests
     }
 
     [Test]
-    public async Task Port_in_use_is_an_error_of_the_start()
+    public async Task Starting_on_a_port_in_use_throws()
     {
         await _endpoint.StartAsync(CancellationToken.None);
         await using var second = new KestrelEndpoint(_endpoint.LocalEndPoint.ToString());

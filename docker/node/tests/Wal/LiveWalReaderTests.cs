@@ -14,7 +14,7 @@ public sealed class LiveWalReaderTests
     public void TearDown() => _fixture.Dispose();
 
     [Test]
-    public async Task A_log_is_read_whole_while_it_is_written_and_its_old_segments_go()
+    public async Task A_log_is_read_consistently_while_it_is_written_and_old_segments_are_released()
     {
         using var log = _fixture.Open(out _);
         LogFixture.Append(log, LogFixture.Entry(1));

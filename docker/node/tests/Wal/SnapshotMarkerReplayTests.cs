@@ -15,21 +15,21 @@ public sealed class SnapshotMarkerReplayTests
     public void DeleteDirectory() => Directory.Delete(_directory, recursive: true);
 
     [Test]
-    public void A_snapshot_of_the_own_state_keeps_the_log()
+    public void A_snapshot_that_matches_the_log_keeps_its_entries()
     {
         var entries = Reopen(Entries(2, 1, 5), Marker(3, 2), []);
         Assert.That(entries.Select(entry => entry.Index), Is.EqualTo(new ulong[] { 1, 2, 3, 4, 5 }));
     }
 
     [Test]
-    public void A_snapshot_of_another_term_replaces_the_log_on_both_sides()
+    public void A_snapshot_of_another_term_discards_the_whole_log()
     {
         var entries = Reopen(Entries(2, 1, 5), Marker(3, 3), []);
         Assert.That(entries, Is.Empty);
     }
 
     [Test]
-    public void A_snapshot_beyond_the_log_replaces_it_and_the_log_goes_on_behind_it()
+    public void A_snapshot_beyond_the_log_replaces_it_and_later_entries_are_kept()
     {
         var entries = Reopen(Entries(2, 1, 5), Marker(9, 3), Entries(3, 10, 11));
         Assert.That(entries.Select(entry => (entry.Term, entry.Index)), Is.EqualTo(new[] { (3ul, 10ul), (3ul, 11ul) }));

@@ -67,7 +67,7 @@ public sealed class TornTailTests
     }
 
     [Test]
-    public void The_note_says_where_and_how_much()
+    public void A_torn_tail_reports_its_segment_offset_and_length()
     {
         File.WriteAllBytes(_fixture.FirstSegment, [.. _whole[..(_lastBatch + 50)], .. new byte[100]]);
         var torn = _fixture.Reopen().TornTail;

@@ -36,7 +36,7 @@ public sealed class UpstreamLogTests
     }
 
     [Test]
-    public void The_same_records_written_here_are_the_same_bytes()
+    public void Rewriting_upstream_records_gives_identical_bytes()
     {
         var upstream = UpstreamFiles.Bytes(Segment);
         using var copy = new TemporaryDirectory();
@@ -58,7 +58,7 @@ public sealed class UpstreamLogTests
     }
 
     [Test]
-    public void Writing_goes_on_in_an_upstream_log()
+    public void An_upstream_log_can_be_appended_to()
     {
         ulong next;
         using (var log = WriteAheadLog.Open(_directory.Path, default, out var replay, LogFixture.Small))

@@ -55,7 +55,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Test]
-    public void What_was_not_written_is_lost_and_what_was_flushed_survives_the_process()
+    public void Flushed_entries_survive_a_reopen_and_buffered_ones_are_lost()
     {
         var log = _fixture.Open(out _);
         LogFixture.Append(log, LogFixture.Entry(1));
@@ -94,7 +94,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Test]
-    public void A_full_segment_is_cut_and_reading_goes_across()
+    public void Full_segments_roll_over_and_replay_reads_across_them()
     {
         var entries = Enumerable.Range(1, 40).Select(index => LogFixture.Entry((ulong)index, size: 500)).ToArray();
         using (var log = _fixture.Open(out _))
@@ -148,7 +148,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Test]
-    public void Released_segments_that_no_snapshot_covers_are_missed()
+    public void A_deleted_segment_that_no_snapshot_covers_is_damage()
     {
         var log = _fixture.Open(out _);
         for (ulong index = 1; index <= 20; index++)
@@ -189,7 +189,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Test]
-    public void A_segment_that_was_being_made_is_no_segment()
+    public void A_temporary_segment_file_is_ignored()
     {
         _fixture.Reopen();
         File.WriteAllBytes(_fixture.Segment("0.tmp"), [1, 2, 3]);

@@ -9,7 +9,7 @@ internal sealed class BudgetTests
     [TestCase("90s", 90)]
     [TestCase("30m", 1800)]
     [TestCase("1h30m", 5400)]
-    public void It_is_a_time_with_units(string text, int seconds) => Assert.That(Budget.Parse(text), Is.EqualTo(TimeSpan.FromSeconds(seconds)));
+    public void A_budget_parses_as_a_duration_with_units(string text, int seconds) => Assert.That(Budget.Parse(text), Is.EqualTo(TimeSpan.FromSeconds(seconds)));
 
     [TestCase("")]
     [TestCase("0m")]
@@ -17,5 +17,5 @@ internal sealed class BudgetTests
     [TestCase("30m1h")]
     [TestCase("-5m")]
     [TestCase("9999h")]
-    public void Anything_else_is_bad_input(string text) => Assert.That(() => Budget.Parse(text), Throws.TypeOf<BadInputException>().With.Message.Contains("30m"));
+    public void An_invalid_budget_is_rejected_with_an_example(string text) => Assert.That(() => Budget.Parse(text), Throws.TypeOf<BadInputException>().With.Message.Contains("30m"));
 }

@@ -10,7 +10,7 @@ internal sealed class CampaignEstimateTests
     [TestCase(3, 1.2, 20.4)]
     [TestCase(3, 4.5, 26)]
     [TestCase(4, 4.5, 26.1)]
-    public void Recorded_gates_are_within_a_quarter(int jobs, double election, double minutes) => Assert.That(
+    public void Estimates_are_within_25_percent_of_recorded_gate_durations(int jobs, double election, double minutes) => Assert.That(
         44 * CampaignEstimate.Slowdown(jobs, cores: 2, TimeSpan.FromSeconds(election)) / jobs,
         Is.EqualTo(minutes).Within(25).Percent);
 

@@ -52,7 +52,7 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
-    public void What_a_machine_cannot_do_is_left_out_and_told()
+    public void Scenarios_that_the_machine_cannot_run_are_skipped_with_the_reason()
     {
         var definition = new CampaignDefinition([new CampaignPart { Scenarios = ["power-loss-each-step", "rollout-quiet"] }]);
 
@@ -69,7 +69,7 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
-    public void Every_shard_of_a_gate_knows_what_the_machine_cannot_do()
+    public void Every_shard_of_a_gate_reports_what_the_machine_cannot_run()
     {
         var planner = new CampaignPlanner(Subject(Able with { PowerObstacle = "not root" }), FaultCatalogue.All);
 
@@ -171,7 +171,7 @@ internal sealed class CampaignPlannerTests
     }
 
     [Test]
-    public void Nights_have_plans_of_their_own_and_as_many_as_there_is_time_for()
+    public void Nightly_campaigns_have_distinct_plans_that_fill_the_budget()
     {
         var planner = new CampaignPlanner(Subject(Able), FaultCatalogue.All);
 

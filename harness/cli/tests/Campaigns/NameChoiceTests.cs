@@ -10,7 +10,7 @@ internal sealed class NameChoiceTests
     [TestCase("all -b", "a c")]
     [TestCase("-b", "a c")]
     [TestCase("c a", "c a")]
-    public void A_dash_leaves_out(string asked, string chosen) =>
+    public void A_leading_dash_excludes_a_name(string asked, string chosen) =>
         Assert.That(NameChoice.Read("letter", [.. asked.Split(' ')], ["a", "b", "c"]), Is.EqualTo(chosen.Split(' ')));
 
     [TestCase("d")]

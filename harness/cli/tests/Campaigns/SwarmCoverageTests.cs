@@ -60,7 +60,7 @@ internal sealed class SwarmCoverageTests
     }
 
     [Test]
-    public void Nothing_is_drawn_against_the_user_or_a_workaround()
+    public void Swarm_plans_respect_user_settings_and_workarounds()
     {
         var swarms = new SwarmPlans(FaultNames.Everything, Driver.Process, Able, Support, FaultCatalogue.All);
         var given = RandomPlans.Defaults with

@@ -29,7 +29,7 @@ internal sealed class SwarmPlanTests
 
     [Test]
     [Category("Slow")]
-    public void Every_plan_survives_its_file_and_is_the_same_for_its_seed()
+    public void Every_plan_round_trips_through_its_file_and_is_deterministic_for_its_seed()
     {
         foreach (var (plan, again) in Usual.Zip(Plans(Planner())).Take(40))
         {
@@ -165,7 +165,7 @@ internal sealed class SwarmPlanTests
     [TestCase(true)]
     [TestCase(false)]
     [Category("Slow")]
-    public void A_night_queues_more_swarm_plans_and_scenarios_than_it_has_time_for(bool hasScenarios)
+    public void A_nightly_queues_more_swarm_plans_and_scenarios_than_fit_its_budget(bool hasScenarios)
     {
         var (planner, budget) = (Planner(), TimeSpan.FromMinutes(15));
         var definition = CampaignCatalogue.NightlyOf(7, planner, budget, new SwarmChoice(7, new Dictionary<Situation, int>()), hasScenarios);
@@ -198,7 +198,7 @@ internal sealed class SwarmPlanTests
     [TestCase(20, ExpectedResult = 0)]
     [TestCase(60, ExpectedResult = 1)]
     [Category("Slow")]
-    public int A_long_night_has_one_run_with_a_large_store(int minutes) =>
+    public int A_long_nightly_has_one_run_with_a_large_store(int minutes) =>
         CampaignCatalogue.NightlyOf(7, Planner(), TimeSpan.FromMinutes(minutes), new SwarmChoice(7, Reached: null))
             .Parts.SelectMany(Planner().Plan).Count(run => run.Name == "large-store");
 
@@ -206,7 +206,7 @@ internal sealed class SwarmPlanTests
         Enumerable.Range(1, seeds).Select(seed => planner.PlanSwarm((ulong)seed).Plan);
 
     [Test]
-    public void A_night_skips_and_lists_the_scenarios_that_the_node_does_not_support()
+    public void A_nightly_skips_and_lists_the_scenarios_that_the_node_does_not_support()
     {
         var (planner, budget) = (Planner(Upstream), TimeSpan.FromMinutes(10));
 

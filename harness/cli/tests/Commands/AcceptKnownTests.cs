@@ -40,7 +40,7 @@ public sealed class AcceptKnownTests : IDisposable
     }
 
     [Test]
-    public async Task Judge_uses_the_lists_of_the_run_and_keeps_a_result_that_it_changes()
+    public async Task Judge_uses_the_issue_lists_of_the_run_and_saves_the_previous_result_if_it_changes()
     {
         await UnpackAsync("unregistered-nonce");
 

@@ -43,7 +43,7 @@ public sealed class ArchiveCommandTests : IDisposable
 
     [Test]
     [Category("Slow")]
-    public async Task A_judged_run_is_kept_in_its_store_and_trends_tells_of_it()
+    public async Task A_checked_run_is_archived_in_its_store_and_shown_by_trends()
     {
         await CommandLineRun.OfAsync("judge", _run.Root);
 
@@ -54,7 +54,7 @@ public sealed class ArchiveCommandTests : IDisposable
     }
 
     [Test]
-    public async Task An_archive_that_is_away_changes_no_exit_code_and_the_run_can_be_sent_later()
+    public async Task An_unreachable_archive_keeps_the_exit_code_and_prints_the_upload_command()
     {
         var without = await CommandLineRun.OfAsync("judge", _run.Root);
 
@@ -68,7 +68,7 @@ public sealed class ArchiveCommandTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_there_is_left_alone_and_what_was_not_judged_is_told()
+    public async Task Archive_skips_runs_already_stored_and_reports_runs_without_a_verdict()
     {
         var unjudged = new RunStore(_store).Create("rollout", new DateTimeOffset(2026, 8, 22, 10, 11, 13, TimeSpan.Zero));
         File.Copy(_run.Plan, unjudged.Plan);
@@ -88,7 +88,7 @@ public sealed class ArchiveCommandTests : IDisposable
 
     /// <summary>As a campaign does that goes on after the suite was killed between a verdict and its archive.</summary>
     [Test]
-    public async Task A_run_that_was_judged_earlier_can_still_be_sent()
+    public async Task A_run_that_was_checked_earlier_can_still_be_uploaded()
     {
         await CommandLineRun.OfAsync("judge", _run.Root);
         File.Delete(new RunStore(_store).Archive);
@@ -99,7 +99,7 @@ public sealed class ArchiveCommandTests : IDisposable
     }
 
     [Test]
-    public async Task An_archive_that_is_away_is_an_error_of_the_command_that_needs_it()
+    public async Task An_unreachable_archive_fails_trends_with_a_single_line_error()
     {
         var run = await CommandLineRun.OfAsync("trends", "--archive", Away);
 
@@ -113,7 +113,7 @@ public sealed class ArchiveCommandTests : IDisposable
     [TestCase("serve", "--store", "no-such-store", "there is no store no-such-store")]
     [TestCase("serve", "--store", ".", "--port", "70000", "--port 70000 is out of range")]
     [TestCase("judge", "store/latest", "--archive", "mysql://ann:secret@db", "--archive: the archive address is not valid")]
-    public async Task Bad_input_is_told_with_its_remedy(params string[] line)
+    public async Task Bad_input_is_rejected_with_a_remedy_and_without_the_password(params string[] line)
     {
         var run = await CommandLineRun.OfAsync(line[..^1]);
 

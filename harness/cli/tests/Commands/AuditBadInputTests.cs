@@ -15,7 +15,7 @@ public sealed class AuditBadInputTests : AuditFixture
     [TestCase("(\u00b5/\u00fd", "zstd")]
     [TestCase("\u00fd7zXZ", "xz")]
     [TestCase("PK\u0003\u0004", "zip")]
-    public async Task A_packing_that_is_not_read_is_bad_input(string content, string name) =>
+    public async Task An_unsupported_compression_format_is_bad_input(string content, string name) =>
         (await AuditAsync("--disk", $"n1={Write("disk.packed", content)}")).IsBadInput($"compressed with {name}");
 
     [Test]
@@ -36,15 +36,15 @@ public sealed class AuditBadInputTests : AuditFixture
     [TestCase("n1", "NODE=n1")]
     [TestCase("=x", "NODE=x")]
     [TestCase("n1=no/such/folder", "no such folder or file")]
-    public async Task A_disk_that_is_none_is_bad_input(string disk, string reason) => (await AuditAsync("--disk", disk)).IsBadInput(reason);
+    public async Task An_invalid_disk_argument_is_bad_input(string disk, string reason) => (await AuditAsync("--disk", disk)).IsBadInput(reason);
 
     [TestCase("/dev/zero")]
     [TestCase("/dev/stdin")]
-    public async Task What_never_ends_is_bad_input_and_is_not_read(string device) =>
+    public async Task A_device_file_is_bad_input(string device) =>
         (await AuditAsync("--disk", Disk("rotated.tar.gz"), "--disk", $"n1={device}")).IsBadInput("device");
 
     [Test]
-    public async Task A_folder_with_nothing_of_a_node_is_bad_input() =>
+    public async Task A_folder_without_node_data_is_bad_input() =>
         (await AuditAsync("--disk", $"n1={Directory.CreateDirectory(InFolder("empty")).FullName}"))
         .IsBadInput("wal/, fsm.db/");
 
@@ -65,7 +65,7 @@ public sealed class AuditBadInputTests : AuditFixture
         .IsBadInput("bad.tar.gz");
 
     [Test]
-    public async Task A_kek_that_is_no_key_or_another_cluster_s_is_bad_input()
+    public async Task An_invalid_KEK_or_that_of_another_cluster_is_bad_input()
     {
         (await CommandLineRun.OfAsync(
             "audit", "--disk", Disk("rotated.tar.gz"), "--kek", Write("short", "31 bytes are not enough for it.")))

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Commands;
 public sealed class AuditCommandTests : AuditFixture
 {
     [Test]
-    public async Task The_disk_of_one_node_and_the_kek_are_enough_for_an_answer()
+    public async Task One_disk_and_the_KEK_are_enough_for_a_verdict()
     {
         var run = await AuditAsync("--disk", Disk("rotated.tar.gz"));
 
@@ -116,7 +116,7 @@ public sealed class AuditCommandTests : AuditFixture
 
     [Test]
     [Category("Slow")]
-    public async Task Captures_in_order_of_time_are_judged_together()
+    public async Task Several_captures_are_checked_together_in_time_order()
     {
         var run = await AuditAsync([.. new[] { "phase0", "phase1", "phase2", "rotated" }.SelectMany(name => new[] { "--disk", Disk($"{name}.tar.gz") }), "--canaries", InFolder("canaries.jsonl.gz")]);
 
@@ -178,7 +178,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task What_cannot_be_read_is_listed_and_makes_the_answer_unknown()
+    public async Task An_unreadable_file_is_listed_and_makes_the_verdict_unknown()
     {
         Unpack("rotated.tar.gz");
         var snapshot = Directory.GetFiles(Folder, "00000000000001e1.fsm", SearchOption.AllDirectories).Single();
@@ -213,7 +213,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task A_disk_that_shows_nothing_is_never_valid()
+    public async Task A_disk_without_rows_or_entries_is_unknown()
     {
         Unpack("rotated.tar.gz");
         foreach (var file in Directory.GetFiles(InFolder("rotated/n1/data"), "*", SearchOption.AllDirectories))
@@ -227,7 +227,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task A_disk_under_another_name_than_its_node_s_gives_no_false_alarm()
+    public async Task A_disk_given_under_another_node_name_is_not_a_violation()
     {
         Unpack("rotated.tar.gz");
 
@@ -243,7 +243,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task A_sidecar_of_another_name_is_found_where_it_is_said_to_be()
+    public async Task The_sidecar_option_locates_a_sidecar_with_another_name()
     {
         Unpack("rotated.tar.gz");
         File.Move(InFolder("rotated/n1/encryption/keys.json"), InFolder("rotated/n1/encryption/deks.json"));
@@ -255,7 +255,7 @@ public sealed class AuditCommandTests : AuditFixture
     }
 
     [Test]
-    public async Task What_a_log_tells_is_judged_unless_logs_are_out_of_scope()
+    public async Task Node_logs_are_checked_for_leaks_unless_they_are_out_of_scope()
     {
         Unpack("phase2.tar.gz");
         await File.WriteAllTextAsync(InFolder("phase2/n1/node.log"), $"2026/08/22 10:11:12 redis: SET k {await ValueOfAsync("phase2")}\n");

@@ -24,7 +24,7 @@ public sealed class CampaignCommandTests : IDisposable
     [TestCase("--driver carrier-pigeon", "gate", "--driver", "carrier-pigeon")]
     [TestCase("--node-env GOGC sets no variable", "gate", "--node-env", "GOGC")]
     [TestCase("--accept-known needs a list", "gate", "--accept-known")]
-    public async Task What_cannot_be_run_is_bad_input(string reason, params string[] args) => (await RunAsync(args)).IsBadInput(reason);
+    public async Task Invalid_campaign_arguments_are_bad_input(string reason, params string[] args) => (await RunAsync(args)).IsBadInput(reason);
 
     [TestCase("""{"parts": []}""", "it needs parts")]
     [TestCase("""{"parts": [{"scenarios": ["earthquake"]}]}""", "the scenario earthquake is unknown")]
@@ -61,7 +61,7 @@ public sealed class CampaignCommandTests : IDisposable
 
     /// <summary>Nothing listens in such a node, so that no run comes about: what is told then must be whole all the same.</summary>
     [Test]
-    public async Task Where_no_run_comes_about_the_suite_has_failed_and_every_report_is_there()
+    public async Task A_campaign_in_which_no_run_starts_fails_and_still_writes_every_report()
     {
         var file = Path.Combine(_folder, "mine.json");
         await File.WriteAllTextAsync(file, """{"complete": true, "parts": [{"scenarios": ["rollout-quiet"]}]}""");

@@ -27,7 +27,7 @@ public sealed class CanaryCommandTests : IDisposable
     public void Dispose() => File.Delete(_plan);
 
     [Test]
-    public async Task A_value_that_was_found_tells_its_operation_key_phase_and_process()
+    public async Task A_canary_decodes_to_its_operation_key_phase_and_process()
     {
         using var codec = new CanaryCodec(Seed);
 
@@ -37,5 +37,5 @@ public sealed class CanaryCommandTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_no_canary_is_bad_input() => (await CommandLineRun.OfAsync("canary", "CNRYnonsense", "--plan", _plan)).IsBadInput("not a canary");
+    public async Task A_value_that_is_not_a_canary_is_bad_input() => (await CommandLineRun.OfAsync("canary", "CNRYnonsense", "--plan", _plan)).IsBadInput("not a canary");
 }

@@ -27,7 +27,7 @@ public sealed class CheckByClocksTests : IDisposable
 
     [TestCase("expiry", Expired, "served-after-end")]
     [TestCase("visibility", Received, "delivered-twice")]
-    public async Task What_a_run_would_find_is_found(string model, string history, string finding)
+    public async Task Time_based_models_report_the_same_findings_as_in_a_run(string model, string history, string finding)
     {
         WriteTimeline("kill");
         var run = await CheckAsync(model, history);
@@ -37,7 +37,7 @@ public sealed class CheckByClocksTests : IDisposable
 
     [TestCase("expiry", Expired)]
     [TestCase("visibility", Received)]
-    public async Task Where_the_run_set_a_clock_before_nothing_is_known(string model, string history)
+    public async Task An_earlier_clock_fault_makes_the_verdict_unknown(string model, string history)
     {
         WriteTimeline("clock-jump");
         var run = await CheckAsync(model, history);
@@ -46,7 +46,7 @@ public sealed class CheckByClocksTests : IDisposable
     }
 
     [Test]
-    public async Task Without_the_timeline_of_a_run_it_is_said_what_is_taken_for_granted()
+    public async Task Without_a_timeline_the_output_notes_that_clocks_are_unknown()
     {
         var run = await CheckAsync("expiry", Expired);
         Assert.That(run.Code, Is.EqualTo(1));

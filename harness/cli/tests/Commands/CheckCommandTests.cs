@@ -26,10 +26,10 @@ public sealed class CheckCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Test]
-    public async Task A_history_in_order_is_valid() => Assert.That((await CheckAsync(Fresh)).Code, Is.Zero);
+    public async Task A_correct_history_is_valid() => Assert.That((await CheckAsync(Fresh)).Code, Is.Zero);
 
     [Test]
-    public async Task A_stale_read_is_invalid_and_told_with_its_operations()
+    public async Task A_stale_read_is_invalid_and_reported_with_its_operations()
     {
         var run = await CheckAsync(Stale);
 
@@ -69,7 +69,7 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Test]
-    public async Task The_answer_for_a_machine_is_a_line_of_json()
+    public async Task The_JSON_option_prints_the_verdict_and_findings()
     {
         using var answer = JsonDocument.Parse((await CommandLineRun.OfAsync("check", "--model", "register", "--json", Write(Stale))).Output);
         var finding = answer.RootElement.GetProperty("findings")[0];
@@ -80,7 +80,7 @@ public sealed class CheckCommandTests : IDisposable
     [TestCase("--anomalies", "G1a,G1b", 0)]
     [TestCase("--consistency", "serializable", 0)]
     [TestCase("--transaction-order", "realtime", 1)]
-    public async Task Transactions_are_held_to_what_is_asked(string option, string value, int expected)
+    public async Task Transaction_options_determine_the_exit_code(string option, string value, int expected)
     {
         var history = Write("""
             {"process":0,"type":"invoke","f":"txn","value":[["w","x",1]]}
@@ -98,7 +98,7 @@ public sealed class CheckCommandTests : IDisposable
         (await CommandLineRun.OfAsync("check", "--model", "rw-register", "--anomalies", names, Write(Fresh))).IsBadInput("is unknown: use");
 
     [Test]
-    public async Task A_register_may_begin_as_something()
+    public async Task The_initial_option_sets_the_starting_value_of_a_register()
     {
         var read = Write("{\"process\":1,\"type\":\"invoke\",\"f\":\"read\",\"key\":\"x\"}\n{\"process\":1,\"type\":\"ok\",\"f\":\"read\",\"key\":\"x\",\"value\":0}\n");
         Assert.That((await CommandLineRun.OfAsync("check", "--model", "register", read)).Code, Is.EqualTo(1));
@@ -106,15 +106,15 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Test]
-    public async Task Reading_and_judging_are_timed_apart_beside_the_peak_of_memory() =>
+    public async Task The_output_shows_parse_time_check_time_and_peak_memory() =>
         Assert.That((await CheckAsync(Fresh)).Output, Does.Match(@"parse +\d+\.\d+ s.*\n.*check +\d+\.\d+ s\n.*memory +\d+ MiB"));
 
     [Test]
-    public async Task Without_a_completed_read_it_is_unknown() =>
+    public async Task A_history_without_a_completed_read_is_unknown() =>
         Assert.That((await CheckAsync(Fresh[..Fresh.IndexOf("{\"process\":1", StringComparison.Ordinal)])).Code, Is.EqualTo(2));
 
     [Test]
-    public async Task Another_format_is_told_apart_by_itself() =>
+    public async Task The_Jepsen_log_format_is_detected_automatically() =>
         Assert.That((await CheckAsync("INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t3\n")).Output, Does.Contain("jepsen-log").And.Contain("garbage-read"));
 
     [TestCase("--model", "abacus", "use register")]
@@ -132,7 +132,7 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Test]
-    public async Task The_bench_of_the_checkers_refuses_a_history_of_no_length() =>
+    public async Task The_checker_benchmark_rejects_zero_transactions() =>
         (await CommandLineRun.OfAsync("bench", "checkers", "--transactions", "0")).IsBadInput("--transactions is 0");
 
     [Test]
@@ -143,7 +143,7 @@ public sealed class CheckCommandTests : IDisposable
     public async Task A_malformed_line_is_bad_input_with_its_number() => (await CheckAsync(Fresh + "{}\n")).IsBadInput(":5: ");
 
     [Test]
-    public async Task Events_that_are_no_history_are_bad_input() =>
+    public async Task A_completion_without_an_invocation_is_bad_input() =>
         (await CheckAsync("{\"process\":1,\"type\":\"ok\",\"f\":\"read\",\"key\":\"x\",\"value\":1}\n")).IsBadInput("operation 0: process 1 completes");
 
     private Task<CommandLineRun> CheckAsync(string history) => CommandLineRun.OfAsync("check", "--model", "register", Write(history));

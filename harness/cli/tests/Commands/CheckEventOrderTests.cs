@@ -24,7 +24,7 @@ public sealed class CheckEventOrderTests
 
     [TestCase("1", 0)]
     [TestCase("7", 1)]
-    public async Task A_verdict_that_both_orders_give_stands(string value, int code) => Assert.That(
+    public async Task A_verdict_is_reported_if_line_order_and_time_order_agree(string value, int code) => Assert.That(
         (await CheckAsync("register", Write("register", "time") + Call(1, "read", value, "time", 1, 30))).Code,
         Is.EqualTo(code));
 

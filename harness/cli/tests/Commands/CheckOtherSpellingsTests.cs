@@ -19,7 +19,7 @@ public sealed class CheckOtherSpellingsTests : IDisposable
     [TestCase("value", "Value")]
     [TestCase("process", "Process")]
     [TestCase("f", "F")]
-    public async Task A_field_in_other_capitals_is_read(string ours, string theirs) =>
+    public async Task Field_names_are_case_insensitive(string ours, string theirs) =>
         Assert.That((await CheckAsync(Stale.Replace($"\"{ours}\"", $"\"{theirs}\""))).Code, Is.EqualTo(1));
 
     [Test]
@@ -74,7 +74,7 @@ public sealed class CheckOtherSpellingsTests : IDisposable
     }
 
     [Test]
-    public async Task A_counter_begins_as_a_number() =>
+    public async Task The_initial_value_of_a_counter_must_be_an_integer() =>
         (await CommandLineRun.OfAsync("check", "--model", "counter", "--initial", "x", Write(Stale))).IsBadInput("use an integer");
 
     [Test]

@@ -21,7 +21,7 @@ public sealed class ConfigFilesTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Test]
-    public async Task All_kinds_have_the_same_limits([Values("scenario", "campaign", Known)] string command)
+    public async Task All_configuration_files_have_the_same_parsing_limits([Values("scenario", "campaign", Known)] string command)
     {
         await A_mistake_is_named(command, """{"a": {"b": 1, "b": 2}}""", "b is given twice");
         await A_mistake_is_named(command, new string('[', 100_000), "depth of 32");

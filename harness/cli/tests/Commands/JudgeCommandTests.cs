@@ -31,7 +31,7 @@ public sealed class JudgeCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_run.Root, recursive: true);
 
     [Test]
-    public async Task A_whole_run_without_a_history_is_unknown_and_judged_in_its_folder()
+    public async Task A_run_without_a_history_is_unknown_and_gets_a_verdict_file()
     {
         var run = await CommandLineRun.OfAsync("judge", _run.Root);
 

@@ -10,7 +10,7 @@ public sealed class KeptVerdictTests
     [TestCase("U-01", ExpectedResult = Verdict.Valid)]
     [TestCase("U-30", ExpectedResult = Verdict.Invalid)]
     [TestCase("U-08", ExpectedResult = Verdict.Unknown)]
-    public Verdict A_run_without_disks_loses_what_a_dropped_issue_accepted(string dropped)
+    public Verdict Dropping_an_issue_also_applies_to_the_stored_verdict_of_a_run_without_disks(string dropped)
     {
         var leak = new Finding("canary-leak", "a value is in cleartext");
         var stored =

@@ -12,7 +12,7 @@ public sealed class ModelAssemblyTests : IDisposable
 
     [TestCase("take 1, take 2, reset nil, take 1", 0)]
     [TestCase("take 1, take 1", 1)]
-    public async Task The_template_judges(string operations, int expected)
+    public async Task The_template_model_gives_the_expected_exit_code(string operations, int expected)
     {
         var run = await CommandLineRun.OfAsync("check", "--model-assembly", Template, Write(operations));
 
@@ -20,12 +20,12 @@ public sealed class ModelAssemblyTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_wrong_is_proven_as_by_any_other_model() => Assert.That(
+    public async Task A_violation_of_a_custom_model_is_explained() => Assert.That(
         (await CommandLineRun.OfAsync("check", "--model-assembly", Template, Write("take 1, take 2, reset nil, take 3"))).Output,
         Does.Contain("not linearizable").And.Contain("take 3"));
 
     [Test]
-    public async Task What_a_model_throws_is_one_line() =>
+    public async Task A_model_exception_is_reported_in_one_line() =>
         (await CommandLineRun.OfAsync("check", "--model-assembly", typeof(Clumsy).Assembly.Location, "--model", "clumsy", Write("take 1"))).IsBadInput("the model clumsy failed on");
 
     [Test]

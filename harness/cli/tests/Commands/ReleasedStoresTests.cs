@@ -49,7 +49,7 @@ public sealed class ReleasedStoresTests : IDisposable
     }
 
     [Test]
-    public async Task A_released_comparison_opens_whole_and_is_in_the_reports()
+    public async Task A_released_comparison_loads_without_loss_and_appears_in_the_reports()
     {
         await UnpackAsync("store-d875bd25-invalid");
         var path = Path.Combine(Run.Root, "comparison.json");
@@ -68,7 +68,7 @@ public sealed class ReleasedStoresTests : IDisposable
     }
 
     [Test]
-    public async Task Released_results_of_a_base_open_whole()
+    public async Task Released_base_results_load_without_losing_fields()
     {
         await UnpackAsync("store-d875bd25-invalid");
         var path = Directory.GetFiles(Path.Combine(Store, "base-results"), "*.jsonl", SearchOption.AllDirectories)[0];

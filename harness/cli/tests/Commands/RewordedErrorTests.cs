@@ -12,7 +12,7 @@ public sealed class RewordedErrorTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Test]
-    public async Task The_printed_entry_adopts_it_and_stays_with_the_run()
+    public async Task The_printed_entry_accepts_a_reworded_error_and_is_stored_with_the_run()
     {
         var run = await RewordAsync();
         var (project, list) = (Path.Combine(_folder, "jepsen.json"), Path.Combine(_folder, "mine.json"));

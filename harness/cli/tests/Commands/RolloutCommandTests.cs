@@ -42,7 +42,7 @@ public sealed class RolloutCommandTests : IDisposable
         (await RunAsync("--node-binary", _folder)).IsBadInput("is a directory");
 
     [Test]
-    public async Task What_a_plan_settles_cannot_be_given_beside_it()
+    public async Task An_option_fixed_by_the_plan_file_cannot_also_be_given()
     {
         var plan = Path.Combine(_folder, "plan.json");
         PlanFile.Write(Plan(), plan);

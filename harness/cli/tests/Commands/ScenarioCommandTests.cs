@@ -16,7 +16,7 @@ public sealed class ScenarioCommandTests : IDisposable
 
     /// <summary>A run that never began: everything is unclear, and every checker must have an expectation that says so.</summary>
     [Test]
-    public async Task Whatever_judges_a_run_speaks_for_something_that_is_expected()
+    public async Task Every_checker_of_a_run_belongs_to_an_expectation()
     {
         PlanFile.Write(ScenarioCatalogue.All[0].PlanOf(7, ScenarioSetup.Usual), _run.Plan);
         await File.WriteAllBytesAsync(_run.Kek, new byte[32]);
@@ -35,7 +35,7 @@ public sealed class ScenarioCommandTests : IDisposable
     [TestCase("--repeat 0", "rollout-quiet", "--repeat", "0")]
     [TestCase("--driver carrier-pigeon", "rollout-quiet", "--driver", "carrier-pigeon")]
     [TestCase("--node-binary", "rollout-quiet", "--node-binary", "/no/such/node")]
-    public async Task What_cannot_be_run_is_bad_input_and_leaves_no_folder(string reason, params string[] args)
+    public async Task Invalid_scenario_arguments_are_bad_input_and_leave_no_folder(string reason, params string[] args)
     {
         (await CommandLineRun.OfAsync(["scenario", .. args, "--store", _run.Root])).IsBadInput(reason);
 

@@ -22,7 +22,7 @@ public sealed class ShrinkCommandTests : IDisposable
     public async Task A_folder_without_a_verdict_is_bad_input() => (await CommandLineRun.OfAsync("shrink", _run.Root)).IsBadInput("holds no judged run");
 
     [Test]
-    public async Task A_valid_run_has_nothing_to_look_for()
+    public async Task Shrinking_a_valid_run_is_bad_input()
     {
         Store(Verdict.Valid);
 
@@ -30,7 +30,7 @@ public sealed class ShrinkCommandTests : IDisposable
     }
 
     [Test]
-    public async Task A_cause_that_did_not_show_is_bad_input_with_those_that_did()
+    public async Task An_unknown_cause_is_rejected_with_the_causes_of_the_run()
     {
         Store(Verdict.Invalid);
 
@@ -46,7 +46,7 @@ public sealed class ShrinkCommandTests : IDisposable
     }
 
     [Test]
-    public async Task Only_causes_that_share_a_mechanism_get_journals_with_new_names()
+    public async Task Only_causes_that_share_a_failure_mode_get_distinct_journal_names()
     {
         var one = new Cause("cleartext", "a value leaks", new Finding("canary-leak", "found"), 1);
         Store(Verdict.Invalid, one with { Signature = "cleartext: store" }, one with { Signature = "cleartext: log" });

@@ -10,7 +10,7 @@ internal sealed class CostEstimatorTests
 
     /// <summary>Rounds of equal real clusters differed by 30% on a busy machine. 5% is the tightest budget.</summary>
     [Test]
-    public void Equal_builds_are_not_blamed([Values(0.05, 0.3)] double noise) =>
+    public void Equal_builds_never_exceed_the_budget([Values(0.05, 0.3)] double noise) =>
         Assert.That(Simulate(Throughput with { Budget = 5 }, 1, noise), Has.None.EqualTo(BudgetStatus.Exceeded));
 
     [Test]
@@ -18,7 +18,7 @@ internal sealed class CostEstimatorTests
         Assert.That(Simulate(Throughput, 1 / 1.3, 0.1), Is.All.EqualTo(BudgetStatus.Exceeded));
 
     [Test]
-    public void Ending_at_half_time_hardly_loses_a_slowdown([Values(0.8, 0.85)] double ratio)
+    public void Stopping_at_half_time_rarely_misses_a_slowdown([Values(0.8, 0.85)] double ratio)
     {
         var random = new Random(1);
         var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
@@ -31,7 +31,7 @@ internal sealed class CostEstimatorTests
 
     [TestCase(91, ExpectedResult = true)]
     [TestCase(89, ExpectedResult = false)]
-    public bool Only_ratios_within_their_budgets_end_it_early(int candidate) =>
+    public bool A_measurement_ends_early_only_if_all_ratios_are_within_budget(int candidate) =>
         CostEstimator.SeemsKept([Throughput, Throughput with { Budget = null }], [Pair(100, candidate)]);
 
     [Test]

@@ -26,7 +26,7 @@ public sealed class NodeDefectsTests
 
     /// <summary>make sensitivity shows that a scenario finds its defects.</summary>
     [Test]
-    public async Task Every_fault_finds_something()
+    public async Task Every_fault_has_a_defect_that_it_detects()
     {
         var scripted = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
         var inScenarios = ScenarioCatalogue.All
@@ -62,7 +62,7 @@ public sealed class NodeDefectsTests
     }
 
     [TestCaseSource(typeof(ScenarioCatalogue), nameof(ScenarioCatalogue.All))]
-    public void Every_scenario_has_clients_that_there_are(Scenario scenario) =>
+    public void Every_scenario_uses_an_existing_workload(Scenario scenario) =>
         Assert.That(() => WorkloadCatalogue.Find(scenario.PlanOf(1, ScenarioSetup.Usual).Settings.Workload), Throws.Nothing);
 
     private static ScenarioCard CardOf(string scenario) => ScenarioCatalogue.All.Single(known => known.Name == scenario).PlanOf(1, ScenarioSetup.Usual).Scenario!;
@@ -70,7 +70,7 @@ public sealed class NodeDefectsTests
     [TestCase("/bin/true")]
     [TestCase("/bin/false")]
     [TestCase("/no/such/node")]
-    public async Task A_program_that_lists_none_is_bad_input_or_has_none(string program)
+    public async Task A_program_without_a_defect_list_yields_no_defects_or_bad_input(string program)
     {
         if (program == "/bin/true")
             Assert.That(await NodeDefects.AskAsync(program, CancellationToken.None), Is.Empty);

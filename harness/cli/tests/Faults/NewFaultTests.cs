@@ -27,10 +27,10 @@ public sealed class NewFaultTests : IDisposable
     public void Dispose() => Directory.Delete(_run.Root, recursive: true);
 
     [Test]
-    public async Task It_is_listed() => Assert.That(await PrintAsync("faults"), Does.Contain("hiccup"));
+    public async Task A_new_fault_is_listed_by_the_faults_command() => Assert.That(await PrintAsync("faults"), Does.Contain("hiccup"));
 
     [Test]
-    public async Task It_can_be_asked_for_by_name_and_is_named_to_those_who_ask_for_what_there_is_not()
+    public async Task A_new_fault_is_accepted_by_name_and_listed_in_the_unknown_fault_error()
     {
         await using var error = new StringWriter();
         await CommandLine.RunAsync(["rollout", "--faults", "hiccup,earthquake"], TextWriter.Null, error, Catalogue);
@@ -39,7 +39,7 @@ public sealed class NewFaultTests : IDisposable
     }
 
     [Test]
-    public async Task It_is_planned_done_and_reported()
+    public async Task A_new_fault_is_planned_injected_and_reported()
     {
         var summary = await RunAsync(MachineAbilities.OfContainers);
 
@@ -47,7 +47,7 @@ public sealed class NewFaultTests : IDisposable
     }
 
     [Test]
-    public async Task Where_it_cannot_be_done_the_summary_and_the_coverage_say_so()
+    public async Task An_unavailable_new_fault_is_noted_in_the_summary_and_coverage()
     {
         var summary = await RunAsync(MachineAbilities.OfProcesses);
 

@@ -15,7 +15,7 @@ public sealed class KilledCampaignTests : IDisposable
     public void Dispose() => Directory.Delete(_store, recursive: true);
 
     [Test]
-    public async Task What_was_recorded_stays_and_only_the_rest_is_run()
+    public async Task A_resumed_campaign_keeps_recorded_runs_and_runs_only_the_rest()
     {
         var file = Path.Combine(_store, "two.json");
         var (first, second) = (ShortRollout.Write(_store, "first", 1), ShortRollout.Write(_store, "second", 1));

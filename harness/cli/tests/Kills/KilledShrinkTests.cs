@@ -20,7 +20,7 @@ public sealed class KilledShrinkTests : IDisposable
     public void Dispose() => Directory.Delete(_store, recursive: true);
 
     [Test]
-    public async Task What_was_tried_is_not_tried_again_and_nothing_of_a_killed_run_is_left()
+    public async Task A_resumed_shrink_skips_finished_attempts_and_cleans_up_the_killed_run()
     {
         var run = Store();
         string[] command = ["shrink", run.Root, "--driver", "process", "--node-binary", BuiltPrograms.Node];

@@ -34,7 +34,7 @@ public sealed class KilledUploadTests : IDisposable
 
     [TestCase(true, TestName = "The suite is killed while it sends a run to PostgreSQL")]
     [TestCase(false, TestName = "PostgreSQL is killed while the suite sends it a run")]
-    public async Task Nothing_is_lost_and_nothing_is_there_twice(bool isSuite)
+    public async Task A_killed_upload_resumes_without_lost_or_duplicate_rows(bool isSuite)
     {
         using var server = PostgresServer.Start();
         string[] command = ["archive", _store, "--to", server.Uri];

@@ -58,7 +58,7 @@ internal sealed class CrashSweepTests
         Is.EqualTo(CrashStatus.Survived));
 
     [Test]
-    public void A_night_finishes_some_disk_calls_before_it_begins_others()
+    public void A_sweep_with_a_limit_finishes_some_disk_calls_before_it_begins_others()
     {
         Sweep(ScenarioSetup.Usual, out var runs, maxOpen: 1);
 

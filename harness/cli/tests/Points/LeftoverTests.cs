@@ -34,12 +34,12 @@ internal sealed class LeftoverTests
     public string? Other_temporary_files_are_named(string file) => TemporaryPath.FindScratch(file);
 
     [Test]
-    public void A_snapshot_that_the_last_process_was_writing_is_none() =>
+    public void A_snapshot_still_being_written_by_the_last_process_is_not_a_leftover() =>
         Assert.That(
             Check("data/n2/fsm-snap/9.fsm.tmp", [], Killed(), Started, new ReplicaObserved(5, 5, 0, 0)), Is.Empty);
 
     [Test]
-    public void A_node_that_never_recovered_has_none() =>
+    public void A_node_that_never_recovered_has_no_leftover_findings() =>
         Assert.That(Check(Store, [], Killed(Store["data/".Length..])), Is.Empty);
 
     [TestCase(5UL, ExpectedResult = 1)]

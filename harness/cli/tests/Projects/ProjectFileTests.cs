@@ -54,7 +54,7 @@ public sealed class ProjectFileTests : IDisposable
     [TestCase("{\"image\": \"a\",\n\"node-binary\": \"b\"}", ":2: keep only one")]
     [TestCase("[]", "write an object")]
     [TestCase("{\n\n\"known-issues\": \"missing.json\"}", "jepsen.json:3)")]
-    public async Task A_mistake_is_named_with_its_line(string text, string reason)
+    public async Task A_project_file_error_is_reported_with_its_line(string text, string reason)
     {
         await File.WriteAllTextAsync(Project, text);
 

@@ -9,7 +9,7 @@ internal sealed class FloorsTests
     private static readonly string[] Rooms = ["checker/src", "harness/src", "harness/cli/src", "workloads/src", "nemesis/src", "docker/node/src", "docker/testcontainers/src"];
 
     [Test]
-    public void No_folder_uses_one_that_stands_on_it([ValueSource(nameof(Rooms))] string room, [Values(1, 2)] int level)
+    public void Folder_dependencies_have_no_cycle([ValueSource(nameof(Rooms))] string room, [Values(1, 2)] int level)
     {
         var files = Read(room);
 
@@ -21,7 +21,7 @@ internal sealed class FloorsTests
     [TestCase("using static Elastickv.Jepsen.Checker.Disks.Audits.DiskAudit;")]
     [TestCase("using Audit = Elastickv.Jepsen.Checker.Disks.Audits.DiskAudit;")]
     [TestCase("/// <see cref=\"Disks.Audits.DiskAudit\"/>")]
-    public void A_use_planted_the_wrong_way_is_named_with_the_file_on_the_other_side(string planted)
+    public void A_planted_dependency_cycle_is_reported_with_both_files(string planted)
     {
         var files = Read("checker/src");
         var text = $"namespace Elastickv.Jepsen.Checker.Formats.Wal;\n{planted}\ninternal static class Planted;\n";
@@ -33,7 +33,7 @@ internal sealed class FloorsTests
     }
 
     [Test]
-    public void A_use_planted_between_two_folders_of_one_floor_is_found_at_the_second_level()
+    public void A_planted_cycle_within_one_layer_is_found_at_the_second_folder_level()
     {
         var planted = SourceFile.Parse("Disks/Keys/Planted.cs", "using Elastickv.Jepsen.Checker.Disks.Audits;\nnamespace Elastickv.Jepsen.Checker.Disks.Keys;\n");
         SourceFile[] files = [.. Read("checker/src"), planted];
@@ -44,7 +44,7 @@ internal sealed class FloorsTests
 
     /// <summary>What reads bytes could be published as a library of its own: nothing of the rest of the checker is known to it.</summary>
     [Test]
-    public void Formats_use_nothing_but_themselves()
+    public void Formats_depend_only_on_other_formats()
     {
         var files = Read("checker/src").Where(file => file.Folder(1) == "Formats").ToList();
 

@@ -9,11 +9,11 @@ namespace Elastickv.Jepsen.Cli.Tests.Repository;
 internal sealed class KnownIssuesExampleTests
 {
     [Test]
-    public void The_example_can_be_read_and_names_scenarios_that_there_are() =>
+    public void The_example_parses_and_names_only_existing_scenarios() =>
         Assert.That(KnownIssueFile.Read(Example()).Select(issue => issue.Scenario), Is.Not.Empty.And.SubsetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
 
     [Test]
-    public void The_example_and_the_shipped_list_name_only_what_there_is() => Assert.That(
+    public void The_example_and_the_shipped_list_use_only_existing_names() => Assert.That(
         () => KnownIssueValidator.CheckNames(
             [.. KnownIssueFile.Read(Example()), .. KnownIssueFile.ReadShipped()],
             "lists",

@@ -11,17 +11,17 @@ public sealed class PackageWingsTests
 
     [TestCase("Docker.DotNet")]
     [TestCase("DotNet.Testcontainers")]
-    public void Docker_s_libraries_are_known_to_the_wing_of_containers_only(string package) => IsKnownOnlyTo(Containers, package);
+    public void Only_the_container_module_references_the_Docker_libraries(string package) => IsKnownOnlyTo(Containers, package);
 
     [Test]
-    public void Our_module_is_used_for_containers_and_for_the_node_s_command_line_only() =>
+    public void Only_containers_and_the_node_command_line_reference_our_Testcontainers_module() =>
         IsKnownOnlyTo([.. Containers, "harness/src/Clusters/NodeCommandLine.cs"], "Testcontainers.Elastickv");
 
     [Test]
-    public void The_client_of_PostgreSQL_is_known_to_the_archive_only() => IsKnownOnlyTo(Archive, "Npgsql");
+    public void Only_the_archive_references_Npgsql() => IsKnownOnlyTo(Archive, "Npgsql");
 
     [Test]
-    public void SQLite_is_known_to_the_archive_and_to_the_damage_that_is_done_to_nodes_databases_only() => IsKnownOnlyTo([.. Archive, "nemesis/src/Disks/"], "Microsoft.Data.Sqlite");
+    public void Only_the_archive_and_the_disk_faults_reference_SQLite() => IsKnownOnlyTo([.. Archive, "nemesis/src/Disks/"], "Microsoft.Data.Sqlite");
 
     private static void IsKnownOnlyTo(string[] wings, string package)
     {

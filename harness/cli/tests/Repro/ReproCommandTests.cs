@@ -41,7 +41,7 @@ internal sealed class ReproCommandTests
     }
 
     [Test]
-    public async Task An_own_entry_has_its_file_beside_the_list_and_the_harm_of_its_finding()
+    public async Task A_custom_entry_loads_its_request_file_from_the_list_folder_and_reports_its_impact()
     {
         using var folder = new TestFolder();
         await File.WriteAllTextAsync(folder.At("own.txt"), "NOSUCH k => 1");

@@ -23,7 +23,7 @@ internal sealed class RequestFileTests
     [TestCase("INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Unknown)]
     [TestCase("~INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Valid)]
     [TestCase("~INCR k || INCR k", $"[{Busy},{Busy}]", ExpectedResult = Verdict.Unknown)]
-    public Verdict A_reply_is_right_wrong_or_proves_nothing(string row, string reply) =>
+    public Verdict A_reply_is_classified_as_correct_wrong_or_inconclusive(string row, string reply) =>
         RequestFile.Parse($"{row}\nPING => 1", "file").Rows[0].Judge(JsonNode.Parse(reply), "x");
 
     [TestCase("""{"a":{"b":2,"c":3},"d":4}""", ExpectedResult = """{"a":{"b":2}}""")]
@@ -34,7 +34,7 @@ internal sealed class RequestFileTests
 
     [TestCase("timeout", ExpectedResult = true)]
     [TestCase("no connection", ExpectedResult = false)]
-    public bool Only_the_named_lack_of_an_answer_proves_the_bug(string reason) =>
+    public bool A_missing_response_proves_the_bug_only_for_the_listed_reason(string reason) =>
         RequestFile.Parse("""GET k => 1 not {"no-answer":"timeout"}""", "f").Rows[0].IsWrongLoss(reason);
 
     [Test]
@@ -54,6 +54,6 @@ internal sealed class RequestFileTests
     [TestCase("rounds 0", "give 1 to")]
     [TestCase("half-close GET k => 1", "HTTP")]
     [TestCase("SLEEP 1 ; GET k => 1", "only Redis")]
-    public void A_mistake_is_refused(string text, string reason) => Assert.That(
+    public void A_malformed_request_file_is_rejected_with_the_reason(string text, string reason) => Assert.That(
         () => RequestFile.Parse(text, "file"), Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
 }

@@ -39,7 +39,7 @@ internal sealed class RoundModelTests
         Check(rows, replies) is not null;
 
     [Test]
-    public void Another_open_bug_is_let_pass() =>
+    public void A_deviation_caused_by_another_open_bug_is_ignored() =>
         Assert.That(Check(Hidden, "'OK' null", "redis-incompatible: SET NX GET returns the wrong reply"), Is.Null);
 
     /// <param name="replies">The last reply of each side of each row.</param>

@@ -18,7 +18,7 @@ internal sealed class ScenarioTallyTests
     [TestCase(2, false, Verdict.Valid, 4)]
     [TestCase(0, false, Verdict.Unknown, 3)]
     [TestCase(8, true, Verdict.Unknown, 3)]
-    public void A_bug_is_gone_after_its_tries_without_a_sign(int triggers, bool hasSigns, Verdict verdict, int runs) =>
+    public void A_bug_counts_as_fixed_after_enough_triggers_without_a_sign(int triggers, bool hasSigns, Verdict verdict, int runs) =>
         Assert.That(
             Repeat(new RunVerdict([Passed]) { Issues = [new(Issue.Id) { Triggers = triggers, HasSigns = hasSigns }] }),
             Is.EqualTo((verdict, runs)));
@@ -47,7 +47,7 @@ internal sealed class ScenarioTallyTests
 
     [TestCase("pause", ExpectedResult = Verdict.Unknown)]
     [TestCase("kill", ExpectedResult = Verdict.Valid)]
-    public Verdict A_fault_that_is_avoided_at_times_spoils_a_run_only_if_it_was_left_out(string leftOut)
+    public Verdict A_partly_avoided_fault_invalidates_a_run_only_if_it_was_skipped(string leftOut)
     {
         var coverage = Passed with
         {
@@ -59,7 +59,7 @@ internal sealed class ScenarioTallyTests
 
     [TestCase("PartitionCount", ExpectedResult = true)]
     [TestCase("VisibilityTimeout", ExpectedResult = false)]
-    public bool Only_the_counts_of_a_partitioned_queue_are_tries_of_U32(string attribute) => KnownIssue
+    public bool Only_counts_of_a_partitioned_queue_are_attempts_to_trigger_U32(string attribute) => KnownIssue
         .Pattern(KnownIssueFile.ReadShipped().Single(issue => issue.Id == "U-32").Try!.Operation!)
         .IsMatch($$"""ok [[CreateQueue {"{{attribute}}":"4"}] [Get {"ApproximateNumberOfMessages":"1"}]]""");
 

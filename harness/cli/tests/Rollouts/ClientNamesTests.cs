@@ -13,6 +13,6 @@ internal sealed class ClientNamesTests
     public void Every_kind_has_a_name(string name, ClientKind expected) => Assert.That(ClientNames.Parse(name), Is.EqualTo(expected));
 
     [Test]
-    public void An_unknown_name_is_answered_with_those_that_there_are() =>
+    public void An_unknown_client_name_is_rejected_with_the_valid_names() =>
         Assert.That(Assert.Throws<BadInputException>(() => ClientNames.Parse("jedis"))!.Message, Does.Contain("strict, raw or default"));
 }

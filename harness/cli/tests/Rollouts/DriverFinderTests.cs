@@ -6,11 +6,11 @@ namespace Elastickv.Jepsen.Cli.Tests.Rollouts;
 public class DriverFinderTests
 {
     [Test]
-    public async Task A_node_binary_means_processes() =>
+    public async Task A_node_binary_selects_the_process_driver() =>
         Assert.That((await DriverFinder.FindAsync(new DriverRequest(null, "/bin/node", null), default)).Driver, Is.EqualTo(Driver.Process));
 
     [Test]
-    public async Task Processes_are_taken_where_they_are_asked_for() =>
+    public async Task The_process_driver_is_used_when_requested() =>
         Assert.That($"{await DriverFinder.FindAsync(new DriverRequest("process", null, null), default)}", Is.EqualTo("driver process: --driver process was given"));
 
     [TestCase("carrier-pigeon", null, null, "--driver docker")]

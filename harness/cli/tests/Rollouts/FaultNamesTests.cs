@@ -12,22 +12,22 @@ public class FaultNamesTests
     public void All_means_every_fault_that_the_machine_allows() => Assert.That(FaultNames.Parse("all", Driver.Process, FaultCatalogue.All), Is.EqualTo(FaultCatalogue.All.Where(fault => !fault.OnlyByName).Select(fault => fault.Name).Except(Packets)));
 
     [Test]
-    public void Containers_have_packets_too() =>
+    public void All_includes_packet_faults_with_the_Docker_driver() =>
         Assert.That(FaultNames.Parse("all", Driver.Docker, FaultCatalogue.All), Is.SupersetOf(Packets));
 
     [Test]
     public void None_means_no_fault() => Assert.That(FaultNames.Parse("none", Driver.Docker, FaultCatalogue.All), Is.Empty);
 
     [Test]
-    public void A_list_means_what_it_says_once() =>
+    public void A_fault_list_is_trimmed_and_deduplicated() =>
         Assert.That(FaultNames.Parse("kill, pause,kill", Driver.Process, FaultCatalogue.All), Is.EqualTo(new[] { "kill", "pause" }));
 
     [Test]
-    public void A_group_means_those_of_it_that_the_machine_allows() =>
+    public void A_group_selects_its_faults_that_the_driver_supports() =>
         Assert.That(FaultNames.Parse("kill,network", Driver.Process, FaultCatalogue.All), Does.Contain("kill").And.Contain("reset").And.Not.Contain("pause").And.Not.Contain("packet-loss"));
 
     [Test]
-    public void A_group_of_which_nothing_is_usual_means_all_of_it() =>
+    public void A_group_with_only_opt_in_faults_selects_all_of_them() =>
         Assert.That(
             FaultNames.Parse("membership", Driver.Process, [.. FaultCatalogue.All.Where(fault => fault.OnlyByName)]),
             Is.EqualTo(["learner-alone", "miss-membership"]));
@@ -43,7 +43,7 @@ public class FaultNamesTests
 
     [TestCase("kill,-kill")]
     [TestCase("-earthquake")]
-    public void Leaving_out_everything_or_what_there_is_not_is_refused(string value) =>
+    public void Excluding_every_fault_or_an_unknown_fault_is_rejected(string value) =>
         Assert.That(() => FaultNames.Parse(value, Driver.Process, FaultCatalogue.All), Throws.TypeOf<BadInputException>());
 
     [TestCase("earthquake")]
@@ -54,6 +54,6 @@ public class FaultNamesTests
 
     [TestCase("none,kill")]
     [TestCase("kill,all")]
-    public void All_and_none_stand_alone(string value) =>
+    public void All_and_none_cannot_be_combined_with_other_names(string value) =>
         Assert.That(() => FaultNames.Parse(value, Driver.Process, FaultCatalogue.All), Throws.TypeOf<BadInputException>().With.Message.Contains("alone"));
 }

@@ -9,11 +9,11 @@ public class NodeCommitTests
     [TestCase(0)]
     [TestCase((1 << 20) - 20)]
     [TestCase((1 << 20) + 5)]
-    public void A_Go_program_says_what_it_was_built_from(int before) => Assert.That(Of(new string(' ', before) + $"build\tvcs.revision={Commit}\n"), Is.EqualTo(Commit));
+    public void The_commit_is_read_from_the_build_info_of_a_Go_binary(int before) => Assert.That(Of(new string(' ', before) + $"build\tvcs.revision={Commit}\n"), Is.EqualTo(Commit));
 
     [TestCase("vcs.revision=")]
     [TestCase("nothing of the kind")]
-    public void Of_others_nobody_knows(string content) => Assert.That(Of(content + new string(' ', 100)), Is.Null);
+    public void A_binary_without_build_info_has_no_commit(string content) => Assert.That(Of(content + new string(' ', 100)), Is.Null);
 
     private static string? Of(string content)
     {

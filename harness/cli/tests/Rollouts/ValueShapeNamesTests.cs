@@ -11,6 +11,6 @@ internal sealed class ValueShapeNamesTests
     public void Every_shape_has_a_name() => Assert.That(ValueShapeNames.All.Select(ValueShapeNames.Parse), Is.EquivalentTo(Enum.GetValues<ValueShape>()));
 
     [Test]
-    public void An_unknown_name_is_answered_with_those_that_there_are() =>
+    public void An_unknown_shape_name_is_rejected_with_the_valid_names() =>
         Assert.That(Assert.Throws<BadInputException>(() => ValueShapeNames.Parse("round"))!.Message, Does.Contain("0x01-first"));
 }

@@ -89,7 +89,7 @@ internal sealed class ActionStepTests : IDisposable
 
     [Test]
     [Category("Slow")]
-    public async Task Only_a_clear_export_is_a_violation_and_only_a_failed_step_a_doubt()
+    public async Task A_cleartext_export_is_a_violation_and_a_failed_step_is_inconclusive()
     {
         var program = WriteProgram("""
             exec 3<>"/dev/tcp/${JEPSEN_LEADER_REDIS/://}"

@@ -12,7 +12,7 @@ public sealed class DryRunTests : IDisposable
 
     [TestCase($"{Rotate}, {Heal}", true)]
     [TestCase($"{Heal}, {Rotate}", false)]
-    public async Task It_names_the_known_issue_that_removes_a_fault(string steps, bool isRemoved)
+    public async Task A_dry_run_names_the_known_issue_that_removes_a_fault(string steps, bool isRemoved)
     {
         var store = Path.Combine(_folder, "store");
 

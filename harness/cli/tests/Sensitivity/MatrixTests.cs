@@ -16,7 +16,7 @@ public sealed class MatrixTests
     [TestCase(10, true)]
     [TestCase(9, true)]
     [TestCase(8, false)]
-    public void Nine_of_ten_must_be_found(int found, bool holds)
+    public void A_defect_must_be_detected_in_nine_of_ten_runs(int found, bool holds)
     {
         Assert.That(Of(Defect, found, of: 10).Holds, Is.EqualTo(holds));
         Assert.That(Of(Defect, found, of: 10).Missed, Is.EqualTo(holds ? "" : "stale"));
@@ -24,15 +24,15 @@ public sealed class MatrixTests
 
     [TestCase(19, true)]
     [TestCase(18, false)]
-    public void Of_the_gravest_nineteen_of_twenty(int found, bool holds) => Assert.That(Of(Known[0], found, of: 20).Holds, Is.EqualTo(holds));
+    public void A_critical_defect_must_be_detected_in_nineteen_of_twenty_runs(int found, bool holds) => Assert.That(Of(Known[0], found, of: 20).Holds, Is.EqualTo(holds));
 
     [Test]
-    public void Found_by_another_checker_is_missed() => Assert.That(new Matrix(Known, [Outcome(Defect, Verdict.Invalid, "durable")]).Holds, Is.False);
+    public void A_defect_detected_only_by_another_checker_counts_as_missed() => Assert.That(new Matrix(Known, [Outcome(Defect, Verdict.Invalid, "durable")]).Holds, Is.False);
 
     [TestCase(Verdict.Valid, true)]
     [TestCase(Verdict.Unknown, true)]
     [TestCase(Verdict.Invalid, false)]
-    public void A_sound_node_must_not_be_blamed(Verdict verdict, bool holds)
+    public void A_false_alarm_on_a_correct_node_fails_the_matrix(Verdict verdict, bool holds)
     {
         var matrix = new Matrix(Known, [Outcome(null, verdict)]);
 
@@ -40,7 +40,7 @@ public sealed class MatrixTests
     }
 
     [Test]
-    public void The_table_says_who_found_what_how_often_and_how_fast()
+    public void The_table_shows_the_checkers_detection_rate_and_time_for_each_defect()
     {
         using var table = new StringWriter();
         Of(Defect, found: 2, of: 3).Write(table);
@@ -50,7 +50,7 @@ public sealed class MatrixTests
 
     [TestCase(Verdict.Valid, "")]
     [TestCase(Verdict.Unknown, "rollout-quiet")]
-    public void A_sound_node_that_was_never_judged_proves_nothing(Verdict second, string undecided)
+    public void A_correct_node_with_only_unknown_verdicts_leaves_the_matrix_undecided(Verdict second, string undecided)
     {
         var matrix = new Matrix(Known, [Outcome(null, Verdict.Unknown), Outcome(null, second)]);
 
@@ -58,7 +58,7 @@ public sealed class MatrixTests
     }
 
     [Test]
-    public void No_run_proves_nothing() => Assert.That(new Matrix(Known, []).IsDecided, Is.False);
+    public void An_empty_matrix_is_undecided() => Assert.That(new Matrix(Known, []).IsDecided, Is.False);
 
     [Test]
     public void The_times_of_all_runs_with_a_defect_are_summed_up()

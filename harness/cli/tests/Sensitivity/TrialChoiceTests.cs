@@ -16,7 +16,7 @@ public sealed class TrialChoiceTests
     ];
 
     [Test]
-    public void Every_defect_is_tried_in_its_scenario_and_a_sound_node_once_in_each()
+    public void Every_defect_runs_in_its_scenario_and_a_correct_node_once_in_each()
     {
         var trials = new TrialChoice("1 2 1", Shard: null, "stale clear blind").Of(Known);
 
@@ -28,17 +28,17 @@ public sealed class TrialChoiceTests
     }
 
     [Test]
-    public void Without_a_choice_the_sound_node_is_tried_in_every_scenario() =>
+    public void Without_a_filter_the_correct_node_runs_in_every_usual_scenario() =>
         Assert.That(new TrialChoice("1", Shard: null, Only: null).Of(Known).Where(trial => trial.Defect is null).Select(trial => trial.Scenario), Is.EquivalentTo(ScenarioCatalogue.Usual));
 
     [Test]
-    public void The_sound_node_can_be_left_out() =>
+    public void DefectsOnly_omits_the_correct_node() =>
         Assert.That(new TrialChoice("1", Shard: null, Only: null) { DefectsOnly = true }.Of(Known).Select(trial => trial.Row), Is.EqualTo(["stale", "clear", "blind"]));
 
     [TestCase("stale", "stale sound-stale-leader")]
     [TestCase("H-02,D-184", "stale blind sound-stale-leader sound-rollout-quiet")]
     [TestCase("rollout-quiet", "clear blind sound-rollout-quiet")]
-    public void Names_ids_and_scenarios_choose(string only, string rows) =>
+    public void Trials_can_be_filtered_by_name_id_or_scenario(string only, string rows) =>
         Assert.That(string.Join(' ', new TrialChoice("1", Shard: null, only).Of(Known).Select(trial => trial.Row)), Is.EqualTo(rows));
 
     [Test]
@@ -55,6 +55,6 @@ public sealed class TrialChoiceTests
     [TestCase("1", "3/2", null, "--shard 3/2")]
     [TestCase("1", "all", null, "--shard all")]
     [TestCase("1", null, "nonsense", "--only nonsense")]
-    public void What_cannot_be_used_is_bad_input(string seeds, string? shard, string? only, string reason) =>
+    public void Invalid_seeds_shards_and_filters_are_bad_input(string seeds, string? shard, string? only, string reason) =>
         Assert.That(() => new TrialChoice(seeds, shard, only).Of(Known), Throws.TypeOf<BadInputException>().With.Message.StartsWith(reason));
 }

@@ -17,7 +17,7 @@ public sealed class TrialRecordTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Test]
-    public void What_is_kept_of_a_trial_is_its_outcome()
+    public void A_trial_outcome_round_trips_through_the_journal()
     {
         var trial = new Trial(ScenarioCatalogue.All[0], Defect, 7);
         using (var writing = new Journal<TrialRecord>(_file))
@@ -43,7 +43,7 @@ public sealed class TrialRecordTests : IDisposable
     }
 
     [Test]
-    public async Task Nothing_is_run_again_that_is_recorded()
+    public async Task Recorded_trials_are_not_run_again()
     {
         var trial = new Trial(ScenarioCatalogue.All[0], Defect, 7);
         using (var writing = new Journal<TrialRecord>(_file))

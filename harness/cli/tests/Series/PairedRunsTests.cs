@@ -127,12 +127,12 @@ internal sealed class PairedRunsTests
         Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void An_accepted_cause_of_the_base_excuses_nothing() => Assert.That(
+    public void A_cause_accepted_in_the_base_does_not_cover_an_unaccepted_one_in_the_change() => Assert.That(
         Compare(_ => Showing(Stale), _ => Showing(Stale with { IsAccepted = true })).Verdict,
         Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void A_cause_that_never_returns_is_undecided_and_given_up()
+    public void A_cause_that_never_recurs_leaves_the_comparison_unknown()
     {
         var result = Compare(run => run == 0 ? Showing(Stale) : Clean, _ => Clean);
         Assert.That((result.Verdict, $"{result.Causes[0].Base}"), Is.EqualTo((Verdict.Unknown, "0 of 15")));
@@ -227,7 +227,7 @@ internal sealed class PairedRunsTests
 
     [TestCase(true, ExpectedResult = Verdict.Unknown)]
     [TestCase(false, ExpectedResult = Verdict.Invalid)]
-    public Verdict A_base_that_runs_the_same_program_excuses_no_new_cause(bool showsOnBase)
+    public Verdict A_base_that_runs_the_same_program_does_not_make_a_new_cause_pass(bool showsOnBase)
     {
         var group = new ComparisonGroup(shares: 1);
         var runs = group.Begin(Showing(Stale));

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Cli.Tests.Terminal;
 public sealed class LastingOutputTests
 {
     [Test]
-    public void A_terminal_that_is_closed_ends_nothing()
+    public void Writing_to_a_closed_terminal_does_not_throw()
     {
         using var terminal = new Terminal();
         using var output = new LastingOutput(terminal);

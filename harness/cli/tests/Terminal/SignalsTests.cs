@@ -10,7 +10,7 @@ public sealed class SignalsTests : IDisposable
     public void Dispose() => _signals.Dispose();
 
     [Test]
-    public void A_command_that_ends_at_once_is_asked_once_and_then_ended()
+    public void By_default_the_first_signal_cancels_and_the_second_terminates()
     {
         Assert.That(_signals.Take(), Is.True);
         Assert.That(_signals.Stop.IsCancellationRequested, Is.True);
@@ -18,7 +18,7 @@ public sealed class SignalsTests : IDisposable
     }
 
     [Test]
-    public void A_command_that_needs_time_says_so_is_abandoned_at_the_second_request_and_ended_at_the_third()
+    public void With_a_handler_the_first_signal_stops_the_second_abandons_and_the_third_terminates()
     {
         var said = new List<(bool Again, bool Stopped)>();
         _signals.Answer = again => said.Add((again, _signals.Stop.IsCancellationRequested));

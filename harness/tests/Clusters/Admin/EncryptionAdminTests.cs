@@ -37,7 +37,7 @@ public sealed class EncryptionAdminTests
     public async Task StopAsync() => await _server.DisposeAsync();
 
     [Test]
-    public async Task Capability_is_asked_with_an_empty_message()
+    public async Task GetCapability_sends_an_empty_request()
     {
         _answer = new CapabilityReport { EncryptionCapable = true, FullNodeId = 77 };
         Assert.That(await _admin.GetCapabilityAsync(Limit, default), Is.EqualTo(_answer));
@@ -45,7 +45,7 @@ public sealed class EncryptionAdminTests
     }
 
     [Test]
-    public async Task The_sidecars_state_is_asked_with_an_empty_message()
+    public async Task GetSidecarState_sends_an_empty_request()
     {
         _answer = new SidecarStateReport { ActiveStorageId = 11, WrappedDeksById = { [11] = ByteString.CopyFromUtf8("wrapped") } };
         Assert.That(await _admin.GetSidecarStateAsync(Limit, default), Is.EqualTo(_answer));

@@ -38,7 +38,7 @@ public sealed class GrpcClientTests
     }
 
     [Test]
-    public async Task An_answer_of_trailers_only_is_understood()
+    public async Task A_trailers_only_response_is_parsed()
     {
         await using var server = await FakeGrpcServer.StartAsync(context => FakeGrpcServer.RefuseAsync(context, 12, "unknown service"));
         var e = await Assert.ThrowsAsync<GrpcException>(() => Call(server));
@@ -46,7 +46,7 @@ public sealed class GrpcClientTests
     }
 
     [Test]
-    public async Task The_deadline_is_told_to_the_server_and_kept_here()
+    public async Task The_deadline_is_sent_to_the_server_and_enforced_locally()
     {
         var told = "";
         var time = new FakeTimeProvider();
@@ -64,7 +64,7 @@ public sealed class GrpcClientTests
     }
 
     [Test]
-    public async Task The_callers_cancellation_stays_one()
+    public async Task Caller_cancellation_surfaces_as_OperationCanceledException()
     {
         using var cancel = new CancellationTokenSource();
         await using var server = await FakeGrpcServer.StartAsync(async context =>
@@ -77,7 +77,7 @@ public sealed class GrpcClientTests
     }
 
     [Test]
-    public async Task Nobody_there_is_unavailable()
+    public async Task A_refused_connection_is_unavailable()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
@@ -108,7 +108,7 @@ public sealed class GrpcClientTests
     [TestCase(new byte[] { 1, 0, 0, 0, 0 }, "compressed")]
     [TestCase(new byte[] { 0, 0, 0, 0, 1, 0xff }, "protocol message")]
     [TestCase(new byte[] { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }, "after finished reading")]
-    public async Task A_broken_answer_is_internal(byte[] body, string reason)
+    public async Task A_malformed_response_is_an_internal_error(byte[] body, string reason)
     {
         await using var server = await FakeGrpcServer.StartAsync(context => FakeGrpcServer.AnswerAsync(context, body));
         var e = await Assert.ThrowsAsync<GrpcException>(() => Call(server));
@@ -117,7 +117,7 @@ public sealed class GrpcClientTests
     }
 
     [Test]
-    public async Task A_server_that_speaks_no_grpc_is_named()
+    public async Task A_plain_HTTP_error_is_reported_with_its_status_code()
     {
         await using var server = await FakeGrpcServer.StartAsync(context =>
         {

@@ -28,7 +28,7 @@ public sealed class LeaderFinderTests
     }
 
     [Test]
-    public async Task No_leader_is_an_answer_and_waiting_for_one_ends()
+    public async Task Find_and_wait_return_null_when_there_is_no_leader()
     {
         await using var cluster = await FakeCluster.StartAsync(FakeCluster.Options(_folder, "leader:n1:4"));
         var finder = CreateFinder(cluster);

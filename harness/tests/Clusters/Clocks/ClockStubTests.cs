@@ -9,7 +9,7 @@ public sealed class ClockStubTests
     private const int Distance = 0x640;
 
     [Test]
-    public void On_x86_it_reads_the_offset_where_that_is_written_and_is_jumped_to()
+    public void The_x86_stub_encodes_the_correct_offset_address_and_jump()
     {
         var stub = new X64ClockStub();
         var code = stub.Create();
@@ -23,7 +23,7 @@ public sealed class ClockStubTests
 
     [TestCase(Distance)]
     [TestCase(-Distance)]
-    public void On_arm_it_reads_the_offset_where_that_is_written_and_is_jumped_to(int distance)
+    public void The_Arm_stub_encodes_the_correct_offset_address_and_jump(int distance)
     {
         var stub = new Arm64ClockStub();
         var code = stub.Create();

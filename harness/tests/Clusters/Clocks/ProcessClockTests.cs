@@ -16,7 +16,7 @@ public sealed class ProcessClockTests
 
     [TestCase(false, ExpectedResult = "False True")]
     [TestCase(true, ExpectedResult = "False")]
-    public async Task<string> A_clock_that_cannot_be_set_is_taken_anew_unless_its_process_ends(bool ends)
+    public async Task<string> Setting_a_clock_is_retried_from_scratch_unless_the_process_has_exited(bool ends)
     {
         var (tries, ended) = (new List<bool>(), new TaskCompletionSource());
 

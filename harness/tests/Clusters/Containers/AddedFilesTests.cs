@@ -15,7 +15,7 @@ public sealed class AddedFilesTests
 
     [TestCase("true", "")]
     [TestCase("mkdir /tmp/empty && mkfifo /tmp/pipe && echo a | tee /tmp/a /root/b /c", "tmp/a root/b c")]
-    public async Task What_a_container_has_created_reaches_the_capture(string script, string paths)
+    public async Task Files_created_by_a_container_are_captured(string script, string paths)
     {
         using var engine = await RealEngine.ConnectAsync();
         using var folder = new TestFolder();

@@ -30,7 +30,7 @@ public class ContainerFileTests
     }
 
     [Test]
-    public async Task It_is_read_once_for_each_time_that_it_was_written()
+    public async Task A_container_file_is_read_once_per_modification_time()
     {
         Holds("one", "2026-01-01T00:00:00.000000100Z");
         var first = (await ReadAsync(), await ReadAsync(), Reads);
@@ -42,7 +42,7 @@ public class ContainerFileTests
     }
 
     [Test]
-    public async Task A_copy_with_the_same_stamp_is_read_once_the_old_one_is_forgotten()
+    public async Task Forget_forces_a_reread_despite_an_unchanged_timestamp()
     {
         Holds("one", "2026-01-01T00:00:00Z");
         await ReadAsync();
@@ -54,7 +54,7 @@ public class ContainerFileTests
     }
 
     [Test]
-    public async Task What_is_not_there_is_nothing() => Assert.That(await _file.ReadAsync("abc", default), Is.Null);
+    public async Task A_missing_container_file_reads_as_null() => Assert.That(await _file.ReadAsync("abc", default), Is.Null);
 
     private int Reads => _engine.Calls.Count(call => call.StartsWith("GET " + Call, StringComparison.Ordinal));
 

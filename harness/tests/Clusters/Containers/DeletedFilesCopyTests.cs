@@ -13,7 +13,7 @@ public sealed class DeletedFilesCopyTests
     [TestCase("/var/lib/elastickv/data/raft/n1/wal/0.wal", "data/n1/wal/0.wal (deleted, fd 1-12)")]
     [TestCase("/var/lib/elastickv/encryption/keys/keys.json", "encryption/keys.json (deleted, fd 1-12)")]
     [TestCase("/tmp/some/where", "elsewhere/where (deleted, fd 1-12)")]
-    public void A_deleted_file_keeps_the_folder_that_says_what_it_was(string path, string expected) =>
+    public void The_copy_of_a_deleted_file_keeps_its_original_folder(string path, string expected) =>
         Assert.That(DeletedFilesCopy.Place("/copy", ["deleted", "1-12", .. path.Split('/', StringSplitOptions.RemoveEmptyEntries)]), Is.EqualTo($"/copy/{expected}"));
 
     [Test]
@@ -21,7 +21,7 @@ public sealed class DeletedFilesCopyTests
 
     [TestCase("0:0", "/var/lib/elastickv/data/raft/n1/wal/gone.wal", "data/n1/wal/gone.wal (deleted, fd 1-3)")]
     [TestCase("65532:65532", "/tmp/gone", "elsewhere/gone (deleted, fd 1-3)")]
-    public async Task What_a_running_container_has_deleted_and_holds_open_is_copied(string user, string path, string expected)
+    public async Task Deleted_files_held_open_by_a_container_are_copied(string user, string path, string expected)
     {
         using var engine = await RealEngine.ConnectAsync();
         using var folder = new TestFolder();
@@ -42,7 +42,7 @@ public sealed class DeletedFilesCopyTests
     }
 
     [Test]
-    public async Task A_process_of_another_user_is_told_as_not_looked_at()
+    public async Task A_process_of_another_user_is_reported_as_permission_denied()
     {
         using var engine = await RealEngine.ConnectAsync();
         using var folder = new TestFolder();

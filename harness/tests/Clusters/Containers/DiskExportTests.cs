@@ -21,7 +21,7 @@ public sealed class DiskExportTests
     }
 
     [Test]
-    public async Task Zeros_keep_their_place()
+    public async Task Runs_of_zeros_are_preserved_on_export()
     {
         var content = new byte[200_000];
         (content[70_000], content[^1]) = (7, 9);
@@ -33,7 +33,7 @@ public sealed class DiskExportTests
     }
 
     [Test]
-    public async Task No_name_leads_out_of_the_folder()
+    public async Task Archive_paths_cannot_escape_the_folder()
     {
         var folder = await UnpackAsync(("raft/../../escaped", [1]), ("alone", [1]), ("raft/kept", [1]));
 

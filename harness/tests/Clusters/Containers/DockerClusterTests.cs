@@ -57,7 +57,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public void The_reference_node_shows_its_extras() => Assert.That(
+    public void The_reference_node_reports_its_extra_capabilities() => Assert.That(
         _cluster.Abilities,
         Is.EqualTo(new NodeAbilities(ResyncsSidecar: true, PlantsDefects: true)
         { ReplacesKek = true, KillsItself = true, RotatesOnStartup = true, TakesKekUri = true }));
@@ -77,7 +77,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public async Task A_killed_node_says_so_and_comes_back_at_the_same_address()
+    public async Task A_killed_node_reports_exit_code_137_and_restarts_at_the_same_address()
     {
         var node = _cluster.Nodes[0];
         var address = node.Redis;
@@ -103,7 +103,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public async Task A_stopped_node_ends_by_itself_and_its_log_is_here()
+    public async Task A_gracefully_stopped_node_has_a_requested_exit_and_a_local_log()
     {
         var node = _cluster.Nodes[2];
 
@@ -135,7 +135,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public async Task Loss_duplication_and_resets_are_done_and_undone()
+    public async Task Packet_loss_duplication_and_resets_are_injected_and_healed()
     {
         // Only a leader's links are sure to carry packets, and counts are as of the last change: so again until both were seen.
         var leader = (await new LeaderFinder(_cluster, TimeProvider.System).WaitAsync(Limit, default))!.Node.Id;
@@ -259,7 +259,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public async Task A_stopped_node_goes_on_with_the_disk_of_an_image()
+    public async Task A_node_restarts_from_a_restored_disk_image()
     {
         var node = _cluster.Nodes[0];
         await node.StopAsync(Grace, default);
@@ -297,7 +297,7 @@ public sealed class DockerClusterTests
     }
 
     [Test]
-    public async Task A_missing_image_is_told_by_name_and_nothing_is_left()
+    public async Task A_missing_image_is_named_in_the_error_and_leaves_no_resources()
     {
         var before = await ThingsAsync("elastickv-jepsen.run");
 
@@ -309,7 +309,7 @@ public sealed class DockerClusterTests
 
     [Test]
     [Category("Exclusive")]
-    public async Task A_port_that_is_taken_is_told_and_nothing_is_left()
+    public async Task A_port_in_use_is_named_in_the_error_and_leaves_no_resources()
     {
         using var taken = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Any, 0);
         taken.Start();
@@ -324,7 +324,7 @@ public sealed class DockerClusterTests
 
     [Test]
     [Category("Exclusive")]
-    public async Task What_a_dead_run_left_behind_is_removed_and_what_lives_stays()
+    public async Task Orphan_cleanup_removes_resources_of_dead_runs_and_keeps_live_ones()
     {
         var dead = new Dictionary<string, string>(StringComparer.Ordinal)
         {

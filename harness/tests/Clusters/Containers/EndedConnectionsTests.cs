@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Containers;
 public class EndedConnectionsTests
 {
     [Test]
-    public void Both_ends_name_a_connection_alike_and_an_error_is_none()
+    public void Both_ends_of_a_connection_parse_as_one_and_error_lines_are_ignored()
     {
         const string Output = """
             ESTAB 0      0               10.192.0.2:41234          10.192.0.3:50051

@@ -18,15 +18,15 @@ public sealed class FilterCountsTests
         """;
 
     [Test]
-    public void What_arrived_is_counted_where_it_enters_the_chain() =>
+    public void Arrived_packets_are_counted_at_the_entry_of_the_chain() =>
         Assert.That(FilterCounts.Arrived(Saved, "n2"), Is.EqualTo(new FilterCounts(100, 9000)));
 
     [Test]
-    public void What_was_dropped_is_the_sum_of_all_rules_that_drop() =>
+    public void Dropped_packets_are_summed_over_all_drop_rules() =>
         Assert.That(FilterCounts.Dropped(Saved, "n2"), Is.EqualTo(new FilterCounts(32, 3200)));
 
     [Test]
-    public void A_whole_link_drops_nothing() => Assert.That(FilterCounts.Dropped(Saved, "n3"), Is.EqualTo(default(FilterCounts)));
+    public void A_healthy_link_drops_nothing() => Assert.That(FilterCounts.Dropped(Saved, "n3"), Is.EqualTo(default(FilterCounts)));
 
     [Test]
     public void Counts_of_a_filter_that_went_down_with_its_host_are_kept()

@@ -7,7 +7,7 @@ public sealed class FilterRulesTests
     private static readonly FilterPeer Peer = new("n2", System.Net.IPAddress.Parse("10.192.0.12"));
 
     [Test]
-    public void Every_peer_has_a_chain_for_what_it_sends_and_one_for_what_it_is_sent() =>
+    public void Every_peer_has_an_inbound_and_an_outbound_chain() =>
         Assert.That(FilterRules.Setup([Peer]), Is.EqualTo("""
             *filter
             :isolation - [0:0]
@@ -40,7 +40,7 @@ public sealed class FilterRulesTests
             Is.EqualTo("*mangle\n:to-n2 - [0:0]\n-A to-n2 -m statistic --mode random --probability 0.1 -j TEE --gateway 10.192.0.12\nCOMMIT\n"));
 
     [Test]
-    public void A_whole_link_has_empty_chains()
+    public void A_healthy_link_has_empty_chains()
     {
         Assert.That(FilterRules.Arriving(Peer, LinkFaults.None), Is.EqualTo("*filter\n:from-n2 - [0:0]\nCOMMIT\n"));
         Assert.That(FilterRules.Leaving(Peer, LinkFaults.None), Is.EqualTo("*mangle\n:to-n2 - [0:0]\nCOMMIT\n"));

@@ -18,7 +18,7 @@ public sealed class EngineClientTests
     public async Task TearDownAsync() => await _engine.DisposeAsync();
 
     [Test]
-    public async Task The_version_that_both_speak_is_part_of_every_call()
+    public async Task Calls_use_the_negotiated_API_version()
     {
         _engine.Json("GET /v1.41/info", """{"MemTotal":1000,"OperatingSystem":"Debian"}""");
         using var client = await ConnectAsync(_engine);
@@ -30,7 +30,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task An_engine_that_has_given_up_the_version_is_spoken_to_in_its_oldest()
+    public async Task A_newer_engine_is_called_with_its_minimum_API_version()
     {
         await using var modern = await FakeEngine.StartAsync("1.52", "1.44");
         using var client = await ConnectAsync(modern);
@@ -54,7 +54,7 @@ public sealed class EngineClientTests
                 .And.Property(nameof(EngineException.Status)).Null);
 
     [Test]
-    public async Task A_call_that_a_host_took_down_with_it_is_made_again()
+    public async Task A_call_interrupted_by_a_host_outage_is_retried()
     {
         var calls = 0;
         _engine.On("GET /v1.41/info", async context =>
@@ -71,7 +71,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task A_host_that_stays_away_is_lost()
+    public async Task An_engine_that_stays_unreachable_is_marked_lost()
     {
         _engine.On("GET /v1.41/info", context =>
         {
@@ -98,7 +98,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task An_engine_that_hangs_up_is_lost()
+    public async Task An_engine_that_drops_the_connection_is_marked_lost()
     {
         _engine.On("GET /v1.41/info", context =>
         {
@@ -112,7 +112,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task A_cancelled_call_is_no_lost_engine()
+    public async Task A_cancelled_call_does_not_mark_the_engine_lost()
     {
         using var arrived = new SemaphoreSlim(0);
         _engine.On("POST /v1.41/containers/abc/wait", async context =>
@@ -200,7 +200,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task A_container_that_could_not_be_frozen_yet_is_frozen_later()
+    public async Task A_pause_that_fails_to_freeze_is_retried()
     {
         var tries = 0;
         _engine.On("POST /v1.41/containers/abc/pause", async context =>
@@ -217,7 +217,7 @@ public sealed class EngineClientTests
     }
 
     [Test]
-    public async Task Removing_what_somebody_else_removes_is_no_failure()
+    public async Task Removing_a_container_that_is_gone_or_being_removed_succeeds()
     {
         _engine.Json("DELETE /v1.41/containers/abc", """{"message":"removal of container abc is already in progress"}""", StatusCodes.Status409Conflict);
         using var client = await ConnectAsync(_engine);

@@ -16,7 +16,7 @@ public sealed class LogTimeTests
     [TestCase("yesterday")]
     [TestCase("1970-01-01T00:00:02.1234567890Z")]
     [TestCase("1970-01-01T00:00:02.-1Z")]
-    public void Anything_else_is_no_time(string text) => Assert.That(LogTime.TryParse(text, out _), Is.False);
+    public void An_invalid_timestamp_is_rejected(string text) => Assert.That(LogTime.TryParse(text, out _), Is.False);
 
     [Test]
     public void The_next_nanosecond_may_be_in_the_next_second()

@@ -16,7 +16,7 @@ public sealed class KeyServiceTests
     private static readonly byte[] Key = [.. Enumerable.Range(1, 32).Select(number => (byte)number)];
 
     [Test]
-    public async Task A_service_opens_only_what_it_wrapped_and_only_while_the_gate_lets_it([Values] KeyServiceKind kind)
+    public async Task A_service_unwraps_only_its_own_keys_and_only_while_the_gate_is_open([Values] KeyServiceKind kind)
     {
         LocalKeyService.Require(kind);
         await using var host = await KeyServiceHost.StartAsync(kind, default);

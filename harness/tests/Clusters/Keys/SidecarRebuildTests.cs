@@ -8,7 +8,7 @@ public class SidecarRebuildTests
     private static readonly MemoryCluster.MemorySidecar Leaders = new(38, Storage: 1, Raft: 2, StorageEnvelope: true, RaftCutover: 38);
 
     [Test]
-    public void It_has_the_leaders_index_and_for_each_key_the_highest_epoch_that_the_node_used()
+    public void A_rebuilt_sidecar_has_the_leader_index_and_the_highest_used_epoch_of_each_key()
     {
         var registered = new Dictionary<uint, uint> { [1] = 5, [2] = 1 };
 
@@ -20,7 +20,7 @@ public class SidecarRebuildTests
     }
 
     [Test]
-    public void A_node_that_missed_a_step_gets_none() =>
+    public void No_sidecar_is_rebuilt_for_a_node_that_missed_a_rollout_step() =>
         Assert.That(
             SidecarRebuild.Create(
                 Leaders.ToBytes(),

@@ -69,7 +69,7 @@ public sealed class LinkNetworkTests
     }
 
     [Test]
-    public async Task A_cut_from_the_accepter_to_the_opener_holds_its_answers()
+    public async Task A_cut_from_server_to_client_holds_the_responses()
     {
         var (a, b) = await _pair.ConnectAsync();
         await _pair.Network.CutAsync("b", "a", default);
@@ -83,7 +83,7 @@ public sealed class LinkNetworkTests
     }
 
     [Test]
-    public async Task Behind_a_cut_the_sender_itself_has_to_wait_in_the_end()
+    public async Task A_cut_eventually_applies_backpressure_to_the_sender()
     {
         var (a, b) = await _pair.ConnectAsync();
         await _pair.Network.CutAsync("a", "b", default);
@@ -166,7 +166,7 @@ public sealed class LinkNetworkTests
     }
 
     [Test]
-    public async Task Nobody_listening_is_a_reset_for_the_opener()
+    public async Task The_client_gets_a_reset_if_the_target_is_not_listening()
     {
         _pair.StopListening();
         Assert.That(await ResetOf(_pair.DialAsync()), Is.EqualTo(SocketError.ConnectionReset));
@@ -198,7 +198,7 @@ public sealed class LinkNetworkTests
     }
 
     [Test]
-    public async Task An_unknown_link_is_a_mistake_of_the_caller() =>
+    public async Task Cutting_an_unknown_link_throws() =>
         await Assert.ThrowsAsync<ArgumentException>(() => _pair.Network.CutAsync("a", "z", default));
 
     private static async Task SendAllAsync(Socket socket, ReadOnlyMemory<byte> bytes)

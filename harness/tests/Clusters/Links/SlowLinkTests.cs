@@ -20,7 +20,7 @@ public sealed class SlowLinkTests
     public async Task CloseAsync() => await _pair.DisposeAsync();
 
     [Test]
-    public async Task Delayed_bytes_arrive_when_their_time_has_come_and_not_before()
+    public async Task Delayed_bytes_arrive_only_after_the_delay()
     {
         var (a, b) = await _pair.ConnectAsync();
         await _pair.Network.SlowAsync("a", "b", Delay, bytesPerSecond: 0, default);
@@ -33,7 +33,7 @@ public sealed class SlowLinkTests
     }
 
     [Test]
-    public async Task A_delay_is_no_queue_bytes_on_the_way_wait_together()
+    public async Task Delayed_writes_wait_concurrently_and_healing_releases_them()
     {
         var (a, b) = await _pair.ConnectAsync();
         await _pair.Network.SlowAsync("a", "b", Delay, bytesPerSecond: 0, default);
@@ -57,7 +57,7 @@ public sealed class SlowLinkTests
     }
 
     [Test]
-    public async Task A_rate_lets_the_next_bytes_pass_when_the_last_are_paid_for()
+    public async Task A_rate_limit_holds_bytes_until_the_time_for_the_previous_ones_has_passed()
     {
         var (a, b) = await _pair.ConnectAsync();
         await _pair.Network.SlowAsync("a", "b", TimeSpan.Zero, bytesPerSecond: 10, default);

@@ -21,7 +21,7 @@ public sealed class PortReservationTests
     }
 
     [Test]
-    public void Nobody_answers_while_the_node_is_down()
+    public void A_reserved_port_refuses_connections_while_the_node_is_down()
     {
         using var reserved = new PortReservation(0);
         using var client = new TcpClient();
@@ -30,7 +30,7 @@ public sealed class PortReservationTests
     }
 
     [Test]
-    public void A_port_that_somebody_listens_on_is_refused()
+    public void Reserving_a_port_in_use_throws()
     {
         using var somebody = new TcpListener(IPAddress.Loopback, 0);
         somebody.Start();

@@ -105,7 +105,7 @@ public sealed class ProcessClusterTests
     }
 
     [Test]
-    public async Task A_binary_of_another_machine_is_refused()
+    public async Task A_binary_in_an_unsupported_executable_format_is_refused()
     {
         File.WriteAllText(_folder.At("alien"), "\u007fELF but not quite");
         File.SetUnixFileMode(_folder.At("alien"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
@@ -115,7 +115,7 @@ public sealed class ProcessClusterTests
 
     [TestCase(0)]
     [TestCase(10)]
-    public async Task A_number_of_nodes_that_makes_no_cluster_is_refused(int count) =>
+    public async Task An_out_of_range_node_count_is_rejected(int count) =>
         await Assert.ThrowsAsync<ClusterException>(() => FakeCluster.CreateAsync(FakeCluster.Options(_folder) with { NodeCount = count }));
 
     [Test]
@@ -126,7 +126,7 @@ public sealed class ProcessClusterTests
     }
 
     [Test]
-    public async Task What_the_binary_can_do_is_asked()
+    public async Task The_capabilities_of_the_binary_are_probed()
     {
         await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder));
         Assert.That((cluster.Abilities.ResyncsSidecar, cluster.Abilities.PlantsDefects), Is.EqualTo((true, true)));
@@ -134,7 +134,7 @@ public sealed class ProcessClusterTests
     }
 
     [Test]
-    public async Task A_binary_without_extras_is_found_out()
+    public async Task A_binary_without_extras_reports_no_extra_capabilities()
     {
         await using var cluster = await FakeCluster.CreateAsync(FakeCluster.Options(_folder, "bare"));
         Assert.That((cluster.Abilities.ResyncsSidecar, cluster.Abilities.PlantsDefects), Is.EqualTo((false, false)));

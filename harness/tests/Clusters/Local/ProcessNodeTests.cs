@@ -98,7 +98,7 @@ public sealed class ProcessNodeTests
     }
 
     [Test]
-    public async Task A_refused_start_is_evidence_with_its_last_line()
+    public async Task A_refused_start_reports_its_exit_code_and_last_line()
     {
         await using var cluster = await OneAsync("refuse");
         var start = await cluster.Nodes[0].StartAsync(Long, default);
@@ -109,7 +109,7 @@ public sealed class ProcessNodeTests
     }
 
     [Test]
-    public async Task A_node_that_never_answers_is_neither_ready_nor_gone()
+    public async Task An_unresponsive_node_is_running_but_not_ready()
     {
         await using var cluster = await OneAsync("deaf", start: false);
         Assert.That(await cluster.Nodes[0].StartAsync(TimeSpan.Zero, default), Is.EqualTo(new NodeStart(Ready: false, Exit: null)));
@@ -143,7 +143,7 @@ public sealed class ProcessNodeTests
     [TestCase("", 143)]
     [TestCase("stubborn", 137)]
     [Category("Slow")]
-    public async Task Stopping_asks_first_and_insists_after_the_grace(string ways, int exitCode)
+    public async Task Stop_sends_SIGTERM_and_kills_after_the_grace_period(string ways, int exitCode)
     {
         await using var cluster = await OneAsync(ways);
         var grace = ways.Length == 0 ? Long : TimeSpan.Zero;
@@ -152,7 +152,7 @@ public sealed class ProcessNodeTests
     }
 
     [Test]
-    public async Task A_paused_node_hears_that_it_shall_stop()
+    public async Task A_paused_node_can_be_stopped_gracefully()
     {
         await using var cluster = await OneAsync();
         await cluster.Nodes[0].PauseAsync(default);
@@ -201,7 +201,7 @@ public sealed class ProcessNodeTests
     }
 
     [Test]
-    public async Task The_log_holds_both_outputs_of_every_life()
+    public async Task The_log_holds_stdout_and_stderr_of_every_start()
     {
         await using var cluster = await OneAsync("refuse");
         await cluster.Nodes[0].StartAsync(Long, default);
@@ -212,7 +212,7 @@ public sealed class ProcessNodeTests
     }
 
     [Test]
-    public async Task A_capture_keeps_what_was_there_while_the_node_goes_on()
+    public async Task A_capture_is_unaffected_by_later_writes_of_the_node()
     {
         await using var cluster = await OneAsync();
         var first = await cluster.Nodes[0].CaptureAsync("first", default);

@@ -43,7 +43,7 @@ public sealed class ChildProcessTests
     }
 
     [Test]
-    public async Task Without_standard_error_the_last_line_is_the_outputs()
+    public async Task Without_stderr_the_last_line_comes_from_stdout()
     {
         var child = await ShellAsync("echo chatter");
         await child.Exited;
@@ -68,7 +68,7 @@ public sealed class ChildProcessTests
     }
 
     [Test]
-    public async Task A_child_is_noted_before_it_can_be_forgotten()
+    public async Task A_child_is_recorded_in_the_registry_when_it_starts()
     {
         var child = await ShellAsync("exec sleep 1000");
         var noted = File.ReadAllLines(Directory.GetFiles(_folder.At("registry")).Single());
@@ -77,7 +77,7 @@ public sealed class ChildProcessTests
     }
 
     [Test]
-    public async Task A_child_hears_nothing_of_the_terminals_interrupt()
+    public async Task A_child_runs_in_its_own_session()
     {
         var child = await ShellAsync("echo $$; exec sleep 1000");
         await Eventually.IsTrue(() => !_log.IsEmpty, "its first line");

@@ -14,7 +14,7 @@ public sealed class LogFileTests
     public void RemoveFolder() => _folder.Dispose();
 
     [Test]
-    public void Lines_are_on_disk_at_once_and_the_last_are_known()
+    public void Lines_are_flushed_at_once_and_available_from_Tail()
     {
         using var log = new LogFile(_folder.At("log"));
         log.Append("one"u8);
@@ -25,7 +25,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void Only_so_many_lines_stay_in_memory()
+    public void The_in_memory_tail_is_bounded()
     {
         using var log = new LogFile(_folder.At("log"));
         for (var i = 0; i < LogFile.TailLines + 10; i++)
@@ -35,7 +35,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void A_full_log_says_so_and_still_knows_its_last_line()
+    public void A_full_log_notes_the_truncation_and_still_updates_its_tail()
     {
         using var log = new LogFile(_folder.At("log"), limit: 10);
         log.Append("short"u8);
@@ -46,7 +46,7 @@ public sealed class LogFileTests
     }
 
     [Test]
-    public void A_line_after_the_end_is_no_error()
+    public void Appending_after_disposal_does_not_throw()
     {
         var log = new LogFile(_folder.At("log"));
         log.Dispose();

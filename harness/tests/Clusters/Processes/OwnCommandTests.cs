@@ -8,5 +8,5 @@ public sealed class OwnCommandTests
     [TestCase("elastickv-jepsen", ExpectedResult = "elastickv-jepsen")]
     [TestCase("/usr/bin/dotnet", ExpectedResult = "elastickv-jepsen", Description = "a test, for example")]
     [TestCase("", ExpectedResult = "elastickv-jepsen")]
-    public string What_was_typed_is_typed_again(string typed) => OwnCommand.Of(typed);
+    public string The_suite_command_is_printed_as_the_user_invoked_it(string typed) => OwnCommand.Of(typed);
 }

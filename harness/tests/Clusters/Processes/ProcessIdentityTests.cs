@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 public sealed class ProcessIdentityTests
 {
     [Test]
-    public void This_process_is_alive_and_is_itself()
+    public void The_current_process_is_alive_and_has_a_stable_identity()
     {
         Assert.That(ProcessIdentity.Own.IsAlive);
         Assert.That(ProcessIdentity.Own, Is.EqualTo(ProcessIdentity.Of(Environment.ProcessId)));

@@ -25,7 +25,7 @@ public sealed class ProcessRegistryTests
     }
 
     [Test]
-    public void What_a_dead_run_left_behind_is_ended_and_the_run_forgotten()
+    public void Processes_of_a_dead_run_are_killed_and_its_registry_file_is_removed()
     {
         var sleeper = Identity(_sleeper);
         WriteRun("999999999-1-1", $"{sleeper.Pid} {sleeper.StartTime}");
@@ -35,7 +35,7 @@ public sealed class ProcessRegistryTests
     }
 
     [Test]
-    public void A_stranger_with_the_same_id_is_left_alone()
+    public void A_process_that_reused_a_recorded_id_is_not_killed()
     {
         var sleeper = Identity(_sleeper);
         WriteRun("999999999-1-1", $"{sleeper.Pid} {sleeper.StartTime + 1}");
@@ -44,7 +44,7 @@ public sealed class ProcessRegistryTests
     }
 
     [Test]
-    public void Notes_of_an_earlier_boot_mean_nothing()
+    public void Records_from_an_earlier_boot_are_ignored()
     {
         var sleeper = Identity(_sleeper);
         File.WriteAllText(_folder.At("999999999-1-1"), $"another boot\n{sleeper.Pid} {sleeper.StartTime}\n");

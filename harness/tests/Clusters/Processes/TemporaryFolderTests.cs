@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Processes;
 public sealed class TemporaryFolderTests
 {
     [Test]
-    public void Those_of_the_dead_are_removed_and_those_of_the_living_stay()
+    public void Cleanup_removes_only_the_folders_of_dead_processes()
     {
         var left = Directory.CreateDirectory(Path.Combine(Path.GetTempPath(), $"elastickv-jepsen-999999999-1-test-{Guid.NewGuid():N}")).FullName;
         using var own = TemporaryFolder.Create("test");

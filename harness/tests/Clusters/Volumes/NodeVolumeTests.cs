@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Volumes;
 public sealed class NodeVolumeTests
 {
     [Test]
-    public async Task Nothing_fits_on_a_full_disk_until_there_is_space_again()
+    public async Task Writes_fail_on_a_full_disk_until_space_is_freed()
     {
         if (await VolumeProbe.ObstacleAsync() is { } obstacle)
             Assert.Ignore(obstacle);
@@ -25,7 +25,7 @@ public sealed class NodeVolumeTests
     }
 
     [Test]
-    public async Task Whoever_writes_to_a_stalled_disk_waits_and_goes_on()
+    public async Task A_write_to_a_stalled_disk_blocks_and_then_completes()
     {
         if (await VolumeProbe.ObstacleAsync() is { } obstacle)
             Assert.Ignore(obstacle);
@@ -67,7 +67,7 @@ public sealed class NodeVolumeTests
     }
 
     [Test]
-    public async Task Whoever_waits_for_a_disk_that_a_killed_suite_has_stopped_goes_on_once_that_is_thawed()
+    public async Task Thawing_a_disk_frozen_by_a_killed_suite_unblocks_its_writers()
     {
         if (await VolumeProbe.ObstacleAsync() is { } obstacle)
             Assert.Ignore(obstacle);
@@ -91,7 +91,7 @@ public sealed class NodeVolumeTests
     }
 
     [Test]
-    public async Task A_power_loss_takes_what_was_not_flushed_and_leaves_what_was()
+    public async Task A_power_loss_discards_only_unflushed_data()
     {
         if (await VolumeProbe.ObstacleAsync() is { } obstacle)
             Assert.Ignore(obstacle);

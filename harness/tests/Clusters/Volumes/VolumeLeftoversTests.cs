@@ -46,7 +46,7 @@ public sealed class VolumeLeftoversTests
     }
 
     [Test]
-    public async Task A_cut_that_was_begun_is_finished([Values] bool isMounted)
+    public async Task Cleanup_completes_an_interrupted_power_loss([Values] bool isMounted)
     {
         var (shown, next, recovered) = (await MountAsync(), VolumeLeftovers.NextImageOf(_mount), Directory.CreateDirectory($"{_mount}.recovered").FullName);
         await SystemTool.RunAsync("sync", "--file-system", _mount);

@@ -18,7 +18,7 @@ public class PlanFileTests
     public void DeleteFile() => File.Delete(_file);
 
     [Test]
-    public void What_was_written_is_read_back_unchanged()
+    public void A_plan_round_trips_through_its_file()
     {
         var plan = PlanGenerator.Generate(42, PlanSample.Settings with { Defect = "stale-read" }, PlanSample.Faults);
         PlanFile.Write(plan, _file);
@@ -36,7 +36,7 @@ public class PlanFileTests
     }
 
     [Test]
-    public void The_seed_nought_is_one_like_any_other()
+    public void Seed_zero_round_trips()
     {
         PlanFile.Write(PlanGenerator.Generate(0, PlanSample.Settings, PlanSample.Faults), _file);
 
@@ -45,7 +45,7 @@ public class PlanFileTests
 
     /// <summary>Exactly as version 1 wrote it.</summary>
     [Test]
-    public void A_plan_that_was_recorded_before_there_were_captures_is_read_and_stays_what_it_is()
+    public void A_version_1_plan_without_captures_is_read_unchanged()
     {
         const string Recorded = """
             {
@@ -117,7 +117,7 @@ public class PlanFileTests
     }
 
     [Test]
-    public void Times_stand_in_the_file_as_seconds()
+    public void Times_are_stored_as_seconds()
     {
         PlanFile.Write(PlanSample.Of(PlanSample.Kill("f1", "leader", new Trigger { At = TimeSpan.FromMilliseconds(2_500) }), PlanSample.End("f1")), _file);
 
@@ -131,7 +131,7 @@ public class PlanFileTests
     [TestCase("""{"version":1,"seed":1,"colour":"red"}""", "at $.colour: colour is not a known field.")]
     [TestCase("""{"version":1,"seed":1,"seed":2}""", "seed is given twice.")]
     [TestCase("""{"version":1,"seed":"x"}""", "at $.seed: the value has the wrong type")]
-    public void A_file_that_is_no_plan_is_refused_with_its_name_and_no_type_of_ours(string content, string named)
+    public void An_invalid_plan_error_names_the_file_and_no_internal_types(string content, string named)
     {
         File.WriteAllText(_file, content);
 

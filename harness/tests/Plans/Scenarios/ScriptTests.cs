@@ -12,7 +12,7 @@ public class ScriptTests
     private readonly Script _script = new(3, 7);
 
     [Test]
-    public void One_thing_happens_after_the_other()
+    public void Each_script_step_waits_for_the_previous_one()
     {
         _script.RollOut(RolloutAction.Bootstrap).Do(new FakeKill(), 0.5, FaultTarget.Leader).RollOut(RolloutAction.EnableStorageEnvelope);
 
@@ -27,7 +27,7 @@ public class ScriptTests
     }
 
     [Test]
-    public void What_is_waited_for_holds_for_the_next_step_only()
+    public void A_wait_applies_to_the_next_step_only()
     {
         _script.RollOut(RolloutAction.Bootstrap).Grow(10).Grow(5).Elect().Pause(1);
         _script.Do(new FakeKill(), 0, "n1");
@@ -46,7 +46,7 @@ public class ScriptTests
     }
 
     [Test]
-    public void A_fault_amid_a_step_begins_with_its_first_call_and_what_follows_waits_for_both()
+    public void A_fault_during_a_step_starts_at_its_first_call_and_the_next_step_waits_for_both()
     {
         _script.RollOutAmid(new FakeKill(), 0.012, 0, FaultTarget.Leader).RollOut(RolloutAction.Bootstrap);
 

@@ -6,7 +6,7 @@ public class SeededRandomTests
 {
     /// <summary>The published first outputs of SplitMix64 for the seed 1234567.</summary>
     [Test]
-    public void It_is_SplitMix64()
+    public void The_sequence_matches_SplitMix64()
     {
         var random = new SeededRandom(1234567);
 

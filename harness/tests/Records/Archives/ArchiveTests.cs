@@ -15,7 +15,7 @@ public abstract class ArchiveTests
     private protected abstract SqlArchive Again(SqlArchive archive);
 
     [Test]
-    public async Task What_is_kept_comes_back()
+    public async Task An_archived_run_round_trips()
     {
         var archive = New();
         var run = ArchiveSample.Run(1);
@@ -82,7 +82,7 @@ public abstract class ArchiveTests
     }
 
     [Test]
-    public async Task A_new_judgement_takes_the_place_of_the_old_one()
+    public async Task A_new_verdict_replaces_the_archived_one()
     {
         var archive = New();
         await archive.AddAsync(ArchiveSample.Run(1), default);
@@ -96,7 +96,7 @@ public abstract class ArchiveTests
     }
 
     [Test]
-    public async Task Many_that_start_at_once_make_the_tables_once()
+    public async Task Concurrent_first_uploads_create_the_tables_once()
     {
         var archive = New();
 
@@ -106,7 +106,7 @@ public abstract class ArchiveTests
     }
 
     [Test]
-    public async Task An_upload_that_breaks_off_leaves_nothing()
+    public async Task An_interrupted_upload_stores_nothing()
     {
         var archive = New();
         using var stop = new CancellationTokenSource();

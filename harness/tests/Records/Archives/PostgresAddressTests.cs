@@ -42,7 +42,7 @@ public class PostgresAddressTests
     [TestCase("postgres://ann:secret@db/runs?sslmode=perhaps")]
     [TestCase("postgres://ann:secret@db/runs?frob=1")]
     [TestCase("Host=db;Password=secret;Frob=1")]
-    public void What_names_no_server_is_refused_without_telling_its_password(string text) =>
+    public void An_invalid_address_is_rejected_without_revealing_the_password(string text) =>
         Assert.That(() => PostgresAddress.Parse(text), Throws.TypeOf<ArchiveException>().With.Message.Contains("postgres://").And.Message.Not.Contains("secret"));
 
     [TestCase("postgres://ann:secret@db.example:6432/runs", "postgres://ann@db.example:6432/runs")]
@@ -53,7 +53,7 @@ public class PostgresAddressTests
         "postgres://db/runs?sslrootcert=/etc/my%20ca.pem&sslmode=verify-full&sslpassword=secret&target_session_attrs=read-write",
         "postgres://db:5432/runs?sslmode=verify-full&sslrootcert=%2Fetc%2Fmy%20ca.pem&target_session_attrs=read-write")]
     [TestCase("Host=db;SSL Mode=VerifyCA;Root Certificate=ca.pem", "postgres://db:5432?sslmode=verify-ca&sslrootcert=ca.pem")]
-    public void It_is_told_without_its_password_so_that_it_can_be_used_again(string text, string told)
+    public void The_displayed_address_omits_the_password_and_can_be_parsed_again(string text, string told)
     {
         var archive = new PostgresArchive(PostgresAddress.Parse(text));
 

@@ -34,7 +34,7 @@ public sealed class PostgresArchiveTests : ArchiveTests, IDisposable
     }
 
     [Test]
-    public async Task What_else_is_in_the_database_is_left_alone()
+    public async Task Other_tables_in_the_database_are_untouched()
     {
         var archive = New();
         await archive.InTransactionAsync(async session => { await session.ExecuteAsync("create table public.runs (mine text)"); return 0; }, default);

@@ -15,7 +15,7 @@ public sealed class RunIdentityTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Test]
-    public void A_run_stays_the_same_while_it_goes_on_and_wherever_it_is_moved()
+    public void The_run_identity_survives_timeline_appends_and_moves()
     {
         var run = Write("one", 12345, "{}");
         var before = RunIdentity.Of(run);
@@ -26,7 +26,7 @@ public sealed class RunIdentityTests : IDisposable
     }
 
     [Test]
-    public void Another_run_of_the_same_plan_is_another()
+    public void Two_runs_of_the_same_plan_have_different_fingerprints()
     {
         var (one, two) = (RunIdentity.Of(Write("one", 12345, "{}")), RunIdentity.Of(Write("two", 12346, "{}")));
 
@@ -35,7 +35,7 @@ public sealed class RunIdentityTests : IDisposable
     }
 
     [Test]
-    public void A_new_judgement_is_told_from_the_old_one()
+    public void A_new_verdict_changes_only_the_verdict_part_of_the_identity()
     {
         var run = Write("one", 12345, "{}");
         var before = RunIdentity.Of(run);
@@ -45,7 +45,7 @@ public sealed class RunIdentityTests : IDisposable
     }
 
     [Test]
-    public void A_run_that_was_not_judged_or_never_began_has_none()
+    public void A_run_without_a_verdict_or_a_start_has_no_identity()
     {
         var run = Write("one", 12345, "{}");
         File.WriteAllText(run.Timeline, Note + "\n");

@@ -9,7 +9,7 @@ public sealed class SqliteArchiveTests : ArchiveTests, IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Test]
-    public void A_file_that_is_no_archive_is_an_error_of_one_line()
+    public void A_file_that_is_not_an_archive_gives_a_single_line_error()
     {
         File.WriteAllText(_folder.At("text.db"), new string('x', 5000));
 

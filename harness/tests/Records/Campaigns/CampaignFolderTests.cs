@@ -13,7 +13,7 @@ public sealed class CampaignFolderTests : IDisposable
     public void Dispose() => _store.Dispose();
 
     [Test]
-    public void One_that_is_not_over_goes_on_only_for_the_same_order()
+    public void An_unfinished_campaign_resumes_only_for_the_same_request()
     {
         var first = Open(Gate);
 
@@ -25,7 +25,7 @@ public sealed class CampaignFolderTests : IDisposable
     }
 
     [Test]
-    public void One_that_is_over_is_followed_by_a_new_one()
+    public void A_finished_campaign_is_not_resumed()
     {
         var first = Open(Gate);
         first.Close();
@@ -34,7 +34,7 @@ public sealed class CampaignFolderTests : IDisposable
     }
 
     [Test]
-    public void Two_cannot_write_one_journal()
+    public void A_journal_cannot_be_opened_by_two_writers()
     {
         var folder = Open(Gate);
         using var held = new Journal<CampaignEntry>(folder.Journal);

@@ -93,7 +93,7 @@ public class CampaignGapTests
     [TestCase(UntestedReason.Avoided, true, Verdict.Valid)]
     [TestCase(UntestedReason.Unsupported, true, Verdict.Unknown)]
     [TestCase(UntestedReason.NotApplicable, false, Verdict.Valid)]
-    public void What_a_valid_run_left_untested_counts_in_a_gate(UntestedReason reason, bool acceptsKnown, Verdict expected)
+    public void Untested_items_of_a_valid_run_affect_the_gate_verdict(UntestedReason reason, bool acceptsKnown, Verdict expected)
     {
         var campaign = new Campaign("gate", IsComplete: true, [Quiet]) { AcceptsKnown = acceptsKnown };
 
@@ -116,7 +116,7 @@ public class CampaignGapTests
     }
 
     [Test]
-    public void What_one_run_did_not_reach_is_no_gap_if_another_did()
+    public void An_item_not_reached_in_one_run_is_not_a_gap_if_another_run_reached_it()
     {
         var campaign = new Campaign("gate", IsComplete: true, [Quiet, Other]);
 
@@ -191,7 +191,7 @@ public class CampaignGapTests
     [TestCase(UntestedReason.NotReached, "enable-raft-envelope", 1, true, ExpectedResult = false)]
     [TestCase(UntestedReason.NotReached, "enable-raft-envelope", 1, false, ExpectedResult = true)]
     [TestCase(UntestedReason.NotReached, "waits", 1, false, ExpectedResult = false)]
-    public bool What_a_generated_plan_lacks_is_a_gap_unless_another_run_covers_it(
+    public bool An_item_missing_from_a_generated_plan_is_a_gap_unless_another_run_covers_it(
         UntestedReason reason, string name, int groups, bool otherTakesStep)
     {
         var settings = Quiet.Plan.Settings with { Groups = groups };
@@ -233,7 +233,7 @@ public class CampaignGapTests
     [TestCase(true, false, ExpectedResult = false)]
     [TestCase(false, false, ExpectedResult = true)]
     [TestCase(true, true, ExpectedResult = true)]
-    public bool What_a_run_reached_only_at_times_is_no_gap_unless_it_went_unchecked(bool isReached, bool isUnchecked)
+    public bool A_partly_reached_item_is_a_gap_only_if_it_went_unchecked(bool isReached, bool isUnchecked)
     {
         var partly = Judgement(Verdict.Valid, [new Untested(UntestedReason.NotReached, "bootstrap", "late")], []).Results[0];
         var other = partly with { NotTested = isUnchecked ? [partly.NotTested[0] with { Why = "no capture" }] : [] };

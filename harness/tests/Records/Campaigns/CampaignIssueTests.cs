@@ -36,7 +36,7 @@ internal sealed class CampaignIssueTests
 
     [TestCase("race")]
     [TestCase("other")]
-    public void A_workload_that_was_mostly_excused_is_not_tested(string name)
+    public void A_workload_mostly_explained_by_known_issues_is_not_tested(string name)
     {
         var outcome = Outcome(name, 1, Verdict.Invalid, new(Race.Id) { Showed = true });
         var excused = CampaignSample.Judgement(Verdict.Unknown).Results[0] with

@@ -20,7 +20,7 @@ internal sealed class CampaignPolicyTests
     [TestCase("own", "proven replica-stalled", "fault-not-reached overtake-snapshot", Verdict.Valid)]
     [TestCase("any", "proven write-lost", "quarantined durable", Verdict.Valid)]
     [TestCase("any", "", "fault-avoided kill", Verdict.Valid)]
-    public void An_undecided_run_passes_only_beside_one_that_decided_what_a_known_issue_prevented(
+    public void A_run_left_undecided_by_a_known_issue_passes_only_if_another_run_covers_its_checks(
         string name, string cause, string doubt, Verdict expected)
     {
         var run = Attempt(name, cause, doubt);
@@ -111,7 +111,7 @@ internal sealed class CampaignPolicyTests
     [TestCase("not-read", false, 1, ExpectedResult = Verdict.Valid)]
     [TestCase("quarantined durable", false, 1, ExpectedResult = Verdict.Unknown)]
     [TestCase("quarantined durable", false, 3, ExpectedResult = Verdict.Valid)]
-    public Verdict One_group_does_not_decide_for_several(string doubt, bool isGate, int groups)
+    public Verdict A_single_group_run_does_not_cover_the_checks_of_a_multi_group_run(string doubt, bool isGate, int groups)
     {
         var gate = Gate(WithGroups(Attempt("any", "proven node-died", doubt), 3), WithGroups(Attempt("clean"), groups));
 
@@ -136,7 +136,7 @@ internal sealed class CampaignPolicyTests
 
     [TestCase(5, ExpectedResult = Verdict.Unknown)]
     [TestCase(30, ExpectedResult = Verdict.Valid)]
-    public Verdict The_gate_needs_a_share_of_a_workload_that_was_mostly_excused(int decided)
+    public Verdict The_gate_needs_a_minimum_decided_share_of_a_mostly_explained_workload(int decided)
     {
         var run = Attempt("own", "proven stale-read", "mostly-excused bank");
         var share = new DecidedShare("bank", "reads", decided, Failed: 0, Excused: 100 - decided, Skipped: 0);

@@ -48,7 +48,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task What_was_proven_wrong_is_not_tried_again()
+    public async Task An_invalid_run_is_not_retried()
     {
         Answer("a", () => CampaignSample.Judgement(Verdict.Invalid));
 
@@ -62,7 +62,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task What_stays_undecided_makes_the_campaign_unknown()
+    public async Task A_run_that_stays_unknown_makes_the_campaign_unknown()
     {
         Answer("a", () => CampaignSample.Judgement(Verdict.Unknown), () => CampaignSample.Judgement(Verdict.Unknown));
 
@@ -76,7 +76,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task Where_nothing_can_be_carried_out_it_gives_up()
+    public async Task The_campaign_gives_up_after_three_runs_fail_to_execute()
     {
         foreach (var name in (string[])["a", "b", "c", "d", "e"])
             Answer(name, () => throw new InvalidOperationException("no node"));
@@ -93,7 +93,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     [TestCase(true, false, Verdict.Unknown)]
     [TestCase(false, true, Verdict.Unknown)]
     [TestCase(false, false, Verdict.Valid)]
-    public async Task The_budget_holds_and_a_campaign_that_needs_every_run_is_unknown_for_it(
+    public async Task Runs_beyond_the_budget_are_skipped_and_make_a_campaign_that_needs_them_unknown(
         bool isComplete, bool needsEveryRun, Verdict verdict)
     {
         // Each run takes its 40 s and 15 s more: the third does not fit into two minutes, the short one does.
@@ -114,7 +114,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task What_was_recorded_before_a_kill_is_not_run_again()
+    public async Task Runs_recorded_before_a_kill_are_not_repeated()
     {
         Answer("a", () => CampaignSample.Judgement(Verdict.Invalid));
         CampaignRun[] runs = [CampaignSample.Run("a", 30), CampaignSample.Run("b", 20), CampaignSample.Run("c", 10)];
@@ -191,7 +191,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
 
     [Test]
     [Category("Slow")]
-    public async Task A_night_uses_its_budget_and_shares_it_on_a_fast_or_a_slow_machine(
+    public async Task A_nightly_uses_and_shares_its_budget_on_fast_and_slow_machines(
         [Values(0.6, 1, 3)] double slowness)
     {
         _slowness = slowness;
@@ -207,7 +207,7 @@ public sealed class CampaignRunnerTests : IDisposable, ICampaignObserver
     }
 
     [Test]
-    public async Task A_night_repeats_an_undecided_run_at_once_and_gets_no_new_budget_when_it_is_resumed()
+    public async Task A_nightly_repeats_an_undecided_run_at_once_and_gets_no_new_budget_on_resume()
     {
         Answer("g1", () => CampaignSample.Judgement(Verdict.Unknown));
 

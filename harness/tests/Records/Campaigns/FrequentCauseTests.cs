@@ -12,7 +12,7 @@ internal sealed class FrequentCauseTests
     [TestCase("a,b! a,b! a,b!", ExpectedResult = "a")]
     [TestCase("a,b! a,b! a,b! b", ExpectedResult = "c")]
     [TestCase("a! a! a! a a a a", ExpectedResult = "a,b")]
-    public string Plans_with_what_predicts_a_frequent_cause_go_last(string runs)
+    public string Plans_likely_to_hit_a_frequent_cause_run_last(string runs)
     {
         CampaignRun[] queue = [Swarm("a,b"), Swarm("a"), Swarm("c")];
 
@@ -21,7 +21,7 @@ internal sealed class FrequentCauseTests
 
     [TestCase("a! b! c", ExpectedResult = "d")]
     [TestCase("a! b! c!", ExpectedResult = "scenario")]
-    public string Scenarios_get_more_time_if_no_plan_escapes(string runs)
+    public string Scenarios_get_more_time_if_no_generated_plan_avoids_a_frequent_cause(string runs)
     {
         CampaignRun[] queue = [Swarm("d"), CampaignSample.Scenario("scenario")];
         var frequent = FrequentCause.FindAll(Outcomes(runs), queue);

@@ -8,7 +8,7 @@ internal sealed class NightChoiceTests
     private static readonly TimeSpan Budget = TimeSpan.FromMinutes(10);
 
     [Test]
-    public void Every_machine_has_time_for_its_part_and_little_to_spare([Range(1, 5)] int machines, [Values(1ul, 2ul, 3ul, 4ul)] ulong seed)
+    public void Each_shard_nearly_fills_its_budget_without_exceeding_it([Range(1, 5)] int machines, [Values(1ul, 2ul, 3ul, 4ul)] ulong seed)
     {
         var chosen = NightChoice.Of([.. Round(seed), .. Round(seed + 1)], Budget, machines);
 
@@ -31,7 +31,7 @@ internal sealed class NightChoiceTests
     }
 
     [Test]
-    public void Where_a_round_does_not_fit_every_run_has_its_nights()
+    public void If_a_round_does_not_fit_every_run_is_still_chosen_on_some_night()
     {
         var names = Enumerable.Range(1, 30).SelectMany(seed => NightChoice.Of(Round((ulong)seed), Budget, machines: 1)).Select(run => run.Name);
 
@@ -39,7 +39,7 @@ internal sealed class NightChoiceTests
     }
 
     [Test]
-    public void What_takes_longer_than_the_budget_is_never_chosen()
+    public void A_run_longer_than_the_budget_is_never_chosen()
     {
         var (least, runs) = (NightChoice.LeastFor(Round(1)), Round(1));
 

@@ -27,7 +27,7 @@ internal sealed class NightOrderTests
     [TestCase(1, Verdict.Valid, ExpectedResult = "head")]
     [TestCase(1, null, ExpectedResult = "again")]
     [TestCase(4, null, ExpectedResult = "head")]
-    public string What_a_night_has_missed_is_tried_again_first_but_not_for_ever(int tries, Verdict? verdict)
+    public string Untested_subjects_are_retried_first_a_limited_number_of_times(int tries, Verdict? verdict)
     {
         var outcomes = Enumerable.Repeat(CampaignSample.Outcome(WithBank(CampaignSample.Run("tried")), verdict), tries)
             .Append(CampaignSample.Outcome(CampaignSample.Run("plain"), Verdict.Valid));
@@ -46,7 +46,7 @@ internal sealed class NightOrderTests
 
     [TestCase(0, ExpectedResult = "oldest")]
     [TestCase(1, ExpectedResult = "rare")]
-    public string A_scenario_steps_in_once_a_generated_plan_has_missed_its_subject(int misses)
+    public string A_scenario_is_preferred_once_a_generated_plan_has_missed_its_subject(int misses)
     {
         var swarm = WithBank(CampaignSample.Run("swarm"));
 

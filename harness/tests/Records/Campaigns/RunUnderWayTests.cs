@@ -20,7 +20,7 @@ public sealed class RunUnderWayTests : IDisposable
     public void Dispose() => _store.Dispose();
 
     [Test]
-    public void One_that_was_judged_when_the_suite_was_killed_is_recorded_once()
+    public void A_run_with_a_verdict_when_the_suite_was_killed_is_recorded_once()
     {
         File.WriteAllText(_run.Verdict, "{}");
 
@@ -44,7 +44,7 @@ public sealed class RunUnderWayTests : IDisposable
     }
 
     [Test]
-    public void One_that_was_not_judged_is_not()
+    public void A_run_without_a_verdict_is_not_recorded()
     {
         new RunUnderWay(_campaign).Settle();
 

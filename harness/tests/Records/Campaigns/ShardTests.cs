@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Campaigns;
 internal sealed class ShardTests
 {
     [Test]
-    public void The_shards_are_everything_once_and_take_about_the_same_time([Values(1, 2, 4, 7)] int count)
+    public void Shards_contain_every_run_once_and_take_about_the_same_time([Values(1, 2, 4, 7)] int count)
     {
         var runs = Enumerable.Range(1, 40).Select(number => CampaignSample.Run($"s{number}", number * 3)).ToList();
 

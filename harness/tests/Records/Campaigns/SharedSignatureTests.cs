@@ -20,7 +20,7 @@ public sealed class SharedSignatureTests
         ]);
 
     [Test]
-    public void The_report_blames_only_that_one() =>
+    public void Of_two_causes_with_one_signature_only_the_regressed_one_is_reported_as_new() =>
         Assert.That(Report(Comparison), Is.EqualTo([(Blamed, CauseStatus.New), (Innocent, CauseStatus.Shared)]));
 
     [Test]
@@ -29,7 +29,7 @@ public sealed class SharedSignatureTests
         Is.EqualTo([CauseStatus.New, CauseStatus.New]));
 
     [Test]
-    public void Commands_on_the_stored_run_begin_with_that_one()
+    public void The_regressed_cause_of_a_stored_run_is_ranked_first()
     {
         using var folder = new TestFolder();
         var run = new RunFolder(folder.Path);

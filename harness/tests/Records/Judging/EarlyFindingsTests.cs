@@ -8,7 +8,7 @@ public class EarlyFindingsTests
     private static readonly RunEvent Tampered = new(1_000_000_000, RunEventKind.Tampered, StartReason.WipedSidecar, ["n2"], null);
 
     [Test]
-    public void A_node_that_starts_where_it_had_to_refuse_is_told_at_once_and_once()
+    public void A_start_that_should_have_been_refused_is_reported_immediately_and_only_once()
     {
         var early = new EarlyFindings();
 
@@ -23,7 +23,7 @@ public class EarlyFindingsTests
     }
 
     [Test]
-    public void So_are_a_death_and_an_admin_call_that_was_accepted()
+    public void An_unexpected_exit_and_an_accepted_forbidden_call_are_reported_immediately()
     {
         var early = new EarlyFindings();
 
@@ -35,7 +35,7 @@ public class EarlyFindingsTests
     }
 
     [Test]
-    public void A_node_that_is_right_to_refuse_is_not_worth_a_word()
+    public void A_correct_refusal_to_start_is_not_reported()
     {
         var early = new EarlyFindings();
         early.Add(Tampered);

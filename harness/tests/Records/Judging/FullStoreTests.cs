@@ -19,7 +19,7 @@ public sealed class FullStoreTests
     };
 
     [Test]
-    public void What_follows_a_full_store_is_inconclusive_and_has_one_cause()
+    public void Findings_after_the_store_filled_up_are_inconclusive_and_share_one_cause()
     {
         var verdict = Apply(
             new("died", "") { Time = 19 * Second },
@@ -33,7 +33,7 @@ public sealed class FullStoreTests
     }
 
     [Test]
-    public void An_earlier_violation_stands() =>
+    public void A_violation_before_the_store_filled_up_stays_invalid() =>
         Assert.That(Apply(new Finding("died", "") { Time = Second }).Verdict, Is.EqualTo(Verdict.Invalid));
 
     private static RunVerdict Apply(params Finding[] findings) =>

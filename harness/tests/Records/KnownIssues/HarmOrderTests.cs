@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.KnownIssues;
 public sealed class HarmOrderTests
 {
     [Test]
-    public void The_worst_bug_comes_first_and_its_root_follows_it()
+    public void Bugs_are_sorted_by_harm_and_grouped_by_root_cause()
     {
         KnownIssue[] issues =
         [
@@ -34,6 +34,6 @@ public sealed class HarmOrderTests
     }
 
     [Test]
-    public void The_table_of_harms_names_only_mechanisms() =>
+    public void The_harm_table_names_only_existing_failure_modes() =>
         Assert.That(FindingHarms.ByMechanism.Keys, Is.SubsetOf(MechanismCatalogue.Names.Add(Cause.NodeDown)));
 }

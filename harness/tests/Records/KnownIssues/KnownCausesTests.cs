@@ -20,16 +20,16 @@ internal sealed class KnownCausesTests
 
     [TestCase("r7 has \\d+ twice", true)]
     [TestCase("r8", false)]
-    public void A_message_can_tell_it_apart(string message, bool isKnown) =>
+    public void The_message_pattern_must_match_for_a_cause_to_be_known(string message, bool isKnown) =>
         Assert.That(Name(Twice with { Message = message }, AfterReset)[0].Known is not null, Is.EqualTo(isKnown));
 
     [TestCase("elastickv:1.4", true)]
     [TestCase("elastickv:1.5", false)]
-    public void It_is_expected_of_some_nodes_only(string node, bool isKnown) =>
+    public void The_nodes_filter_must_match_for_a_cause_to_be_known(string node, bool isKnown) =>
         Assert.That(Name(Twice with { Nodes = [node] }, AfterReset)[0].Known is not null, Is.EqualTo(isKnown));
 
     [Test]
-    public void Only_a_run_that_shows_nothing_else_can_be_accepted()
+    public void A_run_is_accepted_only_if_all_its_causes_are_known()
     {
         Assert.Multiple(() =>
         {

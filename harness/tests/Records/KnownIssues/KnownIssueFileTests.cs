@@ -15,7 +15,7 @@ public sealed class KnownIssueFileTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Test]
-    public void It_says_what_an_issue_looks_like()
+    public void The_fields_of_an_issue_are_read()
     {
         var issue = Read("""[{"id": "EK-1", "link": "https://example.org/1", "scenario": "duplicate-forward", "mechanism": "write-twice", "after": "reset", "nodes": ["d9a031d"]}]""").Single();
 
@@ -45,7 +45,7 @@ public sealed class KnownIssueFileTests : IDisposable
     }
 
     [Test]
-    public void A_scenario_does_not_avoid_the_issues_that_its_own_runs_despite()
+    public void A_scenario_does_not_avoid_the_issues_in_its_despite_list()
     {
         var issues = Read("""
             [{"id": "a", "link": "l", "signature": "a", "scenario": "own", "despite": ["b"]},
@@ -132,7 +132,7 @@ public sealed class KnownIssueFileTests : IDisposable
     [TestCase("""[{"id": "a", "link": "b", "message": "("}]""", "cannot be used")]
     [TestCase("""[{"id": "a", "link": "b", "message": "(?=x)"}]""", "cannot be used")]
     [TestCase("""[{"id": "a", "link": "b", "message": "c"}, {"id": "a", "link": "b", "message": "d"}]""", "twice")]
-    public void What_it_gets_wrong_is_said(string text, string reason) =>
+    public void A_malformed_issue_file_is_rejected_with_the_reason(string text, string reason) =>
         Assert.That(() => Read(text), Throws.TypeOf<MalformedInputException>().With.Message.Contains(reason));
 
     private ImmutableArray<KnownIssue> Read(string text)

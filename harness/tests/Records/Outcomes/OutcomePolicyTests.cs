@@ -25,7 +25,7 @@ internal sealed class OutcomePolicyTests
     [TestCase("proven unavailable", "registry-late n1", true, OutcomeReason.Inconclusive, 2)]
     [TestCase("proven unavailable", "control-dark n1", true, OutcomeReason.Inconclusive, 2)]
     [TestCase("proven writes-keep-failing", "step-not-done bootstrap", true, OutcomeReason.PreventedByKnownIssue, 2)]
-    public void A_run_has_this_outcome(string cause, string doubt, bool accepts, OutcomeReason reason, int code)
+    public void Causes_and_inconclusive_findings_determine_the_outcome_and_exit_code(string cause, string doubt, bool accepts, OutcomeReason reason, int code)
     {
         var outcome = new OutcomePolicy { AcceptsKnown = accepts }.Decide(VerdictSample.Of(cause, doubt));
 
@@ -39,7 +39,7 @@ internal sealed class OutcomePolicyTests
     [TestCase("new node-died", "not-read", ComparisonResult.NoWorseButUntested, OutcomeReason.PreventedByKnownIssue)]
     [TestCase("new node-died", "silent-start", ComparisonResult.NoWorse, OutcomeReason.HungStart)]
     [TestCase("new node-died", "mostly-excused the stop of n1", ComparisonResult.NoWorse, OutcomeReason.Inconclusive)]
-    public void A_compared_run_has_this_outcome(
+    public void A_compared_run_gets_the_expected_outcome_reason(
         string cause, string doubt, ComparisonResult comparison, OutcomeReason reason) => Assert.That(
         new OutcomePolicy { AcceptsKnown = true }.Decide(VerdictSample.Of(cause, doubt), comparison).Reason,
         Is.EqualTo(reason));

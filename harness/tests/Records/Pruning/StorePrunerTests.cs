@@ -26,7 +26,7 @@ public sealed class StorePrunerTests : IDisposable
     [TestCase(null, null, 350_000, "d10 d20 d30")]
     [TestCase(45, 9, 250_000, "d10 d30")]
     [TestCase(45, 9, 900_000, "d10 d20 d30 d40")]
-    public void The_oldest_runs_beyond_any_limit_go_and_an_invalid_one_stays(int? days, int? keep, int? bytes, string left)
+    public void The_oldest_runs_beyond_any_limit_are_removed_unless_they_are_invalid(int? days, int? keep, int? bytes, string left)
     {
         foreach (var age in (int[])[10, 20, 30, 40])
             Add(age, age == 30 ? Verdict.Invalid : Verdict.Valid);
@@ -37,7 +37,7 @@ public sealed class StorePrunerTests : IDisposable
     }
 
     [Test]
-    public void Invalid_runs_and_runs_without_a_readable_verdict_go_only_on_request()
+    public void Invalid_runs_and_runs_without_a_readable_verdict_are_removed_only_on_request()
     {
         Add(1, Verdict.Invalid);
         File.WriteAllText(Add(2).Verdict, "{");
@@ -50,7 +50,7 @@ public sealed class StorePrunerTests : IDisposable
     }
 
     [Test]
-    public void An_accepted_run_goes_and_one_with_a_new_or_unaccepted_cause_stays()
+    public void An_accepted_run_is_removed_and_one_with_a_new_or_unaccepted_cause_is_kept()
     {
         RunVerdict[] verdicts =
             [OutcomeSample.OnlyKnown, OutcomeSample.WithNewCause, OutcomeSample.OnlyKnown with { AcceptsKnown = false }];

@@ -15,7 +15,7 @@ public class ExpectationOutcomeTests
         Assert.That(Of(("refusals", Verdict.Invalid), ("live", Verdict.Valid)), Is.EqualTo(new[] { "Starts. Invalid refusals", "Lives. Valid " }));
 
     [Test]
-    public void The_worst_of_several_answers_counts() =>
+    public void An_expectation_takes_the_worst_verdict_of_its_checkers() =>
         Assert.That(Of(("refusals", Verdict.Valid), ("live", Verdict.Unknown), ("coverage", Verdict.Unknown)), Is.EqualTo(new[] { "Starts. Valid ", "Lives. Unknown live", "Is seen. Unknown coverage" }));
 
     [TestCase(UntestedReason.NotReached, Verdict.Valid, "not reached")]
@@ -37,7 +37,7 @@ public class ExpectationOutcomeTests
     [TestCase("SCAN", null, false, ExpectationStatus.Held)]
     [TestCase("kill", null, true, ExpectationStatus.NotReached)]
     [TestCase("forwarding", "forwarding", false, ExpectationStatus.NotReached)]
-    public void What_is_avoided_matters_only_if_the_scenario_needs_it(
+    public void An_avoided_fault_affects_an_expectation_only_if_the_scenario_needs_it(
         string name,
         string? needs,
         bool wasPlanned,
@@ -59,7 +59,7 @@ public class ExpectationOutcomeTests
     [TestCase("coverage", "faults", 1, ExpectationStatus.Held)]
     [TestCase("nonces", "row-files", 3, ExpectationStatus.NotExercised)]
     [TestCase("rollout", "steps", 0, ExpectationStatus.NotExercised)]
-    public void What_nothing_exercised_is_not_held(string checker, string counter, int count, ExpectationStatus expected)
+    public void An_expectation_that_was_never_exercised_is_not_reported_as_held(string checker, string counter, int count, ExpectationStatus expected)
     {
         var result = Result(checker, Verdict.Valid);
         var verdict = new RunVerdict([result with { Looked = result.Looked.Add(counter, count) }]);

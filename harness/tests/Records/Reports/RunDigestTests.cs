@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Reports;
 public sealed class RunDigestTests
 {
     [Test]
-    public void A_cause_shows_what_happened_where_after_what_and_its_proof() => Assert.That(
+    public void A_cause_shows_its_description_node_preceding_fault_and_proof() => Assert.That(
         string.Join('\n', Format(StaleRead)),
         Does.Contain("a stale read").And.Contain("node n2").And.Contain("kill n2").And.Contain("r7 went back").And.Contain("read r7 old")
             .And.Contain("fault-0").And.Contain("/store/run/report.html").And.Contain("--plan /store/run/plan.json --node-binary"));
@@ -72,7 +72,7 @@ public sealed class RunDigestTests
     [TestCase(true, true, "[not the recorded build]", "elastickv (commit d9a031d)")]
     [TestCase(false, false, "[reference node]", "Did you forget --node-binary")]
     [TestCase(false, true, "[reference node, not the recorded build]", "/home/me/elastickv")]
-    public void The_build_stands_beside_the_verdict(bool isNamed, bool isOtherBuild, string end, string notice)
+    public void The_tested_build_is_shown_next_to_the_verdict(bool isNamed, bool isOtherBuild, string end, string notice)
     {
         var own = Run().Subject with { KnownIssues = "elastickv" };
         var run = Run() with { Subject = own with { IsNamed = isNamed, RecordedOn = isOtherBuild ? own : null } };

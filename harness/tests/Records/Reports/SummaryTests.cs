@@ -13,7 +13,7 @@ public class SummaryTests
     private static readonly CheckResult Valid = Result("durable", Verdict.Valid);
 
     [Test]
-    public void The_verdict_stands_first()
+    public void The_summary_starts_with_the_verdict()
     {
         Assert.Multiple(() =>
         {
@@ -60,7 +60,7 @@ public class SummaryTests
         Of(Valid), Does.Match(@"2\.50 s  n2 +f1-kill +19 files, 17\.9 MB").And.Match(@"3\.75 s  n1 +not taken, f2-kill: it was not down"));
 
     [Test]
-    public void Of_many_findings_of_a_checker_the_first_few_are_shown_and_the_rest_counted()
+    public void The_first_five_findings_of_a_checker_are_shown_and_the_rest_counted()
     {
         var many = Enumerable.Range(0, 12).Select(number => new Finding("x", $"finding {number}")).ToArray();
 
@@ -88,14 +88,14 @@ public class SummaryTests
         Assert.That(Of(Valid), Does.Contain("wiped-sidecar: refused: exit 1: raft_applied_index is behind"));
 
     [Test]
-    public void It_says_how_to_replay_the_run() => Assert.That(Of(Valid), Does.Contain("rollout --plan").And.Contain("seed 7"));
+    public void The_summary_includes_the_replay_command() => Assert.That(Of(Valid), Does.Contain("rollout --plan").And.Contain("seed 7"));
 
     [Test]
-    public void It_says_what_clients_used_and_what_that_did_to_the_nodes() =>
+    public void The_summary_names_the_client_and_its_connection_failures_and_node_exits() =>
         Assert.That(Of(Valid), Does.Contain("clients: a library; 1 operations could not connect, n1 exited unexpectedly"));
 
     [Test]
-    public void It_says_how_long_the_start_and_the_capture_took() => Assert.That(
+    public void The_summary_includes_startup_and_capture_times() => Assert.That(
         Of(Valid),
         Does.Contain("start: cluster created 0.50 s, all nodes ready 0.75 s, leader elected 0.90 s, first acknowledged write 1.25 s").And.Contain("disks: captured in 2.00 s"));
 

@@ -36,7 +36,7 @@ public sealed class StoreServerTests : IDisposable
     }
 
     [Test]
-    public async Task The_newest_run_is_the_first_and_says_what_it_was()
+    public async Task Runs_are_listed_newest_first_with_their_details()
     {
         using var runs = JsonDocument.Parse(await _client.GetStringAsync("/api/runs"));
         var (newest, second) = (runs.RootElement[0], runs.RootElement[1]);
@@ -55,7 +55,7 @@ public sealed class StoreServerTests : IDisposable
     [TestCase("report.html", "text/html; charset=utf-8")]
     [TestCase("plan.json", "text/plain; charset=utf-8")]
     [TestCase("nodes/n1/report.html", "application/octet-stream")]
-    public async Task Only_pages_of_the_suite_are_pages(string file, string kind)
+    public async Task Only_pages_generated_by_the_suite_are_served_as_HTML(string file, string kind)
     {
         using var answer = await _client.GetAsync($"/runs/{_run.Label}/{file}");
 
@@ -113,7 +113,7 @@ public sealed class StoreServerTests : IDisposable
     [TestCase("evil.example", HttpStatusCode.MisdirectedRequest)]
     [TestCase("127.0.0.1.evil.example", HttpStatusCode.MisdirectedRequest)]
     [TestCase("localhost", HttpStatusCode.OK)]
-    public async Task A_page_from_elsewhere_that_calls_itself_this_address_gets_nothing(string host, HttpStatusCode expected)
+    public async Task A_request_with_a_foreign_Host_header_is_rejected(string host, HttpStatusCode expected)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/api/runs") { Headers = { Host = host } };
         using var answer = await _client.SendAsync(request);
@@ -130,7 +130,7 @@ public sealed class StoreServerTests : IDisposable
     }
 
     [Test]
-    public async Task A_run_that_is_judged_while_the_server_runs_is_told_so()
+    public async Task A_verdict_written_while_the_server_runs_appears_in_the_list()
     {
         File.Copy(new RunStore(_folder.At("store")).Runs.Single(run => run.Label.StartsWith("defect", StringComparison.Ordinal)).Verdict, _run.Verdict);
         using var runs = JsonDocument.Parse(await _client.GetStringAsync("/api/runs"));

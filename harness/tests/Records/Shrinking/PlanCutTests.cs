@@ -27,7 +27,7 @@ internal sealed class PlanCutTests
     }
 
     [Test]
-    public void What_waited_for_a_fault_waits_for_what_came_before_it()
+    public void Steps_that_waited_for_a_removed_fault_wait_for_its_predecessors()
     {
         var plan = PlanSample.Of(
             PlanSample.Rollout(RolloutAction.Bootstrap),
@@ -47,7 +47,7 @@ internal sealed class PlanCutTests
     }
 
     [Test]
-    public void What_happened_during_a_fault_happens_at_the_same_moment_and_to_the_same_node()
+    public void A_step_during_a_removed_fault_keeps_its_time_and_target()
     {
         var plan = PlanSample.Of(
             PlanSample.Kill("f1", FaultTarget.Leader, new Trigger { Delay = TimeSpan.FromSeconds(3) }),

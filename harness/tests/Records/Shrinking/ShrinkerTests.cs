@@ -25,10 +25,10 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     public void Dispose() => _folder.Dispose();
 
     [Test]
-    public void The_plan_that_is_shrunk_here_is_a_long_one() => Assert.That(PlanSize.Of(Long), Has.Property("Faults").GreaterThan(8).And.Property("Rollout").EqualTo(6));
+    public void The_sample_plan_has_many_faults_and_a_full_rollout() => Assert.That(PlanSize.Of(Long), Has.Property("Faults").GreaterThan(8).And.Property("Rollout").EqualTo(6));
 
     [Test]
-    public async Task Of_many_faults_the_one_is_left_that_matters([Values("f2", "f5", "f9")] string guilty)
+    public async Task Shrinking_keeps_only_the_fault_that_causes_the_failure([Values("f2", "f5", "f9")] string guilty)
     {
         _shows = plan => plan.Steps.Any(step => step.Id == guilty);
 
@@ -43,7 +43,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task Two_faults_that_are_guilty_together_both_stay_with_the_steps_of_the_rollout_that_they_need()
+    public async Task Two_faults_needed_together_are_kept_with_the_rollout_steps_they_require()
     {
         _shows = plan => plan.Steps.Any(step => step.Id == "f3") && plan.Steps.Any(step => step.Id == "f8") && plan.Steps.Any(step => step.Id == "bootstrap");
 
@@ -53,7 +53,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task What_showed_nothing_is_not_tried_again_with_less()
+    public async Task Subsets_of_a_plan_that_did_not_reproduce_are_not_tried()
     {
         var fruitless = new List<Plan>();
         _shows = plan =>
@@ -85,7 +85,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task What_does_not_show_again_is_left_as_it_was()
+    public async Task A_plan_that_never_reproduces_is_returned_unchanged()
     {
         _shows = _ => false;
 
@@ -99,7 +99,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task A_plan_that_shows_the_cause_only_now_and_then_gives_way_to_the_one_before_it()
+    public async Task A_flaky_smaller_plan_is_replaced_by_its_reliable_predecessor()
     {
         var lucky = new Dictionary<PlanSize, int>();
         _shows = plan =>
@@ -120,7 +120,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task What_shows_only_now_and_then_is_shown_to_more_clients_in_the_end()
+    public async Task A_flaky_reproduction_gets_more_clients_at_the_end()
     {
         var runs = 0;
         _shows = plan => plan.Settings.Concurrency > Long.Settings.Concurrency || ++runs % 3 != 0;
@@ -135,7 +135,7 @@ public sealed class ShrinkerTests : IDisposable, IShrinkObserver
     }
 
     [Test]
-    public async Task After_a_kill_nothing_is_run_twice_and_the_end_is_the_same()
+    public async Task A_resumed_shrink_repeats_no_run_and_reaches_the_same_result()
     {
         _shows = plan => plan.Steps.Any(step => step.Id == "f5");
         var whole = await RunAsync(TimeSpan.FromMinutes(20));

@@ -48,7 +48,7 @@ public sealed class SituationTests
     }
 
     [Test]
-    public void Guidance_prefers_what_is_unreached_and_counts_what_it_has_chosen()
+    public void Guidance_prefers_unreached_situations_and_counts_its_own_choices()
     {
         var bootstrap = PlanSample.Of(PlanSample.Rollout(RolloutAction.Bootstrap));
         var election = PlanSample.Of(PlanSample.Kill("f1", FaultTarget.Leader), PlanSample.End("f1"));

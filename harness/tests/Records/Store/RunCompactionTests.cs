@@ -41,7 +41,7 @@ public sealed class RunCompactionTests : IDisposable
     [TestCase(10_000_000, false, false)]
     [TestCase(700_000, true, false)]
     [TestCase(0, true, true)]
-    public void Only_what_the_size_demands_is_compressed_and_every_disk_reads_as_before(long target, bool ownDisk, bool finalCapture)
+    public void Compaction_compresses_only_enough_for_the_target_and_disks_read_unchanged(long target, bool ownDisk, bool finalCapture)
     {
         RunCompaction.Compact(_run, target, CancellationToken.None);
 

@@ -53,7 +53,7 @@ public sealed class RunStoreTests : IDisposable
     }
 
     [Test]
-    public void A_run_is_known_by_its_own_name_also_through_latest()
+    public void The_latest_link_resolves_to_the_real_run_folder()
     {
         var run = _store.Create("rollout", Now);
         File.WriteAllText(run.Plan, "{}");

@@ -10,7 +10,7 @@ public sealed class StoreLocationTests
     [TestCase("store", "store/store.go", "store/.lock")]
     [TestCase("jepsen-store", "store/store.go")]
     [TestCase("jepsen-store", "store")]
-    public void The_default_moves_only_if_store_is_something_else(string expected, params string[] files)
+    public void The_default_location_changes_only_if_the_store_folder_has_another_use(string expected, params string[] files)
     {
         using var folder = new TestFolder();
         foreach (var file in files)

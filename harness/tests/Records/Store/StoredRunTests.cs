@@ -22,7 +22,7 @@ public sealed class StoredRunTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Test]
-    public void A_history_whose_last_line_broke_off_is_read_up_to_there()
+    public void A_history_with_a_torn_last_line_is_read_up_to_that_line()
     {
         File.WriteAllText(_run.History, Invocation + "\n" + Invocation[..40]);
 
@@ -36,7 +36,7 @@ public sealed class StoredRunTests : IDisposable
     }
 
     [Test]
-    public void A_run_that_was_killed_is_judged_by_the_folders_that_its_nodes_left()
+    public void A_killed_run_loads_its_disks_from_the_node_folders()
     {
         Write("disk", _run.Node("n1"), "data", "x.wal");
 
@@ -52,7 +52,7 @@ public sealed class StoredRunTests : IDisposable
     }
 
     [Test]
-    public void A_run_that_came_to_its_end_is_judged_by_its_captures()
+    public void A_completed_run_loads_its_disks_from_its_captures()
     {
         Write("live", _run.Node("n1"), "data", "x.wal");
         Write("captured", _run.Captures, "final", "n1", "y.wal");
@@ -83,7 +83,7 @@ public sealed class StoredRunTests : IDisposable
     }
 
     [Test]
-    public void A_run_that_was_killed_after_a_capture_is_judged_by_that_and_the_folders_of_its_nodes()
+    public void A_run_killed_after_a_capture_loads_that_capture_and_the_node_folders()
     {
         Write("captured", _run.Captures, "f1-kill", "n1", "y.wal");
         Write("live", _run.Node("n1"), "data", "x.wal");

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Trends;
 public class TrendTests
 {
     [Test]
-    public void A_cause_is_told_with_its_first_and_last_run_and_how_many_came_after_it()
+    public void A_cause_trend_has_its_first_and_last_run_and_the_number_of_runs_since()
     {
         RunOutline[] runs =
         [
@@ -27,7 +27,7 @@ public class TrendTests
     }
 
     [Test]
-    public void A_scenario_is_flaky_that_ends_otherwise_with_nothing_changed()
+    public void A_scenario_is_flaky_if_its_verdict_changes_on_the_same_build()
     {
         RunOutline[] runs =
         [
@@ -52,7 +52,7 @@ public class TrendTests
         Is.EqualTo(new[] { "rollout", "rollout with stale-read" }));
 
     [Test]
-    public void Speeds_of_a_commit_are_taken_together()
+    public void Speeds_are_aggregated_per_commit()
     {
         static RunSpeed Speed(string commit, double median, long ok) =>
             new(ArchiveSample.Start, commit, new PhaseSpeed("phase1", "read", 10) { Ok = ok, Failed = 0, Info = 0, Median = median, Percentile99 = 2 * median });
@@ -89,7 +89,7 @@ public class TrendTests
 
     [TestCase("lost", 0)]
     [TestCase("another", 1)]
-    public void Adopting_a_bug_is_no_flip(string accepted, int flips)
+    public void Adding_a_bug_to_the_known_issues_is_not_counted_as_a_verdict_flip(string accepted, int flips)
     {
         var before = ArchiveSample.Outline(0, Verdict.Invalid, causes: ["lost"]);
         var after = before with

@@ -44,7 +44,7 @@ public class EventWatchTests
     }
 
     [Test]
-    public async Task A_leader_is_one_once_it_commits()
+    public async Task Waiting_for_a_leader_ends_only_once_it_commits()
     {
         foreach (var node in _cluster.Nodes)
             await node.PauseAsync(CancellationToken.None);
@@ -60,7 +60,7 @@ public class EventWatchTests
     }
 
     [Test]
-    public async Task A_line_that_was_there_before_does_not_count()
+    public async Task Waiting_for_a_log_line_ignores_earlier_lines()
     {
         _cluster.MemoryNodes[1].Log.Add("12:00 snapshot written");
         var waiting = _watch.ForLineAsync("snapshot", CancellationToken.None);
@@ -73,7 +73,7 @@ public class EventWatchTests
     }
 
     [Test]
-    public void What_never_happens_is_waited_for_until_the_time_is_up()
+    public void A_wait_for_an_event_that_never_occurs_ends_on_cancellation()
     {
         using var timeUp = new CancellationTokenSource(TimeSpan.FromMilliseconds(50));
 

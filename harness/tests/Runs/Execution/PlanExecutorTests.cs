@@ -73,7 +73,7 @@ public sealed class PlanExecutorTests : IDisposable
     }
 
     [Test]
-    public async Task When_the_time_is_up_faults_end_none_begins_and_the_rest_of_the_rollout_is_taken()
+    public async Task At_the_time_limit_faults_are_healed_and_the_rest_of_the_rollout_runs()
     {
         using var timeUp = new CancellationTokenSource();
         var running = RunAsync(
@@ -135,7 +135,7 @@ public sealed class PlanExecutorTests : IDisposable
     }
 
     [Test]
-    public async Task A_fault_that_breaks_off_is_ended_all_the_same()
+    public async Task A_fault_whose_injection_throws_is_still_healed()
     {
         _record.Breaks = true;
 
@@ -158,7 +158,7 @@ public sealed class PlanExecutorTests : IDisposable
     }
 
     [Test]
-    public async Task A_node_that_is_not_down_is_not_captured_and_that_is_on_record()
+    public async Task The_capture_of_a_running_node_is_skipped_and_noted()
     {
         await RunAsync(PlanSample.Of(Begin("f1", "kill", "n2"), PlanSample.Capture("f1", "f1-kill"), PlanSample.End("f1", 1)));
 
@@ -182,7 +182,7 @@ public sealed class PlanExecutorTests : IDisposable
     }
 
     [Test]
-    public async Task A_capture_of_a_fault_that_met_nobody_is_not_made()
+    public async Task The_capture_of_a_fault_without_a_target_is_skipped()
     {
         foreach (var node in _cluster.Nodes)
             await node.KillAsync(CancellationToken.None);
@@ -193,7 +193,7 @@ public sealed class PlanExecutorTests : IDisposable
     }
 
     [Test]
-    public async Task A_fault_that_is_over_at_once_is_captured_first()
+    public async Task A_capture_completes_before_a_zero_length_fault_is_healed()
     {
         _record.Kills = true;
         var faults = Enumerable.Range(1, 100).SelectMany(i => new Step[]
@@ -212,7 +212,7 @@ public sealed class PlanExecutorTests : IDisposable
 
     /// <summary>The clock is 20 times as fast: a capture that goes on for ever is given up after a fraction of a second.</summary>
     [Test]
-    public async Task A_capture_that_takes_too_long_is_given_up_and_over_before_the_fault_ends()
+    public async Task A_slow_capture_is_cancelled_before_the_fault_is_healed()
     {
         _record.Kills = true;
         var over = false;

@@ -110,7 +110,7 @@ public sealed class PlanGuardTests
     }
 
     [Test]
-    public async Task A_fault_that_must_last_through_such_a_step_is_left_out()
+    public async Task A_fault_that_must_span_an_avoided_rollout_step_is_skipped()
     {
         await RunAsync(
             AfterBootstrap,
@@ -320,7 +320,7 @@ public sealed class PlanGuardTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_stream_that_falls_behind_loses_its_last_faults_and_those_aimed_at_them_but_not_the_ending()
+    public async Task A_late_fault_stream_drops_its_last_faults_and_their_dependents_but_not_the_ending()
     {
         _overlap = true;
         var committed = 0L;

@@ -10,7 +10,7 @@ public sealed class MachineClockTests
     private const int PollMs = 10;
 
     [Test]
-    public async Task It_tells_by_how_much_the_clock_was_set_and_nothing_else()
+    public async Task Only_wall_clock_changes_are_recorded_with_their_size()
     {
         var time = new WallClock();
         var events = new EventList(time);

@@ -44,7 +44,7 @@ public class CatchUpTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_follower_that_never_comes_up_is_put_on_record_and_holds_nothing_up_for_ever()
+    public async Task A_follower_that_never_catches_up_is_recorded_and_the_wait_ends()
     {
         _control.Position = node => node.Id == "n3" ? new LogPosition(90, 40) : new LogPosition(100, 100);
 
@@ -56,7 +56,7 @@ public class CatchUpTests
     [TestCase(false, ExpectedResult = "")]
     [TestCase(true, ExpectedResult = "n3")]
     [Category("Slow")]
-    public async Task<string> One_that_applies_nothing_is_waited_for_as_long_as_it_hears_of_no_leader(bool follows)
+    public async Task<string> An_idle_replica_is_waited_for_only_while_it_has_no_leader(bool follows)
     {
         var comesUp = _time.GetTimestamp() + (55 * _time.TimestampFrequency);
         _control.Position = node => node.Id == "n3" && _time.GetTimestamp() < comesUp ? new LogPosition(90, 40) { Follows = follows } : new LogPosition(100, 100);
@@ -65,7 +65,7 @@ public class CatchUpTests
     }
 
     [Test]
-    public async Task One_that_applies_little_by_little_is_waited_for()
+    public async Task A_slowly_progressing_replica_is_waited_for()
     {
         const ulong Last = 2_000;
         var start = _time.GetTimestamp();
@@ -77,7 +77,7 @@ public class CatchUpTests
     }
 
     [Test]
-    public async Task One_outside_the_group_is_put_on_record_and_not_waited_for()
+    public async Task A_node_outside_the_group_is_recorded_and_not_waited_for()
     {
         // It would have caught up if it were polled.
         var asked = 0;
@@ -103,7 +103,7 @@ public class CatchUpTests
 
     [Test]
     [Category("Slow")]
-    public async Task Only_a_replica_that_stands_still_is_a_violation()
+    public async Task Only_a_stalled_replica_is_a_violation()
     {
         var slow = 0UL;
         _control.Position = node => new LogPosition(10_000, node.Id switch { "n1" => 10_000, "n2" => ++slow, _ => 40 }) { Follows = true };

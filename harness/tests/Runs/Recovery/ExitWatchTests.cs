@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Runs.Recovery;
 public class ExitWatchTests
 {
     [Test]
-    public async Task A_node_that_dies_is_put_on_record_and_started_again_and_one_that_was_killed_is_not()
+    public async Task A_crashed_node_is_recorded_and_restarted_but_a_killed_one_is_not()
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);
@@ -33,7 +33,7 @@ public class ExitWatchTests
     }
 
     [Test]
-    public async Task A_node_whose_disk_is_spoilt_may_end_and_nobody_starts_it_until_it_is_brought_back()
+    public async Task The_exit_of_a_node_with_a_corrupted_disk_is_expected_and_not_restarted()
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);

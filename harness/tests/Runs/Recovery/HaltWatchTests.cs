@@ -12,7 +12,7 @@ public class HaltWatchTests
     [TestCase(GrpcStatus.Unavailable, "ERROR etcd raft engine shutting down due to error", true)]
     [TestCase(GrpcStatus.Unavailable, "INFO compaction finished", false)]
     [TestCase(GrpcStatus.DeadlineExceeded, "encryption FSM apply requested halt", false)]
-    public async Task A_node_whose_ports_are_closed_is_ended_and_started_and_one_that_is_busy_is_not(
+    public async Task A_node_with_closed_ports_is_killed_and_restarted_but_a_busy_one_is_not(
         GrpcStatus answer, string line, bool isHalted)
     {
         var cluster = new MemoryCluster();

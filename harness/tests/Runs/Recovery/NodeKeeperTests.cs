@@ -62,7 +62,7 @@ public class NodeKeeperTests
     }
 
     [Test]
-    public async Task Where_the_node_cannot_rebuild_it_the_old_sidecar_is_put_back()
+    public async Task The_old_sidecar_is_restored_if_the_node_cannot_resync()
     {
         _cluster.Abilities = new NodeAbilities(ResyncsSidecar: false, PlantsDefects: false);
         await WipeAsync();
@@ -79,7 +79,7 @@ public class NodeKeeperTests
 
     [TestCase(1)]
     [TestCase(2)]
-    public async Task Where_the_others_are_no_majority_the_old_sidecar_is_put_back(int nodes)
+    public async Task The_old_sidecar_is_restored_if_the_other_nodes_lack_a_majority(int nodes)
     {
         var cluster = new MemoryCluster(nodes);
         await cluster.StartAsync(CancellationToken.None);
@@ -101,7 +101,7 @@ public class NodeKeeperTests
 
     /// <summary>Seed 1 of wiped-sidecar on 2026-12-22: n3 was out of the group, n2 asked n1 for its sidecar, and n1 could not lead without n2.</summary>
     [Test]
-    public async Task Nor_is_a_node_that_was_removed_part_of_a_majority()
+    public async Task A_removed_node_does_not_count_toward_the_majority_for_a_resync()
     {
         await BringBackAsync();
         await _keeper.TakeOutAsync(_cluster.Nodes.First(other => other != _node), Limit, CancellationToken.None);
@@ -116,7 +116,7 @@ public class NodeKeeperTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_node_that_its_group_never_lets_in_is_given_up_after_a_while()
+    public async Task Recovery_times_out_if_the_group_never_readmits_the_node()
     {
         await _keeper.TakeOutAsync(_node, Limit, CancellationToken.None);
         var start = _time.GetTimestamp();
@@ -130,7 +130,7 @@ public class NodeKeeperTests
     }
 
     [Test]
-    public async Task A_node_that_starts_in_spite_of_a_wiped_sidecar_is_put_on_record()
+    public async Task A_start_despite_a_wiped_sidecar_is_recorded()
     {
         _node.IgnoresSidecar = true;
         await WipeAsync();
@@ -163,7 +163,7 @@ public class NodeKeeperTests
     }
 
     [Test]
-    public async Task A_node_that_never_comes_back_is_replaced_and_what_it_said_stays_on_record()
+    public async Task A_node_that_keeps_refusing_to_start_is_replaced_and_its_errors_are_recorded()
     {
         _node.FirstStartFails = "requested index is unavailable due to compaction";
 
@@ -182,7 +182,7 @@ public class NodeKeeperTests
     }
 
     [Test]
-    public async Task Once_the_majority_refuses_the_cluster_is_lost_and_nobody_is_started_again()
+    public async Task No_node_is_restarted_once_a_majority_refuses_to_start()
     {
         var losses = 0;
         var keeper = new NodeKeeper(_cluster, new MemoryControl(_cluster), _events.Timeline, _time, () => losses++);

@@ -10,14 +10,14 @@ public class NodeStatusTests
     private static readonly Tampering Wipe = new(StartReason.WipedSidecar, []);
 
     [Test]
-    public void Two_refusals_in_a_row_lose_a_node()
+    public void Two_consecutive_refusals_mark_a_node_as_lost()
     {
         Assert.That(First.Refuse().Refuse().Health, Is.EqualTo(Health.Lost));
         Assert.That(First.Refuse().Start().Refuse().Health, Is.EqualTo(Health.RefusedOnce));
     }
 
     [Test]
-    public void A_refusal_with_a_reason_does_not_count()
+    public void An_expected_refusal_leaves_the_node_healthy()
     {
         Assert.That(First.Tamper(Wipe).Refuse().Health, Is.EqualTo(Health.Healthy));
         Assert.That(First.ExpectExit().TakeDown().Refuse().Health, Is.EqualTo(Health.Healthy));

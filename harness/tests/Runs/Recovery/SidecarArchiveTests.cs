@@ -15,7 +15,7 @@ public class SidecarArchiveTests
     public SidecarArchiveTests() => _archive = new SidecarArchive(new MemoryControl(new MemoryCluster()), new RunClock(_time));
 
     [Test]
-    public void The_copy_before_the_newest_settled_one_is_the_older()
+    public void Older_returns_the_copy_before_the_newest_settled_one()
     {
         AddApplied(10, 20, 30);
         _time.Advance(TimeSpan.FromSeconds(2));
@@ -24,7 +24,7 @@ public class SidecarArchiveTests
     }
 
     [Test]
-    public void A_copy_that_was_just_applied_proves_nothing_yet()
+    public void A_copy_that_was_just_applied_is_not_settled_yet()
     {
         AddApplied(10, 20);
         _time.Advance(TimeSpan.FromSeconds(2));
@@ -35,7 +35,7 @@ public class SidecarArchiveTests
 
     /// <summary>Seen with rollback-sidecar on a busy machine: the sidecar came from the leader, at index 1091, and the store was at 896.</summary>
     [Test]
-    public void A_rebuilt_sidecar_proves_nothing_until_the_store_has_come_to_it()
+    public void A_rebuilt_sidecar_is_not_settled_until_the_store_reaches_its_index()
     {
         AddApplied(10, 896);
         Add(1091);
@@ -76,7 +76,7 @@ public class SidecarArchiveTests
     }
 
     [Test]
-    public void A_sidecar_that_goes_back_is_not_kept()
+    public void A_sidecar_with_a_lower_index_is_not_archived()
     {
         AddApplied(10, 20, 10);
         _time.Advance(TimeSpan.FromSeconds(2));
@@ -85,7 +85,7 @@ public class SidecarArchiveTests
     }
 
     [Test]
-    public void What_is_no_sidecar_is_not_kept()
+    public void A_missing_or_malformed_sidecar_is_not_archived()
     {
         _archive.Add("n1", null);
         _archive.Add("n1", "{ torn"u8.ToArray());
@@ -97,7 +97,7 @@ public class SidecarArchiveTests
 
     /// <summary>The watch may have asked it before it was forgotten, and be answered after that.</summary>
     [Test]
-    public void A_node_that_was_forgotten_is_known_again()
+    public void Archiving_resumes_after_a_node_is_forgotten()
     {
         AddApplied(10, 20);
         _archive.Forget(new MemoryCluster().Nodes[0]);
@@ -110,7 +110,7 @@ public class SidecarArchiveTests
 
     [TestCase(9u, false)]
     [TestCase(10u, true)]
-    public async Task A_node_misses_a_wiped_sidecar_only_once_it_has_applied_the_bootstrap(uint applied, bool misses)
+    public async Task A_wiped_sidecar_is_detectable_only_after_the_node_applied_the_bootstrap(uint applied, bool misses)
     {
         var cluster = new MemoryCluster();
         await cluster.StartAsync(CancellationToken.None);

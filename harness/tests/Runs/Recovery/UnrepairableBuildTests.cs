@@ -92,7 +92,7 @@ public class UnrepairableBuildTests
     }
 
     [Test]
-    public async Task A_start_without_the_sidecar_is_made_once_cut_off_and_is_undone()
+    public async Task A_start_without_the_sidecar_runs_once_in_isolation_and_is_rolled_back()
     {
         Bootstrap();
         _node.IgnoresSidecar = true;

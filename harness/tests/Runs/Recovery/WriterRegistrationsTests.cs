@@ -47,7 +47,7 @@ public class WriterRegistrationsTests
     }
 
     [Test]
-    public async Task One_that_never_does_holds_nothing_up_for_ever()
+    public async Task A_node_that_never_registers_is_recorded_and_the_wait_ends()
     {
         var asked = 0;
         _control.IsRegistered = node => node.Id != "n2" || ++asked < 0;
@@ -59,7 +59,7 @@ public class WriterRegistrationsTests
     }
 
     [Test]
-    public async Task A_cluster_that_cannot_tell_is_not_waited_for()
+    public async Task The_wait_is_skipped_if_the_registration_query_is_unimplemented()
     {
         var asked = 0;
         _control.IsRegistered = _ => throw new GrpcException(GrpcStatus.Unimplemented, $"no such method, asked {++asked} times");

@@ -48,7 +48,7 @@ public class RolloutDriverTests
     }
 
     [Test]
-    public async Task Keys_are_ended_once_every_node_has_rewritten_its_values()
+    public async Task Keys_are_retired_once_every_node_has_rewritten_its_values()
     {
         _control.RewriteSteps = 4;
         foreach (var action in RolloutAction.InOrder.AddRange(RolloutAction.Afterwards[1..]))
@@ -60,7 +60,7 @@ public class RolloutDriverTests
     }
 
     [Test]
-    public async Task A_step_that_a_node_has_no_call_for_ends_at_the_first_attempt(
+    public async Task An_unimplemented_step_ends_as_unavailable_at_the_first_attempt(
         [Values(RolloutAction.EnableRaftEnvelope, RolloutAction.RetireStorage)] string action)
     {
         await TakeAsync(RolloutAction.Bootstrap);
@@ -110,7 +110,7 @@ public class RolloutDriverTests
     }
 
     [Test]
-    public async Task An_attempt_whose_answer_was_lost_is_settled_by_the_sidecar()
+    public async Task An_attempt_whose_response_was_lost_is_confirmed_from_the_sidecar()
     {
         _control.Trouble.Enqueue((new GrpcException(GrpcStatus.DeadlineExceeded, "no answer"), After: true));
 
@@ -150,7 +150,7 @@ public class RolloutDriverTests
     [TestCase(GrpcStatus.FailedPrecondition, false, "step-not-done")]
     [TestCase(GrpcStatus.Unavailable, true, "step-not-done")]
     [Category("Slow")]
-    public async Task Only_the_refusal_of_a_step_that_is_owed_is_a_violation(GrpcStatus status, bool isOwed, string kind)
+    public async Task Only_the_refusal_of_a_required_step_is_a_violation(GrpcStatus status, bool isOwed, string kind)
     {
         var timeline = new List<RunEvent>();
         _events.Timeline.Recorded += timeline.Add;

@@ -8,7 +8,7 @@ public sealed class StateTrailTests
 {
     /// <summary>U-67 excuses only the second. The first fails if a node keeps giving the old key.</summary>
     [Test]
-    public void The_last_old_reply_is_held_to_its_own_index_and_to_that_of_the_reply_before()
+    public void The_last_old_reply_is_checked_at_its_own_index_and_at_that_of_the_previous_reply()
     {
         var trail = new StateTrail();
         (uint Key, ulong Index)[] replies = [(1, 10), (1, 11), (1, 12), (3, 13), (3, 14)];

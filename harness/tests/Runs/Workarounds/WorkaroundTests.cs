@@ -145,7 +145,7 @@ public sealed class WorkaroundTests
     [TestCase(100UL, 200UL, false, ExpectedResult = false)]
     [TestCase(100UL, 100UL, true, ExpectedResult = false)]
     [TestCase(130UL, 200UL, true, ExpectedResult = false)]
-    public bool Only_a_follower_that_waits_for_a_second_snapshot_is_cured(ulong logged, ulong compacted, bool follows)
+    public bool Only_a_follower_that_waits_for_a_second_snapshot_counts_as_stalled(ulong logged, ulong compacted, bool follows)
     {
         var watch = _workarounds.All.OfType<TransferWhenStalled>().Single();
         var position = new LogPosition(logged, logged) { Follows = follows, Logged = logged, Snapshot = 100 };

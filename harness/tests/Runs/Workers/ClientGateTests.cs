@@ -16,7 +16,7 @@ public class ClientGateTests
     }
 
     [Test]
-    public async Task Who_is_held_twice_passes_after_the_second_release()
+    public async Task A_node_held_twice_passes_after_the_second_release()
     {
         _gate.Hold(["n1", "n2"]);
         _gate.Hold(["n1"]);
@@ -31,7 +31,7 @@ public class ClientGateTests
     }
 
     [Test]
-    public void Who_is_held_can_still_be_told_to_stop()
+    public void A_held_client_can_be_cancelled()
     {
         using var stop = new CancellationTokenSource();
         _gate.Hold(["n1"]);

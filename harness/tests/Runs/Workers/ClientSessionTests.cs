@@ -28,7 +28,7 @@ public class ClientSessionTests
     public Task StartCluster() => _cluster.StartAsync(CancellationToken.None);
 
     [Test]
-    public async Task A_process_whose_operation_has_an_unknown_end_retires_with_its_connection()
+    public async Task An_indeterminate_operation_retires_its_process_and_connection()
     {
         _workload.Outcomes.Enqueue(new Completion(OperationType.Info, OperationValue.Nil, "timeout"));
 
@@ -44,7 +44,7 @@ public class ClientSessionTests
     }
 
     [Test]
-    public async Task A_process_whose_operation_certainly_failed_goes_on_over_a_new_connection_if_the_old_is_lost()
+    public async Task After_a_definite_failure_the_same_process_reconnects()
     {
         _workload.Outcomes.Enqueue(new Completion(OperationType.Fail, OperationValue.Nil, "not sent"));
 
@@ -59,7 +59,7 @@ public class ClientSessionTests
     }
 
     [Test]
-    public async Task A_process_keeps_its_connection_while_all_is_well()
+    public async Task A_process_keeps_its_connection_while_operations_succeed()
     {
         await InvokeAsync();
         await InvokeAsync();
@@ -68,7 +68,7 @@ public class ClientSessionTests
     }
 
     [Test]
-    public async Task The_workload_hears_how_its_operations_went()
+    public async Task The_workload_is_notified_of_completions()
     {
         await InvokeAsync();
 
@@ -76,7 +76,7 @@ public class ClientSessionTests
     }
 
     [Test]
-    public async Task A_process_waits_long_only_while_a_fault_asks_for_it()
+    public async Task Timeouts_are_extended_only_while_a_fault_requests_it()
     {
         _waits.Begin();
         await InvokeAsync();

@@ -14,7 +14,7 @@ public sealed class CrashSuspectsTests
     private readonly CrashSuspects _suspects = new(TimeProvider.System);
 
     [Test]
-    public void One_crash_convicts_nothing_and_suspects_are_then_sent_one_at_a_time()
+    public void After_one_crash_no_command_is_blamed_and_suspects_are_sent_one_at_a_time()
     {
         Assert.That(Crash("n1", "SCAN", "GET"), Is.Null);
 
@@ -24,7 +24,7 @@ public sealed class CrashSuspectsTests
     }
 
     [Test]
-    public void The_second_crash_convicts_the_suspect_and_not_a_cleared_kind_beside_it()
+    public void A_second_crash_is_attributed_to_the_suspect_and_not_to_a_cleared_command()
     {
         Crash("n1", "SCAN", "GET");
         for (var i = 0; i < CrashSuspects.SuccessesToClear; i++)
@@ -35,7 +35,7 @@ public sealed class CrashSuspectsTests
     }
 
     [Test]
-    public void Requests_sent_before_the_first_crash_was_noticed_convict_nothing()
+    public void Requests_sent_before_the_first_crash_was_detected_are_not_blamed()
     {
         Send("SCAN", "n2", Cut);
         Send("GET", "n2", Cut);
@@ -45,7 +45,7 @@ public sealed class CrashSuspectsTests
     }
 
     [Test]
-    public void A_trial_that_another_node_refused_is_not_blamed_for_one_that_was_cut()
+    public void A_crash_is_attributed_to_the_interrupted_request_and_not_to_a_refused_one()
     {
         Crash("n1", "SCAN", "GET");
         Send("SCAN", "n2", Cut);
@@ -55,7 +55,7 @@ public sealed class CrashSuspectsTests
     }
 
     [Test]
-    public void A_forwarded_request_that_crashes_the_leader_is_convicted()
+    public void A_forwarded_request_that_crashes_the_leader_is_identified()
     {
         Send("KEYS", "n2", Refused);
         Crash("n1");
@@ -66,7 +66,7 @@ public sealed class CrashSuspectsTests
     }
 
     [Test]
-    public void A_node_that_crashes_at_every_start_convicts_no_kind_that_has_worked()
+    public void Crashes_at_every_start_are_not_attributed_to_a_command_that_has_worked()
     {
         Send("GET", "n1", Ok);
 
@@ -75,7 +75,7 @@ public sealed class CrashSuspectsTests
 
     [TestCase(true, null)]
     [TestCase(false, "GET")]
-    public void Replicas_that_halt_one_after_another_convict_only_a_kind_that_never_worked(bool hasWorked, string? convicted)
+    public void Successive_replica_halts_are_attributed_only_to_a_command_that_never_worked(bool hasWorked, string? convicted)
     {
         Send(hasWorked ? "GET" : "SET", "n2", Ok);
         Crash("n1", "GET");

@@ -43,7 +43,7 @@ public sealed class RunClientsTests
     public Task StartCluster() => _cluster.StartAsync(CancellationToken.None);
 
     [Test]
-    public async Task A_rival_is_sent_to_the_same_node_by_another_process_before_the_first_reply()
+    public async Task A_competing_write_goes_to_the_same_node_from_another_process_before_the_first_reply()
     {
         var clients = await SetUpAsync(new Avoidance { Forwarding = true });
         var replies = new TaskCompletionSource();

@@ -72,7 +72,7 @@ public class CollisionTests
 
     [Test]
     [Category("Slow")]
-    public void A_store_that_lets_both_requests_read_one_snapshot_is_caught_in_every_subject_with_two_writers()
+    public void Snapshot_races_are_detected_in_every_subject_with_two_writers()
     {
         using var driver = new RoundDriver(Redis);
         driver.Run(4_000, new Store(isSerial: false).Answer);

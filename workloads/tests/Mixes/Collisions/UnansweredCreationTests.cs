@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Workloads.Tests.Mixes.Collisions;
 public sealed class UnansweredCreationTests
 {
     [Test]
-    public void No_request_follows_for_what_may_not_exist([Values("sqs-model", "dynamodb-model", "s3-model")] string name)
+    public void No_request_follows_an_indeterminate_creation([Values("sqs-model", "dynamodb-model", "s3-model")] string name)
     {
         using var driver = new RoundDriver(name);
         var keys = new List<string>();

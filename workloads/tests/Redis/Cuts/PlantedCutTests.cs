@@ -21,12 +21,12 @@ internal sealed class PlantedCutTests
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
     [Test]
-    public Task No_executed_write_is_called_failed_and_one_that_was_never_sent_is(
+    public Task The_strict_client_fails_unsent_writes_and_never_executed_ones(
         [ValueSource(typeof(Write), nameof(Write.All))] Write write, [Values] bool isFollower) =>
         CheckAsync(ClientKind.Strict, write, isFollower, CutsPerPlace);
 
     [Test]
-    public Task The_client_without_a_library_says_the_same([ValueSource(typeof(Write), nameof(Write.All))] Write write, [Values] bool isFollower) =>
+    public Task The_raw_client_fails_unsent_writes_and_never_executed_ones([ValueSource(typeof(Write), nameof(Write.All))] Write write, [Values] bool isFollower) =>
         CheckAsync(ClientKind.Raw, write, isFollower, cutsPerPlace: 25);
 
     private static async Task CheckAsync(ClientKind client, Write write, bool isFollower, int cutsPerPlace)

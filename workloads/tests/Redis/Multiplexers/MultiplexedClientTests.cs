@@ -25,7 +25,7 @@ internal sealed class MultiplexedClientTests : IAsyncDisposable
     /// <summary>Left to itself the library writes a key of its own each time it connects, which a checker must neither find on a disk nor wait for.</summary>
     [TestCase("+OK\r\n")]
     [TestCase("$2\r\nOK\r\n")]
-    public async Task Says_nothing_but_pings_before_the_command_and_takes_the_reply_of_a_leader_and_of_a_follower(string reply)
+    public async Task The_client_sends_only_pings_before_a_command_and_accepts_both_OK_forms(string reply)
     {
         var exchange = _client.ExchangeAsync(RespCommand.Of("SET", "k", "v"), Long, default);
         using var connection = await ConnectAsync();
@@ -53,7 +53,7 @@ internal sealed class MultiplexedClientTests : IAsyncDisposable
     }
 
     [Test]
-    public async Task A_command_that_waits_is_sent_as_any_other()
+    public async Task A_blocking_command_is_sent_like_any_other()
     {
         var exchange = _client.ExchangeAsync(RespCommand.Of("BLPOP", "k", "0.2"), Long, default);
         using var connection = await ConnectAsync();

@@ -9,7 +9,7 @@ public sealed class KafkaLogTests
     [TestCase(2, 9, 5)]
     [TestCase(2, 5, null)]
     [TestCase(5, 9, null)]
-    public void Between_two_places_stands_neither_of_them(long earlier, long later, int? expected)
+    public void FirstBetween_excludes_both_bounds(long earlier, long later, int? expected)
     {
         var log = new KafkaLog(0);
         log.Place(At(5, call: 0));
@@ -22,7 +22,7 @@ public sealed class KafkaLogTests
     [TestCase(1, 4, 1)]
     [TestCase(1, 5, 2)]
     [TestCase(1, 8, null)]
-    public void The_witness_of_a_loss_is_its_sender_or_else_who_first_polled_farthest(int sender, long offset, int? witness)
+    public void The_witness_of_a_loss_is_its_sender_or_else_the_first_poll_of_the_highest_offset(int sender, long offset, int? witness)
     {
         var log = new KafkaLog(0);
         foreach (var message in new[] { At(3, call: 1), At(5, call: 1), At(2, call: 1), At(8, call: 2), At(8, call: 3), At(6, call: 4) })

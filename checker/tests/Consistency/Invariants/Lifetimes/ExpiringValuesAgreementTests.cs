@@ -19,7 +19,7 @@ public sealed class ExpiringValuesAgreementTests
     private static readonly int Histories = Thoroughness.Of(100_000);
 
     [Test]
-    public void It_agrees_with_every_order_of_moments()
+    public void The_expiry_checker_agrees_with_brute_force()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>

@@ -22,7 +22,7 @@ public class ExpiringValuesTests
     [TestCase(2.0, null, "gone-before-end")]
     [TestCase(9.0, "v", "served-after-end")]
     [TestCase(2.0, "w", "garbage-read")]
-    public void A_value_lives_as_long_as_it_was_written_for(double at, string? read, string? finding)
+    public void A_value_must_be_readable_exactly_until_its_TTL_expires(double at, string? read, string? finding)
     {
         Write(0, OperationType.Ok, 1.0, "v", 3000);
         Read(at, read);
@@ -31,7 +31,7 @@ public class ExpiringValuesTests
     }
 
     [Test]
-    public void A_shorter_life_that_may_have_come_later_explains_why_nothing_is_there()
+    public void An_indeterminate_write_with_a_shorter_TTL_explains_a_missing_value()
     {
         Write(1, OperationType.Info, 0.5, "w", 1000);
         Write(0, OperationType.Ok, 1.0, "v", 30000);
@@ -41,7 +41,7 @@ public class ExpiringValuesTests
     }
 
     [Test]
-    public void A_life_that_was_replaced_explains_nothing()
+    public void An_overwritten_TTL_does_not_explain_a_missing_value()
     {
         Write(0, OperationType.Ok, 0.5, "w", 1000);
         Write(0, OperationType.Ok, 1.0, "v", 30000);
@@ -51,7 +51,7 @@ public class ExpiringValuesTests
     }
 
     [Test]
-    public void Where_clocks_were_set_before_anything_was_seen_nothing_is_known()
+    public void A_clock_jump_before_the_first_read_makes_the_verdict_unknown()
     {
         Write(0, OperationType.Ok, 1.0, "v", 3000);
         Read(9, "v");
@@ -60,7 +60,7 @@ public class ExpiringValuesTests
     }
 
     [Test]
-    public void Without_a_read_nothing_is_known() => Assert.That(Judge().Verdict, Is.EqualTo(Verdict.Unknown));
+    public void A_history_without_reads_is_unknown() => Assert.That(Judge().Verdict, Is.EqualTo(Verdict.Unknown));
 
     [TestCase("read/k 1; write/k [1 9]", "garbage-read #1: key k: #1 (read 1 by process 0) saw a value that no write could have produced.")]
     [TestCase(
@@ -73,7 +73,7 @@ public class ExpiringValuesTests
         "write/k [1 900]; read/k",
         "gone-before-end #1 #3: key k: #3 (read nil by process 1) found no value, although #1 (write [1 900] by process 0) had written one whose TTL of 900 ms had not expired.")]
     [TestCase("fly 1", "not-in-model: #1 (fly 1 by process 0) is neither a read nor a write of [v milliseconds].")]
-    public void What_is_wrong_is_told(string history, string expected) => Assert.That(CallScript.Told("expiry", history), Is.EqualTo(expected));
+    public void Expiry_findings_have_the_expected_messages(string history, string expected) => Assert.That(CallScript.Told("expiry", history), Is.EqualTo(expected));
 
     [TestCase("write [1 1000] @100-200; read 1 @1700-1800", "")]
     [TestCase("write [1 1000] @100-200; read 1 @1701-1800", "served-after-end #1 #3")]

@@ -17,7 +17,7 @@ public sealed class HeldMessagesAgreementTests
     private static readonly int Histories = Thoroughness.Of(100_000);
 
     [Test]
-    public void It_agrees_with_every_pair_of_moments()
+    public void The_visibility_checker_agrees_with_brute_force()
     {
         var counts = new int[3];
         var disagreement = Enumerable.Range(0, Histories).AsParallel().Select(seed =>
@@ -36,7 +36,7 @@ public sealed class HeldMessagesAgreementTests
     /// <summary>A queue that hides its messages for some time, whoever asks and however often.</summary>
     [TestCase(20, Verdict.Valid)]
     [TestCase(10, Verdict.Invalid)]
-    public void A_queue_that_hides_them_too_shortly_is_always_found(int hidden, Verdict expected)
+    public void Redelivery_before_the_visibility_timeout_is_always_detected(int hidden, Verdict expected)
     {
         for (var times = 2; times < 20; times++)
         {

@@ -16,11 +16,11 @@ public class HeldMessagesTests
     [TestCase(2_600, 2_700, Verdict.Valid)]
     [TestCase(1_200, 2_600, Verdict.Valid)]
     [TestCase(3_100, 3_200, Verdict.Valid)]
-    public void A_message_is_one_receivers_for_as_long_as_was_promised(long from, long to, Verdict expected) =>
+    public void A_received_message_must_stay_hidden_until_its_visibility_timeout_expires(long from, long to, Verdict expected) =>
         Assert.That(Judge(Received(1, 1_000, 1_100).Add("receive", "m1", default, 1, from * Millisecond, to * Millisecond, OperationType.Ok, null).ToRun()).Verdict, Is.EqualTo(expected));
 
     [Test]
-    public void Other_messages_and_other_queues_have_nothing_to_do_with_it()
+    public void Visibility_is_tracked_per_message_and_queue()
     {
         var run = Received(1, 1_000, 1_100)
             .Add("receive", "m1", default, 2, 1_200 * Millisecond, 1_300 * Millisecond, OperationType.Ok, null)
@@ -30,7 +30,7 @@ public class HeldMessagesTests
     }
 
     [Test]
-    public void Where_clocks_were_set_before_anything_was_seen_nothing_is_known()
+    public void A_clock_jump_before_the_first_receive_makes_the_verdict_unknown()
     {
         var run = Received(1, 1_000, 1_100).Add("receive", "m1", default, 1, 1_200 * Millisecond, 1_300 * Millisecond, OperationType.Ok, null).ToRun();
 
@@ -42,13 +42,13 @@ public class HeldMessagesTests
         "delivered-twice #1 #3: queue q: #1 (receive 1 by process 0) and #3 (receive 1 by process 1) received the same message within its visibility timeout of 2 s.")]
     [TestCase("receive/q 1 @100-200; receive/q 1 @300-1600", "")]
     [TestCase("receive/q 1 @100-1800; receive/q 1 @300-400", "")]
-    public void The_moments_farthest_apart_decide(string history, string expected) => Assert.That(CallScript.Told("visibility", history), Is.EqualTo(expected));
+    public void The_widest_possible_interval_between_receives_decides_the_verdict(string history, string expected) => Assert.That(CallScript.Told("visibility", history), Is.EqualTo(expected));
 
     [TestCase("receive 1; receive; receive; drain [1]; drain [1]; receive?", "operations 6, reads 5, received 1")]
-    public void Drains_and_empty_answers_hold_no_message(string history, string expected) => Assert.That(CallScript.Counted("visibility", history), Is.EqualTo(expected));
+    public void Drains_and_empty_responses_do_not_count_as_received_messages(string history, string expected) => Assert.That(CallScript.Counted("visibility", history), Is.EqualTo(expected));
 
     [TestCase("receive 1 @0-0", "no-times")]
-    public void Without_times_nothing_is_known(string history, string expected) => Assert.That(CallScript.Found("visibility", history), Is.EqualTo(expected));
+    public void A_history_without_timestamps_is_unknown(string history, string expected) => Assert.That(CallScript.Found("visibility", history), Is.EqualTo(expected));
 
     private static HistoryBuilder Received(long message, long from, long to) =>
         new HistoryBuilder().Add("receive", "m1", default, message, from * Millisecond, to * Millisecond, OperationType.Ok, null);

@@ -9,7 +9,7 @@ public sealed class NodeClocksTests
     [TestCase("read 7 @1-2", null, "clocks-unknown: There is no timeline.jsonl next to the history, so the check assumes that no node's clock was changed.")]
     [TestCase("read @1-2", 3, null)]
     [TestCase("read @1-2", null, null)]
-    public void What_is_not_known_of_clocks_is_told_where_it_matters(string history, int? until, string? expected)
+    public void Clock_uncertainty_is_reported_only_when_it_affects_the_result(string history, int? until, string? expected)
     {
         var result = CallScript.Check("expiry", history, new CheckRequest { ClocksUntil = until * CallScript.Millisecond });
 
@@ -18,11 +18,11 @@ public sealed class NodeClocksTests
 
     [TestCase("", "no-reads")]
     [TestCase("write 1 @1-2", "no-reads")]
-    public void Clocks_are_not_blamed_where_nobody_read(string history, string expected) => Assert.That(CallScript.Found("expiry", history), Is.EqualTo(expected));
+    public void Clock_uncertainty_is_not_reported_for_a_history_without_reads(string history, string expected) => Assert.That(CallScript.Found("expiry", history), Is.EqualTo(expected));
 
     [TestCase("read 7 @5-6", ExpectedResult = "garbage-read")]
     [TestCase("read @5-6", ExpectedResult = "clocks-set")]
-    public string A_clock_fault_excuses_no_value_that_was_never_written(string history)
+    public string A_value_that_was_never_written_is_a_violation_despite_a_clock_fault(string history)
     {
         var result = CallScript.Check("expiry", history, new CheckRequest { ClocksUntil = CallScript.Millisecond });
 

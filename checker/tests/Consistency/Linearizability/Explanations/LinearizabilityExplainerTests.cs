@@ -9,7 +9,7 @@ public sealed class LinearizabilityExplainerTests
     /// <summary>Without any answer only the last completion is known to be too late; halving would stop at others.</summary>
     [TestCase("write 1; write 2; read 1", 2)]
     [TestCase("write 1; read 2; write 2 ?", 1)]
-    public void The_first_question_is_about_the_place_that_a_quick_procedure_names(string calls, int before)
+    public void The_first_prefix_tried_is_the_one_that_the_fast_check_suggests(string calls, int before)
     {
         var partition = Sketch.Of($"{calls}; {Writes(10)}");
         var proofs = Enumerable.Range(0, 12).Select(looks => Prove(partition, Budgets.OfLooks(looks)));
@@ -18,11 +18,11 @@ public sealed class LinearizabilityExplainerTests
     }
 
     [Test]
-    public void Without_time_a_proof_that_can_be_shown_stays_whole() =>
+    public void On_timeout_a_proof_short_enough_to_display_is_kept_whole() =>
         Assert.That(Prove(Sketch.Of($"{Writes(ShownCalls.MaxCalls - 1)}; read 10"), Budgets.OfLooks(0)).Core.Count, Is.EqualTo(ShownCalls.MaxCalls));
 
     [Test]
-    public void Without_time_a_longer_proof_is_cut_to_what_a_quick_procedure_says()
+    public void On_timeout_a_long_proof_is_reduced_to_the_calls_named_by_the_fast_check()
     {
         var proof = Prove(Sketch.Of($"{Writes(12)}; write 1; write 2; read 1"), Budgets.OfLooks(0));
 
@@ -32,7 +32,7 @@ public sealed class LinearizabilityExplainerTests
 
     /// <summary>Two more searches are for the text: for an order without the culprit, and whether every order can be tried.</summary>
     [Test]
-    public void After_two_questions_without_an_answer_no_more_are_asked()
+    public void The_explainer_stops_after_two_undecided_searches()
     {
         var model = new WatchedModel();
         var proof = new LinearizabilityExplainer(LinearizableModel.Of(model), Budgets.Of(bytes: 0)).Prove(Sketch.Of($"{Sketch.Times(2 * WatchedModel.Many, "step")}; wrong"));

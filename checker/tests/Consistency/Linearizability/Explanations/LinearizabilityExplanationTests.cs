@@ -25,13 +25,13 @@ public sealed class LinearizabilityExplanationTests
     private static SyntheticRegisters StaleRead => new(seed: 4) { Operations = 1_000, Clients = 5, PlantStaleRead = true, IndeterminateShare = 0.05 };
 
     [Test]
-    public void A_planted_stale_read_is_told_as_verified() => VerifiedText.Is("stale-read", Explain(StaleRead.Make()).Text);
+    public void The_explanation_of_a_stale_read_matches_its_snapshot() => VerifiedText.Is("stale-read", Explain(StaleRead.Make()).Text);
 
     [Test]
-    public void A_planted_lost_write_is_told_as_verified() => VerifiedText.Is("lost-write", Explain(LostWrite.ToHistory()).Text);
+    public void The_explanation_of_a_lost_write_matches_its_snapshot() => VerifiedText.Is("lost-write", Explain(LostWrite.ToHistory()).Text);
 
     [Test]
-    public void The_picture_is_well_formed_and_shows_the_guilty_operation()
+    public void The_picture_is_well_formed_and_marks_the_violating_operation()
     {
         var picture = XDocument.Parse(Explain(LostWrite.ToHistory()).Svg!);
         var guilty = picture.Descendants().Where(element => element.Attribute("class")?.Value == "call guilty");
@@ -40,7 +40,7 @@ public sealed class LinearizabilityExplanationTests
     }
 
     [Test]
-    public void What_XML_cannot_hold_does_not_break_the_picture()
+    public void Characters_invalid_in_XML_do_not_break_the_picture()
     {
         var history = new HistoryBuilder().Write(OperationValue.Of("<\u0001&\ud800>"), 0, 1).Write(2, 2, 3).Read(OperationValue.Of("<\u0001&\ud800>"), 4, 5);
 
@@ -48,7 +48,7 @@ public sealed class LinearizabilityExplanationTests
     }
 
     [Test]
-    public void The_first_place_where_it_goes_wrong_is_found()
+    public void The_explanation_names_the_first_violating_operation()
     {
         var history = new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3).Read(1, 4, 5).Read(2, 6, 7).Read(1, 8, 9);
 
@@ -81,7 +81,7 @@ public sealed class LinearizabilityExplanationTests
     }
 
     [Test]
-    public void Other_models_are_explained_by_the_order_that_works_before() => Assert.That(
+    public void Other_models_are_explained_with_a_valid_order_of_the_preceding_calls() => Assert.That(
         Explain(
             new HistoryBuilder().Add("enqueue", "q", 1, 1, 0, 1, OperationType.Ok, null).Add("enqueue", "q", 2, 2, 2, 3, OperationType.Ok, null)
                 .Add("dequeue", "q", default, 2, 4, 5, OperationType.Ok, null).ToHistory(),

@@ -17,7 +17,7 @@ public sealed class MinimalProofTests
     private static readonly int Invalid = Thoroughness.Of(10_000);
 
     [TestCaseSource(typeof(SmallModel), nameof(SmallModel.All))]
-    public void What_is_shown_proves_it_and_nothing_of_it_can_be_dropped(SmallModel small)
+    public void Linearizability_proofs_are_sufficient_and_minimal(SmallModel small)
     {
         var wrong = Enumerable.Range(0, int.MaxValue).Select(seed => CallTable.Pair(new RandomCalls(new Random(seed), small.Specification, small.Invent).Make()))
             .Where(table => !BruteForce.IsLinearizable([.. table], "", small.Specification))

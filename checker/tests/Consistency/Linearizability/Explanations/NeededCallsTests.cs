@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanation
 public sealed class NeededCallsTests
 {
     [Test]
-    public void A_hint_is_enough_where_a_quick_procedure_names_a_proof()
+    public void A_hint_is_enough_only_when_a_fast_check_provides_a_proof()
     {
         var (model, core) = (LinearizableModel.Register(), Sketch.Of("write 1; write 2; read 1"));
 
@@ -15,11 +15,11 @@ public sealed class NeededCallsTests
     }
 
     [Test]
-    public void The_culprit_stands_where_it_began() =>
+    public void The_violating_call_is_ordered_by_its_invocation() =>
         Assert.That(Of(LinearizableModel.Mutex()).Find(Sketch.Of("acquire @0-99; acquire"), end: 3).Needed, Is.EqualTo(new[] { 0, 1 }));
 
     [Test]
-    public void What_a_write_shows_by_its_own_end_needs_no_read()
+    public void A_completed_write_needs_no_confirming_read_in_the_proof()
     {
         var (needed, origins) = Of(LinearizableModel.Register().BySearch()).Find(Sketch.Of("write 1; read 1; write 2; read 2; read 1"), end: 9);
 
@@ -32,7 +32,7 @@ public sealed class NeededCallsTests
     [TestCase(41, 2, new int[0])]
     [TestCase(2, 40, new[] { 0 })]
     [TestCase(2, 41, new int[0])]
-    public void Origins_are_sought_among_forty_calls_and_for_forty_at_most(int unknown, int completed, int[] origins)
+    public void The_origin_search_is_limited_to_forty_candidates_and_forty_calls(int unknown, int completed, int[] origins)
     {
         var core = Sketch.Of($"{Sketch.Times(unknown, "release ?")}; {Sketch.Times(completed, "acquire")}");
         var calls = new NeededCalls(LinearizableModel.Mutex(), Decide, () => false, Budgets.Of());

@@ -11,11 +11,11 @@ public sealed class ProofTests
         Assert.That(ProofFinding.Of(OneTooFew(adds)).Message, Does.StartWith($"key x: not linearizable: no order explains the results {beginning}"));
 
     [Test]
-    public void A_picture_without_an_order_does_not_speak_of_one() =>
+    public void A_picture_without_a_valid_order_does_not_mention_one() =>
         Assert.That(ProofPicture.Draw(OneTooFew(2) with { Order = null }), Does.Contain("not to scale").And.Not.Contain("valid order"));
 
     [Test]
-    public void A_call_outside_the_core_has_no_number_in_it() => Assert.That(
+    public void Looking_up_a_call_outside_the_core_throws() => Assert.That(
         () => ProofCalls.InCore(OneTooFew(1) with { Before = OneTooFew(3).Before }, 2),
         Throws.InvalidOperationException.With.Message.Contains("part of the core"));
 

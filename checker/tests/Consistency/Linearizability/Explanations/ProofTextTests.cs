@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Explanation
 public sealed class ProofTextTests
 {
     [Test]
-    public void Where_it_went_wrong_first_may_not_be_known()
+    public void The_text_gives_an_upper_bound_when_the_first_violation_is_unknown()
     {
         var proof = Prove(LinearizableModel.Register(), new HistoryBuilder().Write(1, 0, 1).Write(2, 2, 3).Read(1, 4, 5));
 

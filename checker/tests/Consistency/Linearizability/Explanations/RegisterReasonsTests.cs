@@ -14,7 +14,7 @@ public sealed class RegisterReasonsTests
     [TestCase("write 1; write 2; read 1", "cas [2 3]", "A stale read: when #5 (read 1) began, 1 had already been overwritten.")]
     [TestCase("write 1; write 2; read 1", "cas [2 3] ?; cas [1 2]; cas 2; add [2 3]", "A lost write: #3 (write 2) was acknowledged, but no read ever saw it.")]
     [TestCase("read 2; write 1; write 2", "", "An operation took effect before it was invoked or after it completed.")]
-    public void A_conflict_is_named_by_all_that_was_seen(string calls, string later, string name) => Assert.That(Reasons(calls, later)[^1], Is.EqualTo(name));
+    public void A_conflict_is_classified_using_later_operations_too(string calls, string later, string name) => Assert.That(Reasons(calls, later)[^1], Is.EqualTo(name));
 
     private static string[] Reasons(string calls, string later = "")
     {

@@ -14,7 +14,7 @@ public sealed class ValueSpanTests
     }
 
     [Test]
-    public void The_initial_value_came_before_another_only_once_that_was_there()
+    public void The_initial_value_precedes_another_only_once_that_one_is_written()
     {
         var (initial, other) = (ValueSpan.Of(0, initial: 0), ValueSpan.Of(1, initial: 0));
         Assert.That(initial.CameBefore(other), Is.False);

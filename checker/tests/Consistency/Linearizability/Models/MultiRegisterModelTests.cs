@@ -8,6 +8,6 @@ public sealed class MultiRegisterModelTests
     [TestCase("write [[1 2]]", false)]
     [TestCase("swap [[1 2]]", false)]
     [TestCase("read 1", false)]
-    public void Only_a_read_that_it_knows_sees_something_and_changes_nothing(string call, bool isSo) =>
+    public void Only_a_supported_read_is_a_read_only_observation(string call, bool isSo) =>
         Assert.That((new MultiRegisterModel().IsReadOnly(Sketch.One(call)), new MultiRegisterModel().IsObservation(Sketch.One(call))), Is.EqualTo((isSo, isSo)));
 }

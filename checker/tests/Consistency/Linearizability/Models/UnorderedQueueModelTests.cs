@@ -18,7 +18,7 @@ public sealed class UnorderedQueueModelTests
         Assert.That(LinearizableModel.UnorderedQueue().Decide(Sketch.Of($"enqueue 1; enqueue 2; enqueue 3; {calls}"), Budgets.Of()).Verdict, Is.EqualTo(verdict));
 
     [Test]
-    public void After_an_unknown_dequeue_the_state_tells_how_many_are_left()
+    public void After_an_indeterminate_dequeue_the_state_shows_how_many_elements_remain()
     {
         var before = ElementBag.Empty.With(1).With(2).With(2);
         new UnorderedQueueModel().Step(before, Sketch.One("dequeue ?"), out var after);

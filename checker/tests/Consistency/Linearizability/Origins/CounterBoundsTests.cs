@@ -8,7 +8,7 @@ public sealed class CounterBoundsTests
 {
     /// <summary>The least is all that was added before and all that may have been taken away; the most is the opposite.</summary>
     [Test]
-    public void The_bounds_are_those_of_their_definition()
+    public void Counter_bounds_match_the_reference_definition()
     {
         for (var seed = 0; seed < 500; seed++)
         {

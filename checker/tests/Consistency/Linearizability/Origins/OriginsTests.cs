@@ -8,25 +8,25 @@ public sealed class OriginsTests
     [TestCase("add 1; remove 2", "read [1 2]", false)]
     [TestCase("enqueue 1", "drain [1 2]", false)]
     [TestCase("add 1", "remove [1 2]", true)]
-    public void Every_element_that_was_seen_was_put_in(string calls, string seen, bool isExplained) =>
+    public void A_read_is_explained_only_if_all_its_elements_were_added(string calls, string seen, bool isExplained) =>
         Assert.That(Explains(new ElementOrigins(), calls, seen), Is.EqualTo(isExplained));
 
     [TestCase("read [[1 nil]]", true, true)]
     [TestCase("read [[1 nil]]", false, false)]
     [TestCase("read [[1 5] [2 0]]", false, true)]
     [TestCase("read [[2 5]]", true, false)]
-    public void A_value_comes_from_its_own_register_unless_it_stands_for_any(string seen, bool nilIsUnknown, bool isExplained) =>
+    public void A_value_must_come_from_its_own_register_unless_nil_means_unknown(string seen, bool nilIsUnknown, bool isExplained) =>
         Assert.That(Explains(new MultiRegisterOrigins(0, nilIsUnknown), "write [[1 5]]", seen), Is.EqualTo(isExplained));
 
     [TestCase("put a; append bc", "get abc", true)]
     [TestCase("put a; append bc", "get ab", false)]
     [TestCase("put a; append nil", "get b", false)]
     [TestCase("put a", "get nil", true)]
-    public void A_text_ends_with_a_piece_that_is_not_empty(string calls, string seen, bool isExplained) =>
+    public void A_string_that_was_read_must_end_with_a_nonempty_written_piece(string calls, string seen, bool isExplained) =>
         Assert.That(Explains(new TextOrigins(), calls, seen), Is.EqualTo(isExplained));
 
     [Test]
-    public void A_sum_before_a_position_leaves_out_what_stands_at_it()
+    public void A_prefix_sum_excludes_the_value_at_its_position()
     {
         var sum = new SumBefore();
         sum.Add(3, 10);

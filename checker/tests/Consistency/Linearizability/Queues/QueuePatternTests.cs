@@ -24,7 +24,7 @@ public sealed class QueuePatternTests
     }
 
     [Test]
-    public void What_was_in_the_queue_all_the_time_is_known_by_its_first_element()
+    public void An_occupied_interval_is_identified_by_its_first_enqueue()
     {
         var counts = new int[2];
         for (var seed = 0; seed < 1_000; seed++)

@@ -10,7 +10,7 @@ public sealed class QueueProcedureTests
     [TestCase("dequeue 8; dequeue 1; enqueue 1", "garbage-read", "n0")]
     [TestCase("enqueue 1; enqueue 2; dequeue 1; dequeue 2; dequeue 1", "dequeued-twice", "n4")]
     [TestCase("enqueue 1; enqueue 2; dequeue 2", "out-of-order", "n2")]
-    public void The_first_dequeue_that_cannot_be_is_blamed(string calls, string kind, string node)
+    public void The_first_impossible_dequeue_is_reported(string calls, string kind, string node)
     {
         var finding = new QueueProcedure().Decide(Sketch.Of(calls), Budgets.Of())!.Finding!;
 
@@ -25,12 +25,12 @@ public sealed class QueueProcedureTests
 
     [TestCase(5, false)]
     [TestCase(6, true)]
-    public void An_element_overtakes_only_one_that_was_in_before_it_came(int came, bool overtakes) => Assert.That(
+    public void An_inversion_requires_one_enqueue_to_complete_before_the_other_starts(int came, bool overtakes) => Assert.That(
         QueueOrder.FindInversion([new QueueElement(0, 0, 5), new QueueElement(1, came, 7) { Dequeue = 2, DequeueStart = 8, DequeueEnd = 9 }]).HasValue,
         Is.EqualTo(overtakes));
 
     [TestCase(5, 0)]
     [TestCase(6, null)]
-    public void Stretches_are_one_unless_there_is_a_gap_between_them(int secondIsIn, int? enqueue) =>
+    public void Occupied_intervals_merge_unless_there_is_a_gap(int secondIsIn, int? enqueue) =>
         Assert.That(OccupiedStretches.Of([new QueueElement(0, 0, 1) { DequeueStart = 5 }, new QueueElement(1, 2, secondIsIn)]).Covering(3, 8), Is.EqualTo(enqueue));
 }

@@ -9,7 +9,7 @@ public sealed class UndrainedCallsTests
     [TestCase("dequeue 1 @0-15; enqueue 1 ?; drain []", "dequeue 1 @0-3; enqueue 1 @1-2; dequeue nil @4-5")]
     [TestCase("enqueue 1; dequeue ?; enqueue 2 ?; drain []", "enqueue 1 @0-1; dequeue 1 @2-3; dequeue nil @4-5")]
     [TestCase("enqueue 1; drain [] @10-25; drain [1]", "enqueue 1 @0-1; dequeue 1 @2-3; dequeue nil @4-5")]
-    public void Drains_become_dequeues_and_unknown_calls_get_an_outcome_that_suits(string calls, string expected)
+    public void Drains_become_dequeues_and_indeterminate_calls_get_a_consistent_outcome(string calls, string expected)
     {
         var undrained = UndrainedCalls.Of(Sketch.Of(calls))!;
         var told = Enumerable.Range(0, undrained.Count).Select(undrained.Full).Select(call => $"{call.Function} {call.Value} @{call.Start}-{call.End}");
@@ -20,10 +20,10 @@ public sealed class UndrainedCallsTests
     [TestCase("enqueue 1; drain []")]
     [TestCase("drain [nil]")]
     [TestCase("dequeue 1; enqueue 1 ?; drain []")]
-    public void There_are_none_where_no_outcome_suits(string calls) => Assert.That(UndrainedCalls.Of(Sketch.Of(calls)), Is.Null);
+    public void Drains_are_not_rewritten_if_no_outcome_is_consistent(string calls) => Assert.That(UndrainedCalls.Of(Sketch.Of(calls)), Is.Null);
 
     [TestCase("enqueue 1 @0-99; drain []")]
     [TestCase("drain [] @0-99; enqueue 1")]
     [TestCase("drain [] @0-3; drain [] @1-99; enqueue 1")]
-    public void There_are_none_where_something_went_on_during_a_drain(string calls) => Assert.That(UndrainedCalls.Of(Sketch.Of(calls)), Is.Null);
+    public void Drains_are_not_rewritten_if_another_call_overlaps_them(string calls) => Assert.That(UndrainedCalls.Of(Sketch.Of(calls)), Is.Null);
 }

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Registers;
 public sealed class CallsBetweenTests
 {
     [Test]
-    public void It_agrees_with_the_definition()
+    public void CallsBetween_agrees_with_the_reference_definition()
     {
         var counts = new int[2];
         for (var seed = 0; seed < 400; seed++)

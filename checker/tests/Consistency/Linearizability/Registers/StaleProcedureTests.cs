@@ -9,14 +9,14 @@ public sealed class StaleProcedureTests
 {
     [TestCase("write 1; read nil", "key x: stale read: #1 (write 1 by process 0 at n0) had completed when #3 (read nil")]
     [TestCase("read 1; write 1", "key x: stale read: the register had its initial value when #1 (read 1")]
-    public void It_tells_what_was_there_before_the_read(string calls, string beginning) => Assert.That(Decide(calls, Budgets.Of())!.Finding!.Message, Does.StartWith(beginning));
+    public void A_stale_read_finding_names_the_value_before_the_read(string calls, string beginning) => Assert.That(Decide(calls, Budgets.Of())!.Finding!.Message, Does.StartWith(beginning));
 
     [Test]
-    public void It_gets_to_the_end_of_a_history_that_takes_a_look_for_each_read() =>
+    public void The_stale_read_check_finishes_a_history_that_needs_a_lookup_per_read() =>
         Assert.That(Decide($"{Sketch.Times(50, "write 1 ?; write 2; read 1")}; read 2", Budgets.Of())?.Verdict, Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void It_does_not_begin_when_it_is_cancelled() => Assert.That(
+    public void The_stale_read_check_throws_when_already_cancelled() => Assert.That(
         () => Decide("read 1", new SearchBudget(SearchLimits.Default, TimeProvider.System, new CancellationToken(canceled: true))),
         Throws.InstanceOf<OperationCanceledException>());
 

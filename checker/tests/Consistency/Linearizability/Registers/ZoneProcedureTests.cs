@@ -13,7 +13,7 @@ public sealed class ZoneProcedureTests
         Assert.That(Decide("write 1 @0-35; write 2; read 2; write 3; read 1; read 3").Finding?.Kind, Is.EqualTo("stale-read"));
 
     [Test]
-    public void An_initial_value_that_nobody_saw_needs_no_time_after_the_beginning()
+    public void An_unread_initial_value_has_an_empty_zone()
     {
         var finding = new ChainReader(Sketch.Of("write 1"), [new Cluster(Cluster.None)]).Read(ClusterTable.Initial, out var zone);
 
@@ -32,7 +32,7 @@ public sealed class ZoneProcedureTests
 
     [TestCase("cas [1 2]; cas [2 1]; write 7; cas [7 8]; cas [8 9]; cas [4 4] ?", 3)]
     [TestCase("cas [1 1]; cas [nil 2]", 1)]
-    public void Of_a_circle_one_of_its_own_calls_is_blamed(string calls, long index)
+    public void A_cas_cycle_is_reported_at_one_of_its_own_calls(string calls, long index)
     {
         var finding = Decide(calls).Finding!;
 

@@ -7,7 +7,7 @@ public sealed class ConfigurationCacheTests
     private const int Many = 5_000;
 
     [Test]
-    public void Each_configuration_is_new_once()
+    public void Add_returns_true_only_once_per_configuration()
     {
         using var cache = new ConfigurationCache(Partitions.Budget());
         foreach (var fingerprint in Fingerprints())
@@ -19,7 +19,7 @@ public sealed class ConfigurationCacheTests
 
     /// <summary>Nothing that is new may be taken for known, or a search would leave it out. What makes room costs time only.</summary>
     [Test]
-    public void Without_memory_old_ones_make_room()
+    public void A_full_cache_evicts_old_configurations()
     {
         using var cache = new ConfigurationCache(Partitions.Budget(bytes: 64 << 10));
         foreach (var fingerprint in Fingerprints())
@@ -30,7 +30,7 @@ public sealed class ConfigurationCacheTests
     }
 
     [Test]
-    public void What_it_took_is_given_back()
+    public void Disposing_the_cache_releases_its_memory()
     {
         var budget = Partitions.Budget(bytes: 1 << 20);
         using (var cache = new ConfigurationCache(budget))
@@ -44,7 +44,7 @@ public sealed class ConfigurationCacheTests
 
     [TestCase(192, 0)]
     [TestCase(193, 1)]
-    public void Without_any_memory_it_fills_three_quarters_of_its_first_256_places(int added, int evictions)
+    public void Without_a_memory_budget_the_cache_fills_three_quarters_of_its_256_initial_slots(int added, int evictions)
     {
         var budget = Budgets.Of(bytes: 0);
         using (var cache = new ConfigurationCache(budget))

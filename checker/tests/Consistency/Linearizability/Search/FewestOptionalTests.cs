@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 public sealed class FewestOptionalTests
 {
     [Test]
-    public void A_way_is_new_unless_an_earlier_one_used_no_more_of_any_kind()
+    public void A_path_is_new_unless_an_earlier_one_used_no_more_calls_of_any_kind()
     {
         var (optional, budget, random) = (Optional(Sketch.Times(9, i => $"write {i % 3} ?")), Budgets.Of(), new Random(1));
         var earlier = new List<(uint Configuration, int[] Used)>();
@@ -25,7 +25,7 @@ public sealed class FewestOptionalTests
     }
 
     [Test]
-    public void Only_64_ways_to_a_configuration_are_remembered()
+    public void Only_64_paths_to_a_configuration_are_cached()
     {
         var optional = Optional(Sketch.Times(66, i => $"write {i} ?"));
         using var fewest = new FewestOptional(optional, Budgets.Of());
@@ -39,7 +39,7 @@ public sealed class FewestOptionalTests
     [TestCase(0, 100, false)]
     [TestCase(255, 100, true)]
     [TestCase(256, 100, false)]
-    public void It_learns_where_there_is_room_and_optional_calls_that_a_byte_can_count(int calls, int bytes, bool learns)
+    public void Paths_are_cached_only_if_memory_allows_and_indeterminate_call_counts_fit_a_byte(int calls, int bytes, bool learns)
     {
         using var fewest = new FewestOptional(Optional($"write 1; {Sketch.Times(calls, "write 1 ?")}"), Budgets.Of(bytes));
 

@@ -15,19 +15,19 @@ public sealed class ForesightTests
     [TestCase("get b @0-99; put b", false)]
     [TestCase("put b ?; get b", false)]
     [TestCase("put c ?; get b", true)]
-    public void A_state_is_hopeless_if_neither_it_nor_a_put_in_time_leads_to_what_was_seen(string calls, bool isHopeless) =>
+    public void A_state_is_pruned_if_neither_it_nor_a_timely_put_can_produce_the_read(string calls, bool isHopeless) =>
         Assert.That(IsHopeless(calls), Is.EqualTo(isHopeless));
 
     [Test]
-    public void An_optional_put_that_was_used_is_no_help() => Assert.That(IsHopeless("put b ?; get b", optional => optional.Use(0)), Is.True);
+    public void An_indeterminate_put_that_is_already_used_does_not_prevent_pruning() => Assert.That(IsHopeless("put b ?; get b", optional => optional.Use(0)), Is.True);
 
     [TestCase(3, true)]
     [TestCase(4, false)]
-    public void It_looks_at_four_reads(int before, bool isSeen) => Assert.That(IsHopeless($"{Sketch.Times(before, "get a")}; get b"), Is.EqualTo(isSeen));
+    public void Lookahead_is_limited_to_four_reads(int before, bool isSeen) => Assert.That(IsHopeless($"{Sketch.Times(before, "get a")}; get b"), Is.EqualTo(isSeen));
 
     [TestCase("", true)]
     [TestCase("append c @0-9999", false)]
-    public void It_looks_at_256_events(string oneMore, bool isSeen) => Assert.That(IsHopeless($"{oneMore}; {Sketch.Times(127, "append c")}; get b"), Is.EqualTo(isSeen));
+    public void Lookahead_is_limited_to_256_events(string oneMore, bool isSeen) => Assert.That(IsHopeless($"{oneMore}; {Sketch.Times(127, "append c")}; get b"), Is.EqualTo(isSeen));
 
     private static bool IsHopeless(string calls, Action<OptionalCalls>? prepare = null)
     {

@@ -11,22 +11,22 @@ public sealed class OrderSearchTests
 {
     [TestCase("read nil", 0)]
     [TestCase("read nil @0-15; write 1; read 9", 1)]
-    public void A_read_that_fits_is_no_choice(string calls, int visited) => Assert.That(Visited(LinearizableModel.Register(), calls), Is.EqualTo(visited));
+    public void A_matching_read_is_linearized_without_branching(string calls, int visited) => Assert.That(Visited(LinearizableModel.Register(), calls), Is.EqualTo(visited));
 
     [TestCase("write 1; write 1 ?; read 9", 1)]
     [TestCase("write 1 ?; write 2 ?; read 9", 2)]
     [TestCase("write 1 ?; write 2; read 9", 3)]
-    public void An_optional_call_must_change_something_that_the_next_depends_on(string calls, int visited) =>
+    public void An_indeterminate_call_is_tried_only_if_the_next_call_depends_on_it(string calls, int visited) =>
         Assert.That(Visited(LinearizableModel.Register(), calls), Is.EqualTo(visited));
 
     /// <summary>So it matters which came last: each of three is placed first, each pair in both orders, and after each of these the third.</summary>
     [Test]
-    public void What_the_next_call_must_depend_on_is_part_of_a_configuration() =>
+    public void A_configuration_includes_the_dependency_required_of_the_next_call() =>
         Assert.That(Visited(LinearizableModel.Counter(), "add 1 ?; add 2 ?; add 4 ?; read 9"), Is.EqualTo(3 + 6 + 6));
 
     /// <summary>Each of eight calls is placed after each subset of the other seven.</summary>
     [Test]
-    public void Orders_that_lead_to_the_same_are_followed_once() =>
+    public void Orders_that_reach_the_same_configuration_are_explored_once() =>
         Assert.That(Visited(LinearizableModel.Counter(), $"{Sketch.Times(8, i => $"add {i} @0-9")}; read 99"), Is.EqualTo(8 << 7));
 
     [Test]
@@ -35,7 +35,7 @@ public sealed class OrderSearchTests
 
     /// <summary>The three certain changes; the two optional ones after each of them; and the second certain one again, but not the third.</summary>
     [Test]
-    public void A_detour_through_optional_calls_ends_where_it_meets_the_direct_way() =>
+    public void A_path_through_indeterminate_calls_stops_where_it_joins_the_direct_path() =>
         Assert.That(Visited(LinearizableModel.Register(), "write 0; write 1 ?; cas [1 0] ?; cas [0 3]; write 4; read 9"), Is.EqualTo(3 + (3 * 2) + 1));
 
     [Test]
@@ -43,11 +43,11 @@ public sealed class OrderSearchTests
         Assert.That(Visited(LinearizableModel.KeyValue(), "append a @0-9; append b @0-9; append c @0-9; append d @0-9; get dcba"), Is.EqualTo(4 + 3 + 2 + 1));
 
     [Test]
-    public void A_short_search_ends_before_it_looks_at_the_clock() =>
+    public void A_short_search_finishes_without_checking_the_time_limit() =>
         Assert.That(LinearizableModel.Mutex().Decide(Sketch.Of("acquire; release"), Budgets.OfLooks(0)).Verdict, Is.EqualTo(Verdict.Valid));
 
     [Test]
-    public void All_memory_is_given_back()
+    public void A_search_releases_all_its_memory()
     {
         var budget = Budgets.Of();
         LinearizableModel.Counter().Decide(Sketch.Of($"add 2 ?; {Sketch.Times(300, "add 1")}"), budget);
@@ -68,7 +68,7 @@ public sealed class OrderSearchTests
     }
 
     [Test]
-    public void The_longest_order_keeps_nothing_of_one_that_was_taken_back()
+    public void The_longest_order_contains_no_backtracked_calls()
     {
         var partition = Sketch.Of("write 1 @0-15; write 2; read 1; read 9");
         using var search = new OrderSearch<OperationValue>(partition, new Alphabet(partition, call => call.IsRead), new RegisterModel(), Budgets.Of());

@@ -7,16 +7,16 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Linearizability.Search;
 public sealed class StateTableTests
 {
     [Test]
-    public void States_that_lead_to_nothing_that_was_seen_are_one() => Assert.That(AfterEachPut("get cd"), Is.EqualTo(new[] { 1, 1, 2 }));
+    public void States_that_cannot_produce_any_read_are_merged() => Assert.That(AfterEachPut("get cd"), Is.EqualTo(new[] { 1, 1, 2 }));
 
     [TestCase(4096, new[] { 1, 1, 1 })]
     [TestCase(4097, new[] { 1, 2, 3 })]
-    public void Of_too_many_different_reads_that_is_not_asked(int reads, int[] states) => Assert.That(AfterEachPut(Sketch.Times(reads, i => $"get {i}")), Is.EqualTo(states));
+    public void States_are_not_merged_when_there_are_too_many_distinct_reads(int reads, int[] states) => Assert.That(AfterEachPut(Sketch.Times(reads, i => $"get {i}")), Is.EqualTo(states));
 
     [TestCase(1, 1, true)]
     [TestCase(1_000, 1, false)]
     [TestCase(1, 50, false)]
-    public void A_large_state_takes_room_and_so_do_many_steps(int letters, int reads, bool hasRoom)
+    public void Large_states_and_many_transitions_count_against_the_memory_budget(int letters, int reads, bool hasRoom)
     {
         var budget = Budgets.Of(bytes: 1_000);
         using (var table = Table($"put {new string('a', letters)}; {Sketch.Times(reads, i => $"get {i}")}", budget))

@@ -8,7 +8,7 @@ public sealed class WindowTests
     [TestCase(1, 1, false)]
     [TestCase(2, 3, true)]
     [TestCase(3, -1, true)]
-    public void It_reaches_to_the_first_end_of_a_call_that_is_not_placed(int placed, int stuck, bool coversUnknown)
+    public void The_window_extends_to_the_first_completion_of_an_unlinearized_call(int placed, int stuck, bool coversUnknown)
     {
         var partition = Sketch.Of("write 1; write 2; write 3 ?; write 4");
         var events = new EventList(partition.Calls);

@@ -20,22 +20,22 @@ public sealed class AnalysisTests
     [TestCase("read-committed", 201, "Data graph")]
     [TestCase("cursor-stability", 1, "Data graph, versions, snapshots")]
     [TestCase("update-serializable", 1, "Data graph, versions, serial order")]
-    public void Only_what_decides_the_model_is_looked_at_and_of_long_histories_the_order_of_time_first(string consistency, int transactions, string expected) =>
+    public void Only_required_analyses_run_and_long_histories_try_real_time_order_first(string consistency, int transactions, string expected) =>
         Assert.That(new Watched(consistency, transactions).Work(), Is.EqualTo(expected));
 
     [Test]
     public void No_order_is_tried_once_a_read_is_wrong() => Assert.That(new Watched("serializable", 201) { HasGarbage = true }.Work(), Is.EqualTo("Data graph"));
 
     [Test]
-    public void Where_the_order_of_time_takes_too_long_the_model_itself_is_tried() =>
+    public void The_requested_model_is_tried_if_the_real_time_attempt_times_out() =>
         Assert.That(new Watched("serializable", 201) { GivesUp = true }.Work(), Is.EqualTo("RealTime graph, serial order, Data graph, serial order"));
 
     [Test]
-    public void A_model_that_asks_for_the_order_of_time_is_tried_once() =>
+    public void A_model_that_requires_real_time_order_is_tried_only_once() =>
         Assert.That(() => new Watched("strict-serializable", 201) { GivesUp = true }.Work(), Throws.TypeOf<UndecidedException>());
 
     [Test]
-    public void A_stronger_model_that_takes_too_long_decides_nothing([Values] bool givesUp)
+    public void A_timeout_on_a_stronger_model_leaves_the_result_partly_decided([Values] bool givesUp)
     {
         var analysis = new Watched("cursor-stability", 1) { GivesUp = givesUp };
 
@@ -67,12 +67,12 @@ public sealed class AnalysisTests
     }
 
     [Test]
-    public void Time_does_not_bind_a_model_that_does_not_ask_for_it() => Assert.That(InTurn.Analysed("w x 1 | r x nil", "prefix").Log.Counts, Is.Empty);
+    public void Real_time_order_is_ignored_by_models_that_do_not_require_it() => Assert.That(InTurn.Analysed("w x 1 | r x nil", "prefix").Log.Counts, Is.Empty);
 
     [TestCase("append x 1 | r x []", 1)]
     [TestCase("info append x 1 | r x []", 0)]
     [TestCase("info append x 1 | r x [1]", 1)]
-    public void Nothing_depends_on_an_indeterminate_transaction_that_nobody_read(string history, int expected) =>
+    public void An_unread_indeterminate_transaction_adds_no_dependencies(string history, int expected) =>
         Assert.That(InTurn.Analysed(history, "serializable").DependencyCount, Is.EqualTo(expected));
 
     [Test]

@@ -12,6 +12,6 @@ public sealed class AppendAnalysisTests
         Assert.That(InTurn.Analysed(history, "read-atomic").Log.Counts.GetValueOrDefault(AnomalyName.FracturedRead), Is.EqualTo(expected));
 
     [Test]
-    public void A_serial_order_needs_no_memory_for_the_pairs_of_appends_that_nobody_read() =>
+    public void A_serial_order_needs_no_memory_for_pairs_of_unread_appends() =>
         Assert.That(InTurn.Analysed(InTurn.Times(100, i => $"r y []; append x {i}"), "serializable", bytes: 40_000).Log.Counts, Is.Empty);
 }

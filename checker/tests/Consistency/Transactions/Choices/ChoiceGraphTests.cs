@@ -27,7 +27,7 @@ public sealed class ChoiceGraphTests
     }
 
     [Test]
-    public void A_cycle_is_told_from_the_edge_that_closes_it([Values] bool allowsAdjacentAnti)
+    public void A_reported_cycle_starts_at_the_edge_that_closes_it([Values] bool allowsAdjacentAnti)
     {
         var graph = new ChoiceGraph(DrawnGraph.Of("1 wr 0, 0 rw 2"), DependencyMask.All, allowsAdjacentAnti, StepMeter.Ample);
         Assert.That(DrawnGraph.Text(graph.TryAdd(DrawnGraph.Edge(2, DependencyKind.WriteWrite, 1))!), Is.EqualTo("2 ww 1 wr 0 rw 2"));
@@ -37,7 +37,7 @@ public sealed class ChoiceGraphTests
     [TestCase("2 rw 3", new[] { 3, 4, 4, 4 }, false, 2)]
     [TestCase("2 rw 3", new[] { 3, 4, 4, 4 }, true, 4)]
     [TestCase("0 wr 1, 2 rw 3", new[] { 4, 3, 4, 4 }, false, 2)]
-    public void No_way_back_is_looked_for_among_those_that_began_after_the_goal_was_over(string edges, int[] firstAfter, bool allowsAdjacentAnti, int steps)
+    public void The_cycle_search_skips_transactions_that_began_after_the_target_completed(string edges, int[] firstAfter, bool allowsAdjacentAnti, int steps)
     {
         var meter = new StepMeter();
         var graph = new ChoiceGraph(DrawnGraph.Of(edges, firstAfter), DependencyMask.All, allowsAdjacentAnti, meter.Budget);

@@ -18,7 +18,7 @@ public sealed class ChoiceSearchTests
     [TestCase("2 wr 3", "Deduced 1 likely (3 ww 2 wr 3); Supposed 0 likely ()")]
     [TestCase("3 wr 2", "Deduced 1 turned (2 ww 3 wr 2); Supposed 0 likely ()")]
     [TestCase("2 rw 3, 3 rw 2", "Impossible 1 likely (2 ww 3 rw 2, 3 ww 2 rw 3)")]
-    public void Nothing_is_supposed_before_all_is_deduced(string known, string expected)
+    public void The_search_makes_all_deductions_before_any_assumption(string known, string expected)
     {
         var history = DrawnHistory.OfWriters(4);
         var search = Search(history, history.Pairs(2), known, allowsAdjacentAnti: true);

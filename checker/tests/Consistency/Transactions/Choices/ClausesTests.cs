@@ -7,7 +7,7 @@ public sealed class ClausesTests
 {
     /// <summary>The clause is kept from round to round, as it is when choices are taken back.</summary>
     [Test]
-    public void The_last_literal_of_a_clause_is_chosen_when_all_others_are_false_and_no_sooner()
+    public void Unit_propagation_sets_the_last_literal_only_when_all_others_are_false()
     {
         int[] literals = [0, 3, 4, 7];
         var (clauses, random) = (new Clauses(StepMeter.Ample), new Random(1));
@@ -28,7 +28,7 @@ public sealed class ClausesTests
     }
 
     [Test]
-    public void A_clause_of_which_all_are_false_is_a_conflict([Range(1, 3)] int length)
+    public void A_clause_with_all_literals_false_is_a_conflict([Range(1, 3)] int length)
     {
         var (clauses, clause) = (new Clauses(StepMeter.Ample), new[] { 0, 2, 4 }[..length]);
         clauses.Add([.. clause]);

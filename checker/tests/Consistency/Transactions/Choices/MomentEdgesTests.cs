@@ -11,7 +11,7 @@ public sealed class MomentEdgesTests
     [TestCase("2 rw 0", false)]
     [TestCase("3 rw 0", false)]
     [TestCase("3 rw 1, 1 rw 0", true)]
-    public void A_snapshot_misses_nothing_that_was_over_when_it_began(string known, bool hasOrder)
+    public void A_snapshot_includes_everything_that_completed_before_it_began(string known, bool hasOrder)
     {
         var edges = new MomentEdges(DrawnGraph.Of(known, [2, 4, 4, 4]), new Moments(4, CommitRule.Snapshot, infersMissed: false));
         Assert.That(LikelyOrder.Of(edges, new int[edges.Count], StepMeter.Ample) is not null, Is.EqualTo(hasOrder));

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Choices;
 public sealed class MomentOrderTests
 {
     [Test]
-    public void What_must_come_later_is_moved_with_all_that_follows_it()
+    public void Adding_a_constraint_moves_its_target_and_all_successors()
     {
         var order = Ascending("0 wr 2, 2 wr 4", StepMeter.Ample);
         order.TryAdd(3, 0, label: 7, []);
@@ -32,7 +32,7 @@ public sealed class MomentOrderTests
     }
 
     [Test]
-    public void Only_the_conditions_before_a_mark_stay()
+    public void CutBack_keeps_only_the_constraints_before_the_mark()
     {
         var order = Ascending("", StepMeter.Ample);
         order.TryAdd(0, 1, label: 7, []);
@@ -44,7 +44,7 @@ public sealed class MomentOrderTests
     /// <summary>A move counts one step, one for each moment that is moved (10 and 20, not 95), and one for eight places. A refusal before it leaves no work behind.</summary>
     [TestCase(10, 90, 0)]
     [TestCase(90, 10, 1 + 2 + (80 / 8))]
-    public void A_condition_costs_nothing_if_it_is_kept_and_else_only_the_stretch_between_the_two(int from, int to, int steps)
+    public void A_satisfied_constraint_is_free_and_others_cost_only_the_affected_range(int from, int to, int steps)
     {
         var meter = new StepMeter();
         var order = Ascending("0 wr 1, 10 wr 20, 20 wr 95", meter.Budget);

@@ -18,7 +18,7 @@ public sealed class MomentsTests
     }
 
     [Test]
-    public void Under_prefixes_it_leads_to_a_commit_from_the_read_that_missed_it_or_from_the_earlier_commit([Values] bool infersMissed)
+    public void Under_prefixes_an_inferred_edge_leads_to_a_commit_from_a_read_or_an_earlier_commit([Values] bool infersMissed)
     {
         var moments = new Moments(2, CommitRule.Prefix, infersMissed);
         Assert.That(moments.Of(0, 1, DependencyKind.Inferred), Is.EqualTo((infersMissed ? moments.Read(0) : moments.Commit(0), moments.Commit(1))));

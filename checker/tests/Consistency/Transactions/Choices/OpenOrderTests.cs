@@ -28,7 +28,7 @@ public sealed class OpenOrderTests
     /// </summary>
     [TestCase(4, Verdict.Invalid)]
     [TestCase(3, Verdict.Valid)]
-    public void Orders_are_tried_and_taken_back(int conditions, Verdict expected)
+    public void The_search_backtracks_over_write_orders(int conditions, Verdict expected)
     {
         var report = Check(Puzzle(conditions), "serializable");
         Assert.Multiple(() =>
@@ -40,7 +40,7 @@ public sealed class OpenOrderTests
     }
 
     [Test]
-    public void What_no_time_is_left_to_try_is_unknown()
+    public void Reaching_the_memory_limit_while_ordering_writes_is_unknown()
     {
         var limits = new SearchLimits(TimeSpan.FromMinutes(1), MemoryBytes: 5_000);
         var script = AllAtOnce([.. Enumerable.Range(1, 60).Select(value => $"w x {value}"), "r x 1"]);
@@ -54,7 +54,7 @@ public sealed class OpenOrderTests
 
     /// <summary>Three appends that nobody read, and three that each miss one of them: snapshot isolation puts those in an order.</summary>
     [Test]
-    public void Appends_that_nobody_read_have_an_order_under_snapshot_isolation()
+    public void Unread_appends_must_have_an_order_under_snapshot_isolation()
     {
         var script = AllAtOnce("append x 1; append y 1; r z []", "append x 2; r y []; append z 1");
         Assert.Multiple(() =>

@@ -8,7 +8,7 @@ public sealed class OpenPairsTests
     [TestCase("0-3: w x 1 | 1-2: w x 2", "2?1")]
     [TestCase("0-2 info: w x 1 | 1-3: w x 2", "2?1")]
     [TestCase("0-3 info: w x 1 | 1-2 info: w x 2", "1?2")]
-    public void The_write_that_was_over_first_is_likely_the_earlier_or_else_the_one_named_first(string text, string expected)
+    public void The_likely_order_of_two_writes_is_by_completion_and_then_by_position(string text, string expected)
     {
         var history = new DrawnHistory(text);
         Assert.That(history.Text(history.Pairs(1)), Is.EqualTo(expected));

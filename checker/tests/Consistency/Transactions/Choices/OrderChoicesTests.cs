@@ -19,7 +19,7 @@ public sealed class OrderChoicesTests
     }
 
     [Test]
-    public void Of_two_pairs_without_an_order_the_earlier_in_time_is_told()
+    public void The_earlier_of_two_unorderable_pairs_is_reported()
     {
         var history = new DrawnHistory("0-8: w x 1 | 1-9: w x 2 | 2-4: w y 3 | 3-5: w y 4");
         var choices = new OrderChoices(history.Index, DrawnGraph.Of("0 rw 1, 1 rw 0, 2 rw 3, 3 rw 2"), history.Pairs(2), CommitRule.Snapshot, StepMeter.Ample);
@@ -27,7 +27,7 @@ public sealed class OrderChoicesTests
     }
 
     [Test]
-    public void An_argument_against_snapshots_takes_no_short_cut_over_two_anti_dependencies_in_a_row()
+    public void A_snapshot_isolation_proof_never_uses_two_adjacent_anti_dependencies()
     {
         var history = DrawnHistory.OfWriters(5);
         var choices = new OrderChoices(history.Index, DrawnGraph.Of("0 rw 2, 2 rw 1, 0 wr 3, 3 wr 4, 4 rw 1, 1 rw 0"), history.Pairs(1), CommitRule.Snapshot, StepMeter.Ample);
@@ -39,7 +39,7 @@ public sealed class OrderChoicesTests
     }
 
     [Test]
-    public void At_a_limit_it_is_told_how_much_was_open_and_there_is_no_argument()
+    public void Reaching_a_limit_reports_the_number_of_open_pairs_and_gives_no_proof()
     {
         var history = DrawnHistory.OfWriters(4);
         var budget = new CheckBudget(SearchLimits.Default with { MemoryBytes = 0 }, history.Meter, CancellationToken.None);

@@ -24,7 +24,7 @@ public sealed class PairChoicesTests
 
     [TestCase(true, 5)]
     [TestCase(false, 9)]
-    public void Going_back_gives_the_mark_before_the_consequences_if_any_were_drawn(bool wereDrawn, int expected)
+    public void Backtracking_returns_the_mark_from_before_any_propagation(bool wereDrawn, int expected)
     {
         var (choices, next) = (new PairChoices(3, StepMeter.Ample), 3);
         choices.BeginLevel();

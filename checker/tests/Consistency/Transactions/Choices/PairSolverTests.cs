@@ -9,7 +9,7 @@ public sealed class PairSolverTests
     private const int Count = 16;
 
     [Test]
-    public void An_order_is_found_if_there_is_one_and_else_the_pairs_involved_alone_have_none([Values(0, 20, 40)] int firstSeed)
+    public void The_solver_finds_an_order_or_an_unsatisfiable_subset_of_pairs([Values(0, 20, 40)] int firstSeed)
     {
         var history = DrawnHistory.OfWriters(Count);
         for (var seed = firstSeed; seed < firstSeed + 20; seed++)

@@ -6,10 +6,10 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Consistency;
 public sealed class ConsistencyModelsTests
 {
     [Test]
-    public void Every_name_means_one_model() => Assert.That(ConsistencyModels.AllNames, Is.Unique);
+    public void Model_names_and_aliases_are_unique() => Assert.That(ConsistencyModels.AllNames, Is.Unique);
 
     [Test]
-    public void The_table_names_only_what_it_has() =>
+    public void Every_implied_model_is_in_the_table() =>
         Assert.That(ConsistencyTable.Models.SelectMany(model => model.Implies).Distinct(), Is.SubsetOf(ConsistencyModels.Names));
 
     /// <summary>The names that Elle knows, as its consistency_model.clj lists them.</summary>
@@ -31,7 +31,7 @@ public sealed class ConsistencyModelsTests
     }
 
     [Test]
-    public void Weaker_models_stand_before_those_that_imply_them()
+    public void Weaker_models_are_listed_before_those_that_imply_them()
     {
         var names = ConsistencyModels.Names.ToList();
         Assert.That(ConsistencyTable.Models.Where(model => model.Implies.Any(weaker => names.IndexOf(weaker) > names.IndexOf(model.Name))), Is.Empty);
@@ -46,7 +46,7 @@ public sealed class ConsistencyModelsTests
 
     /// <summary>The whole table, read beside Adya's thesis, Bailis, Cerone, and Elle's consistency_model.clj.</summary>
     [Test]
-    public void The_table_is_as_verified() => VerifiedText.Is(
+    public void The_table_matches_its_snapshot() => VerifiedText.Is(
         "consistency-models",
         string.Concat(ConsistencyTable.Models.Select(model =>
             $"{string.Join(" = ", model.Aliases.Prepend(model.Name))}{(ConsistencyTable.PartlyDecided.Contains(model.Name) ? " (partly decided)" : "")}\n  stronger than {string.Join(' ', model.Implies)}\n"
@@ -99,6 +99,6 @@ public sealed class ConsistencyModelsTests
     [TestCase("future-read", "read-atomic")]
     [TestCase("dirty-update", "read-committed")]
     [TestCase("nothing", null)]
-    public void An_anomaly_is_opposed_by_the_model_that_names_it_or_else_by_the_weakest_that_forbids_it(string anomaly, string? model) =>
+    public void An_anomaly_maps_to_the_model_that_names_it_or_else_the_weakest_that_forbids_it(string anomaly, string? model) =>
         Assert.That(ConsistencyModels.Opposing(anomaly)?.Name, Is.EqualTo(model));
 }

@@ -12,7 +12,7 @@ internal sealed class ForbiddenAnomaliesTests
     [TestCase("update-serializable", false, true, CommitRule.Serial)]
     [TestCase("snapshot-isolation", true, true, CommitRule.Snapshot)]
     [TestCase("serializable", true, true, CommitRule.Serial)]
-    public void A_model_tells_how_it_is_decided(string consistency, bool isDecided, bool needsMore, CommitRule sufficient)
+    public void Each_consistency_model_declares_its_decision_procedure(string consistency, bool isDecided, bool needsMore, CommitRule sufficient)
     {
         var forbidden = InTurn.ForbiddenBy(consistency);
 
@@ -21,7 +21,7 @@ internal sealed class ForbiddenAnomaliesTests
 
     [TestCase("G-single-item", false, CommitRule.Snapshot)]
     [TestCase("G2-item", true, CommitRule.Serial)]
-    public void An_anomaly_besides_is_decided_only_if_it_asks_for_one_order(string anomaly, bool isDecided, CommitRule sufficient)
+    public void An_extra_forbidden_anomaly_is_decided_only_if_it_requires_a_single_order(string anomaly, bool isDecided, CommitRule sufficient)
     {
         var forbidden = new ForbiddenAnomalies(ConsistencyModels.Find("read-committed")!, new TransactionOptions { Anomalies = [anomaly] });
 
@@ -32,6 +32,6 @@ internal sealed class ForbiddenAnomaliesTests
     [TestCase("snapshot-isolation", "G-nonadjacent-item")]
     [TestCase("strong-session-snapshot-isolation", "G-nonadjacent-item-process")]
     [TestCase("strict-serializable", "G2-item-realtime")]
-    public void Without_an_order_of_commits_there_is_at_least_what_the_model_is_there_to_forbid(string consistency, string expected) =>
+    public void A_missing_commit_order_maps_to_the_defining_anomaly_of_the_model(string consistency, string expected) =>
         Assert.That(InTurn.ForbiddenBy(consistency).Gravest, Is.EqualTo(expected));
 }

@@ -8,11 +8,11 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 public sealed class ChosenCyclesTests
 {
     [Test]
-    public void Beside_a_cycle_of_writes_one_with_a_read_and_one_with_a_missed_write_are_told() =>
+    public void Cycles_with_a_read_or_an_anti_dependency_are_reported_along_with_a_write_cycle() =>
         Assert.That(Find("0 ww 1, 1 ww 0, 0 ww 2, 2 wr 0, 0 ww 3, 3 rw 0"), Is.EqualTo("0 ww 1 ww 0; 0 ww 2 wr 0; 0 ww 3 rw 0"));
 
     [Test]
-    public void With_the_order_in_time_only_what_is_graver_is_added() => Assert.That(Find("0 wr 1, 1 ww 0", [1, 2]), Is.EqualTo("0 wr 1 ww 0; 0 time 1 ww 0"));
+    public void Real_time_edges_add_only_more_severe_cycles() => Assert.That(Find("0 wr 1, 1 ww 0", [1, 2]), Is.EqualTo("0 wr 1 ww 0; 0 time 1 ww 0"));
 
     [TestCase("0 inferred 1, 1 wr 2, 2 wr 0, 1 rw 0", "0 inferred 1 wr 2 wr 0; 0 inferred 1 rw 0")]
     [TestCase("0 inferred 1, 1 wr 2, 2 wr 3, 3 wr 4, 4 rw 0, 0 rw 5, 5 wr 6, 6 rw 7, 7 wr 0", "0 inferred 1 wr 2 wr 3 wr 4 rw 0; 0 rw 5 wr 6 rw 7 wr 0")]
@@ -20,11 +20,11 @@ public sealed class ChosenCyclesTests
         Assert.That(Find(edges), Is.EqualTo(expected));
 
     [Test]
-    public void Of_two_rings_of_writes_in_one_component_the_smaller_is_told() =>
+    public void The_shorter_of_two_write_cycles_in_a_component_is_reported() =>
         Assert.That(Find("0 ww 1, 1 ww 2, 2 ww 0, 3 ww 4, 4 ww 3, 0 rw 3, 4 rw 1"), Is.EqualTo("3 ww 4 ww 3"));
 
     [Test]
-    public void Of_two_forks_the_smaller_is_told()
+    public void The_smaller_of_two_forks_is_reported()
     {
         var graph = DrawnGraph.Of("0 wr 1, 1 wr 2, 2 rw 3, 3 wr 4, 4 rw 0, 5 wr 6, 6 rw 7, 7 wr 8, 8 rw 5");
         Assert.That(DrawnGraph.Text(CycleSearch.FindFork(graph, infersMissed: false, StepMeter.Ample)!), Is.EqualTo("5 wr 6 rw 7 wr 8 rw 5"));

@@ -19,11 +19,11 @@ public sealed class CycleSearchTests
 
     [Test]
     [Category("Slow")]
-    public void A_long_cycle_needs_no_stack() =>
+    public void A_long_cycle_does_not_overflow_the_stack() =>
         Assert.That(Search(Ring(50_000, DependencyKind.WriteRead), 50_000).Single().Nodes, Has.Length.EqualTo(50_000));
 
     [Test]
-    public void Anti_dependencies_next_to_each_other_make_another_class_than_others()
+    public void Adjacent_and_nonadjacent_anti_dependencies_give_different_cycle_classes()
     {
         (int, int, DependencyKind)[] apart =
             [(0, 1, DependencyKind.ReadWrite), (1, 2, DependencyKind.WriteRead), (2, 3, DependencyKind.ReadWrite), (3, 0, DependencyKind.WriteRead)];
@@ -38,7 +38,7 @@ public sealed class CycleSearchTests
 
     /// <summary>Node 0 is over before all others begin, and a write leads from the last of them back to it.</summary>
     [Test]
-    public void The_order_in_time_closes_a_cycle()
+    public void A_real_time_edge_can_close_a_cycle()
     {
         var firstAfter = Enumerable.Repeat(1000, 1000).ToArray();
         firstAfter[0] = 1;

@@ -7,6 +7,6 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Cycles;
 public sealed class CycleTests
 {
     [Test]
-    public void No_cycle_leads_through_nodes_between_which_is_no_dependency() =>
+    public void Building_a_cycle_over_a_missing_dependency_throws() =>
         Assert.That(() => Cycle.Through(DrawnGraph.Of("0 ww 1"), [0, 1], DependencyMask.All), Throws.InvalidOperationException.With.Message.EqualTo("the path is none"));
 }

@@ -10,7 +10,7 @@ public sealed class AppendAnomalyTests
         Is.EqualTo("#5 read x as [1 1], with 1 twice."));
 
     [Test]
-    public void Nobody_is_blamed_for_what_nobody_read() => Assert.That(
+    public void Describing_an_element_that_was_never_read_throws() => Assert.That(
         () => AppendAnomaly.Duplicate(InTurn.Index("r x [1]"), key: 0, branch: 0, position: 1),
         Throws.InvalidOperationException.With.Message.Contains("has a reader"));
 }

@@ -29,11 +29,11 @@ internal sealed class AppendProofTests
         Assert.That(Explain(InTurn.Index(history), DependencyKind.WriteRead), Is.EqualTo($"T2 read {read}, whose 1 was appended by T1"));
 
     [Test]
-    public void No_reason_is_made_up([Values] DependencyKind kind) => Assert.That(
+    public void Explaining_a_dependency_without_evidence_throws([Values] DependencyKind kind) => Assert.That(
         () => Explain(InTurn.Index("r x []; append x 1 | r y []; append y 1"), kind), Throws.InvalidOperationException.With.Message.EqualTo($"nothing proves the {kind}"));
 
     [Test]
-    public void No_reader_is_made_up()
+    public void Explaining_an_append_order_without_a_reader_throws()
     {
         var index = InTurn.Index("append x 1 | append x 2 | r x [1]");
         index.Table.Lists[0].Add(ValueCodes.OfSmall(2));

@@ -14,7 +14,7 @@ public sealed class ChoiceTextTests
     private static readonly Dependency Missed = new(DependencyKind.ReadWrite, OrderLevel.RealTime);
 
     [Test]
-    public void An_argument_is_told_step_by_step() => Assert.That(Argue(2).Proof, Is.EqualTo("""
+    public void A_proof_is_printed_step_by_step() => Assert.That(Argue(2).Proof, Is.EqualTo("""
           T1 is #1: [w k0 0], by process 100 at n1
           T2 is #3: [w k0 1], by process 101 at n1
           T3 is #5: [w k1 2], by process 102 at n1
@@ -37,7 +37,7 @@ public sealed class ChoiceTextTests
         """));
 
     [Test]
-    public void The_anomaly_is_named_after_the_cycle_that_proves_least() =>
+    public void The_anomaly_is_named_after_its_weakest_cycle() =>
         Assert.That((InTurn.Named([Argue(2)]), Argue(2).Key), Is.EqualTo(("G-single-item-realtime 1 3 5 7", "k1")));
 
     [Test]

@@ -24,16 +24,16 @@ internal sealed class RegisterProofTests
         Is.EqualTo("T1 read y as 1, which is older than T2's 2: #9 read 2, though it saw x as 1, which #5 wrote together with 1"));
 
     [Test]
-    public void No_dependency_is_made_up([Values] DependencyKind kind) => Assert.That(
+    public void Explaining_a_dependency_without_evidence_throws([Values] DependencyKind kind) => Assert.That(
         () => Explain("r x nil; w x 1 | r y nil; w y 1", kind), Throws.InvalidOperationException.With.Message.EqualTo($"nothing proves the {kind}"));
 
     [Test]
-    public void No_order_of_versions_is_made_up([Values] OrderLevel level) => Assert.That(
+    public void Explaining_a_version_order_without_evidence_throws([Values] OrderLevel level) => Assert.That(
         () => ProofOf(InTurn.Table("w x 1 | w x 2")).Reason(0, new VersionEdge(1, 0, level, IsAssumed: true)),
         Throws.InvalidOperationException.With.Message.Contains("no reason"));
 
     [Test]
-    public void A_transaction_without_an_invocation_was_not_over_before_it_began() => Assert.That(
+    public void A_transaction_without_an_invocation_does_not_precede_itself() => Assert.That(
         ProofOf(InTurn.Completions("w x 1 | r x 1; w x 2 | r x 1")).Reason(0, new VersionEdge(2, 0, OrderLevel.Process, IsAssumed: true)),
         Is.EqualTo("#1 wrote 2 and completed before #2 began and read 1, both by process 0"));
 

@@ -20,7 +20,7 @@ public sealed class AppendEdgesTests
 
     [TestCase(TwoMissTwo, "2 rw 0, 2 rw 1, 3 rw 1")]
     [TestCase("0-10: append x 1 | 1-1: r x []; append x 2", "1 inferred 0")]
-    public void With_more_a_reader_comes_before_one_that_was_over_or_else_before_those_beside_it(string history, string expected) =>
+    public void Above_the_edge_limit_a_reader_precedes_one_completed_append_or_the_concurrent_ones(string history, string expected) =>
         Assert.That(DrawnGraph.Text(EdgesOf(WithManyUnread(history, steps: 2049))), Is.EqualTo(expected));
 
     [Test]

@@ -20,10 +20,10 @@ public sealed class NonadjacentGraphTests
     [TestCase("0 ww 1", true, "0 ww 1, 2 ww 1")]
     [TestCase("0 inferred 1", false, "0 inferred 1, 2 inferred 1")]
     [TestCase("0 inferred 1", true, "2 inferred 1")]
-    public void Among_prefixes_it_may_only_follow_a_read(string edge, bool infersMissed, string expected) =>
+    public void Under_prefix_consistency_an_anti_dependency_may_only_follow_a_read(string edge, bool infersMissed, string expected) =>
         Assert.That(DrawnGraph.Text(NonadjacentGraph.OfPrefixes(DrawnGraph.Of(edge), infersMissed)), Is.EqualTo(expected));
 
     [Test]
-    public void It_may_follow_the_order_in_time() =>
+    public void An_anti_dependency_may_follow_a_real_time_edge() =>
         Assert.That(Enumerable.Range(0, 4).Select(NonadjacentGraph.Of(DrawnGraph.Of("", [1, 2]), DependencyMask.All).FirstAfter), Is.EqualTo(new[] { 3, 4, 3, 4 }));
 }

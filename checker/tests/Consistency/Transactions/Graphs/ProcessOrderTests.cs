@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Graphs;
 public sealed class ProcessOrderTests
 {
     [Test]
-    public void Other_processes_and_what_was_not_committed_are_passed_over()
+    public void Process_order_skips_other_processes_and_uncommitted_transactions()
     {
         var script = new TransactionScript().Ok(0, 1, "w x 1", process: 1).Ok(2, 3, "w x 2", process: 1).Ok(4, 5, "w x 3", process: 2).Ok(6, 7, "w x 4", process: 1);
         var events = script.ToEvents();

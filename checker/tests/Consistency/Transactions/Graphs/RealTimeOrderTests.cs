@@ -11,7 +11,7 @@ public sealed class RealTimeOrderTests
     [TestCase("0-1 info: w x 1 | 2-3: w x 2", new[] { 2, 2 })]
     [TestCase("0-0: w x 1 | 2-3: w x 2", new[] { 1, 2 })]
     [TestCase("0-1: w x 1 | 2-2: w x 2 | 3-3: w x 3", new[] { 1, 2, 3 })]
-    public void After_a_transaction_come_those_that_began_when_it_had_completed(string history, int[] expected) =>
+    public void A_transaction_precedes_those_invoked_after_it_completed(string history, int[] expected) =>
         Assert.That(RealTimeOrder.FirstAfter(new DrawnHistory(history).Table), Is.EqualTo(expected));
 
     /// <summary>Of a long history the order in time is tried first. The pairs of writes that it settles are left out then, so the graph must have it.</summary>

@@ -9,7 +9,7 @@ public sealed class ExcerptsTests
     [TestCase(new[] { 0, 2 }, "[… 2 …]")]
     [TestCase(new[] { 0, 1, 3 }, "[1 … 3]")]
     [TestCase(new[] { 0, 1, 2, 3 }, "[1 2 3]")]
-    public void A_list_shows_where_the_appends_of_others_were(int[] kept, string list) => Assert.That(
+    public void An_excerpt_marks_list_elements_appended_by_omitted_transactions(int[] kept, string list) => Assert.That(
         InTurn.Lines(new Excerpts(InTurn.Index("r x [1 2 3]; r y [] | append x 1 | append x 2 | append x 3")).Of(kept))[0],
         Is.EqualTo($"#1: [r x {list}] [r y []], by process 100 at n1"));
 
@@ -22,17 +22,17 @@ public sealed class ExcerptsTests
     }
 
     [Test]
-    public void What_was_read_of_others_in_a_register_is_left_out() => Assert.That(
+    public void An_excerpt_elides_register_values_written_by_omitted_transactions() => Assert.That(
         InTurn.Lines(new Excerpts(InTurn.Index("w y 1 | r x 7; r y 1; r z nil")).Of([1])), Is.EqualTo(["#3: [r x 7] [r y …] [r z nil], by process 101 at n1"]));
 
     [Test]
-    public void A_failure_that_is_the_very_first_event_stays_one() => Assert.That(
+    public void An_excerpt_preserves_a_failure_at_the_first_event() => Assert.That(
         InTurn.Lines(new Excerpts(new KeyIndex(InTurn.Completions("fail w x 1 | r x 1"))).Of([0, 1])),
         Is.EqualTo(["#0: [w x 1], by process 0 at n1, failed", "#1: [r x 1], by process 0 at n1"]));
 
     [TestCase("r x [2 7 1] | append x 1 | append x 2 | append x 3", new[] { 2, 1 })]
     [TestCase("r x 1; w y 1 | fail w x 1", new[] { 1 })]
     [TestCase("r x 1 | fail w x 1 | w x 1 | fail w x 1", new[] { 2 })]
-    public void The_writer_of_what_was_read_is_one_that_did_not_fail_if_there_is_one(string history, int[] writers) =>
+    public void WritersFor_prefers_writers_that_did_not_fail(string history, int[] writers) =>
         Assert.That(new Excerpts(InTurn.Index(history)).WritersFor(0), Is.EqualTo(writers));
 }

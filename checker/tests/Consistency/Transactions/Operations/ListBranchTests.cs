@@ -16,10 +16,10 @@ public sealed class ListBranchTests
     [TestCase(2, 1)]
     [TestCase(4, 2)]
     [TestCase(8, 3)]
-    public void A_beginning_of_the_text_tells_how_many_elements_it_has(int bytes, int count) => Assert.That(Of("12", "3", "456").CountAt(bytes), Is.EqualTo(count));
+    public void CountAt_returns_the_number_of_elements_in_a_text_prefix(int bytes, int count) => Assert.That(Of("12", "3", "456").CountAt(bytes), Is.EqualTo(count));
 
     [Test]
-    public void A_beginning_that_does_not_end_with_an_element_has_no_count([Values(0, 1, 3, 7, 9)] int bytes) => Assert.That(Of("12", "3", "456").CountAt(bytes), Is.Negative);
+    public void CountAt_is_negative_for_a_prefix_that_does_not_end_with_an_element([Values(0, 1, 3, 7, 9)] int bytes) => Assert.That(Of("12", "3", "456").CountAt(bytes), Is.Negative);
 
     private static ListBranch Of(params string[] elements)
     {

@@ -17,7 +17,7 @@ public sealed class LongMapTests
     }
 
     [Test]
-    public void A_map_that_was_cleared_knows_only_what_came_since([Values(0, 1000)] int expected)
+    public void A_cleared_map_contains_only_later_entries([Values(0, 1000)] int expected)
     {
         var map = new LongMap();
         for (var i = 0; i < 100; i++)

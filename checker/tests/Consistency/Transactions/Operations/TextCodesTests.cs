@@ -24,7 +24,7 @@ public sealed class TextCodesTests
 
     /// <summary>Among so many, some are bound to have the same 32 bits of a hash.</summary>
     [Test]
-    public void The_texts_of_a_long_history_are_all_told_apart()
+    public void Many_distinct_strings_all_get_distinct_codes()
     {
         var codes = new TextCodes();
 

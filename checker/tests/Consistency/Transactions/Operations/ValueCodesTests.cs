@@ -18,7 +18,7 @@ internal sealed class ValueCodesTests
     ];
 
     [Test]
-    public void Equal_values_have_equal_codes_and_others_have_others()
+    public void Values_share_a_code_exactly_when_they_are_equal()
     {
         var codes = new ValueCodes();
 

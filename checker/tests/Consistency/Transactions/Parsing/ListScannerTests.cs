@@ -10,7 +10,7 @@ public sealed class ListScannerTests
     private const string Before = "before,";
 
     [Test]
-    public void A_list_is_read_as_itself_whichever_two_came_before()
+    public void A_list_is_parsed_correctly_regardless_of_the_two_before_it()
     {
         string[] lists = ["[]", "[1]", "[12]", "[123]", "[1,2]", "[1,3]", "[1,23]", "[1,2,3]", "[2]"];
         foreach (var three in lists.SelectMany(first => lists.SelectMany(second => lists.Select(third => new[] { first, second, third }))))
@@ -34,7 +34,7 @@ public sealed class ListScannerTests
     }
 
     [Test]
-    public void What_is_no_whole_list_is_left([Values("[]", "[1]", "[1,2]")] string known)
+    public void The_scanner_declines_malformed_or_unsupported_lists([Values("[]", "[1]", "[1,2]")] string known)
     {
         string[] texts = ["", "[", "7]", "(1]", "[1", "[1,", "[1,2", "[1,]", "[,1]", "[1}", "[1 2]", "[1,,2]", "[-1]", "[[1]]", "[\"a\"", "[\"a\" \"b\"]"];
 

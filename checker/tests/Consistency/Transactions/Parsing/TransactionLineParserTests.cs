@@ -12,7 +12,7 @@ public sealed class TransactionLineParserTests
     private const string Invocation = "{'process':0,'type':'invoke','value':[['append','x',1],['r','y',null]]}";
 
     [Test]
-    public void A_transaction_is_called_by_the_index_that_its_completion_has([Values("", " ")] string space, [Values(0, 70)] int index) => Assert.That(
+    public void A_transaction_is_identified_by_its_completion_index([Values("", " ")] string space, [Values(0, 70)] int index) => Assert.That(
         Parse("{'index':5,'process':0,'type':'invoke','value':[]}", $"{{'index':{index},{space}'process':0,'type':'ok','value':[]}}"), Is.EqualTo($"#{index}:, by process 0"));
 
     [TestCase("{'process':0,'type':'ok','f':'txn'}")]
@@ -30,7 +30,7 @@ public sealed class TransactionLineParserTests
     [TestCase(Invocation, "process 0 invokes an operation before its previous one has completed")]
     [TestCase("{'process':1,'type':'ok','value':[]}", "process 1 completes an operation that it did not invoke")]
     [TestCase("{'process':1,'type':'invoke','f':'txn'}", "the value is not a list of steps such as [r k v]")]
-    public void An_event_that_cannot_follow_is_refused(string line, string reason) =>
+    public void An_event_that_cannot_follow_the_invocation_is_rejected(string line, string reason) =>
         Assert.That(() => Parse(Invocation, line), Throws.TypeOf<MalformedHistoryException>().With.Message.EqualTo($"operation 1: {reason}"));
 
     [TestCase("['append','x',1]", "a transaction's completion has different steps than its invocation")]

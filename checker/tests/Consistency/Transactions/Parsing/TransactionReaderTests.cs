@@ -16,7 +16,7 @@ public sealed class TransactionReaderTests
 {
     [Test]
     [Category("Slow")]
-    public void Our_own_lines_are_read_as_their_operations_are([Values] TransactionModel model, [Values] bool hasTexts)
+    public void Parsing_written_lines_gives_the_same_table_as_the_operations([Values] TransactionModel model, [Values] bool hasTexts)
     {
         var operations = new SyntheticTransactions(1) { Transactions = 10_000, Registers = model == TransactionModel.RwRegister, IndeterminateShare = 0.05 }.Make()
             .Select(operation => hasTexts ? operation with { Value = WithTexts(operation.Value) } : operation)
@@ -29,7 +29,7 @@ public sealed class TransactionReaderTests
 
     /// <summary>Or a long history takes many times as long to read.</summary>
     [Test]
-    public void Our_own_lines_need_no_general_reader([Values] TransactionModel model, [Values] bool hasTexts)
+    public void Lines_written_by_the_suite_are_parsed_by_the_fast_scanner([Values] TransactionModel model, [Values] bool hasTexts)
     {
         var operations = new SyntheticTransactions(3) { Transactions = 2_000, Registers = model == TransactionModel.RwRegister, IndeterminateShare = 0.05 }.Make()
             .Select(operation => operation with { Value = hasTexts ? WithTexts(operation.Value) : operation.Value, Error = operation.Type == OperationType.Info ? "gone" : null });
@@ -75,7 +75,7 @@ public sealed class TransactionReaderTests
     [TestCase("""
         {"process":0,"type":"invoke","f":"read","key":"x"}
         """, TransactionModel.ListAppend, "test:1: operation 0: the value is not a list of steps such as [r k v]")]
-    public void Histories_are_understood_or_refused_by_line(string text, TransactionModel model, string expected) =>
+    public void Histories_are_parsed_or_rejected_with_the_position_of_the_error(string text, TransactionModel model, string expected) =>
         Assert.That(Understand(model, text), Does.Contain(expected));
 
     [TestCase("$0")]
@@ -123,7 +123,7 @@ public sealed class TransactionReaderTests
     }
 
     [Test]
-    public void Progress_is_told_now_and_then_and_in_the_end()
+    public void Progress_is_reported_every_4096_events_and_at_the_end()
     {
         var text = string.Concat(Enumerable.Range(0, 4100).Select(process => $"{{:process {process} :type :invoke :value []}}\n"));
         using var input = HistoryInput.Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "test");
@@ -151,7 +151,7 @@ public sealed class TransactionReaderTests
     }
 
     [Test]
-    public void A_list_in_a_last_line_that_was_cut_off_is_not_judged()
+    public void A_list_in_a_truncated_last_line_is_ignored()
     {
         var text = Text(new TransactionScript().Ok(0, 1, "append x 1; r x [1]").Ok(2, 3, "r x [1 1]").ToEvents());
 

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Parsing;
 public sealed class TransactionScannerTests
 {
     [Test]
-    public void Every_known_property_is_taken()
+    public void The_scanner_reads_every_known_property()
     {
         var line = Scan("{'index':7,'time':9,'process':2147483647,'type':'ok','f':'txn','value':[],'node':'n1','error':null}")!.Value;
 
@@ -29,7 +29,7 @@ public sealed class TransactionScannerTests
     [TestCase("{'value':[],'type':'ok'}")]
     [TestCase("{'type':'ok','value':}")]
     [TestCase("{'type':'ok','value':[}")]
-    public void Other_lines_are_left(string line) => Assert.That(Scan(line), Is.Null);
+    public void The_scanner_declines_unsupported_lines(string line) => Assert.That(Scan(line), Is.Null);
 
     [TestCase("[['r',1,null],['read','x',[1]],['append',1,'a']]", true)]
     [TestCase("[['r',1,null],]", false)]
@@ -39,7 +39,7 @@ public sealed class TransactionScannerTests
     [TestCase("[['append',1,]", false)]
     [TestCase("[['append',1,null]]", false)]
     [TestCase("[['w',1,1]]", false)]
-    public void Only_whole_steps_of_the_model_are_taken(string steps, bool isTaken) => Assert.That(Scan($"{{'type':'ok','value':{steps}}}").HasValue, Is.EqualTo(isTaken));
+    public void The_scanner_accepts_only_complete_steps_of_the_model(string steps, bool isTaken) => Assert.That(Scan($"{{'type':'ok','value':{steps}}}").HasValue, Is.EqualTo(isTaken));
 
     private static ScannedLine? Scan(string text)
     {

@@ -6,7 +6,7 @@ public sealed class AppendReadsTests
 {
     [TestCase("r x [7] | r x [7] | r x [7 8]", "garbage-read 1, garbage-read 5")]
     [TestCase("fail append x 1 | r x [] | r x [1] | r x [1]", "G1a 1 5")]
-    public void A_wrong_element_is_told_once_with_its_first_reader(string history, string expected) =>
+    public void A_wrong_element_is_reported_once_with_its_first_reader(string history, string expected) =>
         Assert.That(InTurn.Named(InTurn.Analysed(history, "read-committed").Log.Kept), Is.EqualTo(expected));
 
     [TestCase("append x 1 | append x 2 | r x [1]; r x [2]", true)]

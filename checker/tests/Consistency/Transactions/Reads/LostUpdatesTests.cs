@@ -11,6 +11,6 @@ public sealed class LostUpdatesTests
     [TestCase("r x 7; w x 1 | r x 8; w x 2", "")]
     [TestCase("append x 1 | r x [1]; append x 2 | r x [1]; append x 3", "lost-update 3 5")]
     [TestCase("r x nil; w x 1 | r x nil; w x 2 | r x nil; w x 3", "lost-update 1 3, lost-update 1 5")]
-    public void An_update_is_lost_only_on_one_of_the_same_version_of_the_same_key(string history, string expected) =>
+    public void A_lost_update_requires_two_updates_of_the_same_version_of_a_key(string history, string expected) =>
         Assert.That(InTurn.Named(InTurn.Analysed(history, "read-committed").Log.Kept.Where(anomaly => anomaly.Name == AnomalyName.LostUpdate)), Is.EqualTo(expected));
 }

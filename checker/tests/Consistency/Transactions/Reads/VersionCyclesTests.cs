@@ -32,7 +32,7 @@ public sealed class VersionCyclesTests
     }
 
     [Test]
-    public void Each_key_is_told_once_by_the_cycle_that_relies_on_least() => Assert.That(
+    public void Each_key_is_reported_once_with_the_cycle_that_needs_the_fewest_assumptions() => Assert.That(
         InTurn.Named(Find("w a 1 | r x 2; w x 1 | r x 1; w x 2 | w y 1 | w y 2 | r y 1; r x nil")), Is.EqualTo("cyclic-versions 3 5, cyclic-versions-realtime 7 9"));
 
     private static IEnumerable<Anomaly> Find(string history) =>

@@ -20,11 +20,11 @@ public sealed class AppendOrdersTests
 
     [TestCase("r x [9] | r y [9]", false)]
     [TestCase("r x [] | r y [9 9]", true)]
-    public void What_nobody_appended_is_a_duplicate_only_within_one_list(string history, bool expected) =>
+    public void An_element_never_appended_is_a_duplicate_only_within_one_list(string history, bool expected) =>
         Assert.That(new DrawnHistory(history).OrdersOfLists().IsContested(1), Is.EqualTo(expected));
 
     [Test]
-    public void The_first_repetition_is_told_with_the_first_read_that_shows_it()
+    public void The_first_duplicate_is_reported_with_the_first_read_that_shows_it()
     {
         var log = new AnomalyLog();
         _ = new AppendOrders(new DrawnHistory("0-1: append x 1; append x 2 | 2-3: r x [1 1] | 4-5: r x [1 1 2 2]").Index, log);

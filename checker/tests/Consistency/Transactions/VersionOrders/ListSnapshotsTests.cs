@@ -12,7 +12,7 @@ public sealed class ListSnapshotsTests
     [TestCase("append x 2; append x 3; r x [3]", null)]
     [TestCase("r x [1]; r x [1]", null)]
     [TestCase("append x 1", null)]
-    public void A_first_read_shows_the_list_that_stood_before_the_own_appends(string transaction, int? length)
+    public void The_snapshot_of_a_first_read_excludes_appends_of_its_own_transaction(string transaction, int? length)
     {
         var history = new DrawnHistory(transaction);
         Assert.That(new ListSnapshots(history.Table, history.Chains).Of(history.Table.Steps.Length - 1)?.Length, Is.EqualTo(length));

@@ -17,7 +17,7 @@ public sealed class RegisterOrdersTests
     [TestCase("0-9: w x 1 | 1-2: w x 2 | 3-4: w x 3", "2<3")]
     [TestCase("0-1: r x nil; w x 1 | 2-3: w x 2", "1<2")]
     [TestCase("0-0: r x nil; w x 1 | 1-1: w x 2", "1<2")]
-    public void In_time_a_version_follows_those_that_were_left_directly_before(string history, string expected) =>
+    public void In_real_time_order_a_version_follows_its_immediate_predecessors(string history, string expected) =>
         Assert.That(OrderOf(history, OrderLevel.RealTime), Is.EqualTo(expected));
 
     [Test]

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Consistency.Transactions.Visibility;
 public sealed class AtomicReadsTests
 {
     [Test]
-    public void Each_committed_transaction_is_asked_what_it_missed_and_counts_as_a_step()
+    public void Each_committed_transaction_is_checked_for_missed_writes_and_costs_one_step()
     {
         var history = new DrawnHistory("w x 1; w y 1 | r x 1; r y nil | 0-1 fail: r x nil");
         var (facts, missed) = (history.FactsOfRegisters(), new List<MissedWrite>());

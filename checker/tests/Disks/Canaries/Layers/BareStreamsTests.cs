@@ -16,7 +16,7 @@ public sealed class BareStreamsTests
     [TestCase("100161616161", "old", "a snappy block", false)]
     [TestCase("808080042061", "old", "a snappy block", true)]
     [TestCase("818080042061", "old", "a snappy block", false)]
-    public void A_packing_is_tried_if_the_beginning_or_the_name_fits(string hex, string file, string name, bool isTried) =>
+    public void A_compression_format_is_tried_if_the_header_or_the_file_name_matches(string hex, string file, string name, bool isTried) =>
         Assert.That(BareStreams.Of(Convert.FromHexString(hex), file).Exists(packing => packing.Name == name), Is.EqualTo(isTried));
 
     [Test]

@@ -23,7 +23,7 @@ public sealed class BorrowedBufferTests
 
     /// <summary>The pool may drop a buffer of itself at a collection, but not in every attempt.</summary>
     [TestCaseSource(nameof(Names))]
-    public void The_pool_has_the_same_buffers_afterwards(string decoder) => Assert.That(Enumerable.Range(0, 10).Any(_ => KeepsThePool(decoder)), Is.True);
+    public void Decoders_return_their_buffers_to_the_pool(string decoder) => Assert.That(Enumerable.Range(0, 10).Any(_ => KeepsThePool(decoder)), Is.True);
 
     private static bool KeepsThePool(string decoder)
     {

@@ -15,7 +15,7 @@ public sealed class CompressedStreamsTests
     [TestCase("FF060000734E61507059", "a snappy stream")]
     [TestCase("425A6839314159265359", "a bzip2 stream")]
     [TestCase("504B03041400000008000000000000000000000000000000000001000000", "a zip archive")]
-    public void A_whole_header_is_found_once_wherever_it_stands(string hex, string name)
+    public void A_complete_compression_header_is_found_once_at_any_offset(string hex, string name)
     {
         var header = Convert.FromHexString(hex);
 
@@ -30,7 +30,7 @@ public sealed class CompressedStreamsTests
     }
 
     [Test]
-    public void What_only_resembles_a_header_is_none(
+    public void Bytes_that_only_resemble_a_header_are_ignored(
         [Values("1F8B0820", "1F8B07", "789C07", "28B52F", "04224D", "FD377A585B", "FF060000", "425A6939314159265359", "425A6839314159", "314159265359", "4B0304", "504B0304")]
         string hex) => Assert.That(Find([.. Convert.FromHexString(hex), .. new byte[70]]), Is.Empty);
 
@@ -39,7 +39,7 @@ public sealed class CompressedStreamsTests
         Assert.That(Find(Convert.FromHexString(Views.Repeat("1F8B0800", 40))).Select(found => found.Offset), Is.EqualTo(Enumerable.Range(0, 40).Select(number => 4 * number)));
 
     [Test]
-    public void Nothing_behind_the_text_is_looked_at([Values(1, 32, 64)] int length)
+    public void The_header_search_does_not_read_past_the_end_of_the_span([Values(1, 32, 64)] int length)
     {
         byte[] buffer = [.. new byte[length - 1], 0x1F, 0x8B, 8, 0];
 

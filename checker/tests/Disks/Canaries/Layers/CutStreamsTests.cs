@@ -31,7 +31,7 @@ public sealed class CutStreamsTests
     }
 
     [Test]
-    public void A_view_is_exhausted_once_a_reader_got_nothing()
+    public void A_view_is_exhausted_once_a_read_hits_its_end()
     {
         using var view = new ViewStream([1, 2, 3]);
 

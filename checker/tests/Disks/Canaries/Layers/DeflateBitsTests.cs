@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Checker.Tests.Disks.Canaries.Layers;
 public sealed class DeflateBitsTests
 {
     [Test]
-    public void Bits_come_lowest_first_and_zeros_behind_the_end()
+    public void Bits_are_read_lowest_first_and_are_zero_past_the_end()
     {
         const long Number = 0xF1_23_C5_67_89_AB;
         for (var position = 0; position < 64; position++)

@@ -15,22 +15,22 @@ public sealed class DeflateBlockTests
     }
 
     [Test]
-    public void A_stored_block_has_its_length_twice() => Assert.That(Passes(new ForgedDeflate().Number(0, 8).Number(20, 16).Number(~21, 16)), Is.False);
+    public void A_stored_block_with_a_wrong_length_complement_is_rejected() => Assert.That(Passes(new ForgedDeflate().Number(0, 8).Number(20, 16).Number(~21, 16)), Is.False);
 
     [Test]
-    public void Damage_behind_a_stored_value_is_not_looked_at([Values(15, 16)] int length) =>
+    public void Damage_after_a_long_enough_stored_block_is_ignored([Values(15, 16)] int length) =>
         Assert.That(Passes(new ForgedDeflate().Stored(length).Block(3)), Is.EqualTo(length == 16));
 
     [Test]
-    public void Four_blocks_are_looked_at([Values(3, 4)] int empty) =>
+    public void The_probe_checks_only_the_first_four_blocks([Values(3, 4)] int empty) =>
         Assert.That(Passes(Enumerable.Range(0, empty).Aggregate(new ForgedDeflate(), (stream, _) => stream.Stored(0)).Block(3)), Is.EqualTo(empty == 4));
 
     [Test]
-    public void Forty_eight_symbols_are_looked_at([Values(47, 48)] int literals) =>
+    public void The_probe_checks_only_the_first_48_symbols([Values(47, 48)] int literals) =>
         Assert.That(Passes(new ForgedDeflate().Block(1, last: true).Literals(literals).Symbol(286)), Is.EqualTo(literals == 48));
 
     [Test]
-    public void A_copy_adds_its_length_to_what_the_next_may_reach()
+    public void A_copy_extends_the_distance_allowed_for_the_next_copy()
     {
         foreach (var length in ForgedDeflate.Lengths.SelectMany(first => new[] { first - 1, first }).Skip(1))
         {
@@ -47,7 +47,7 @@ public sealed class DeflateBlockTests
     }
 
     [Test]
-    public void There_are_thirty_codes_of_distances() => Assert.That(Passes(TextOf(33_000).Symbol(257).Code(30, 5)), Is.False);
+    public void Distance_code_30_is_rejected() => Assert.That(Passes(TextOf(33_000).Symbol(257).Code(30, 5)), Is.False);
 
     [Test]
     public void A_dynamic_block_needs_legal_codes() => Assert.That(Passes(new ForgedDeflate().Block(2)), Is.False);

@@ -34,7 +34,7 @@ public sealed class DeflateCodesTests
     }
 
     [Test]
-    public void The_codes_of_the_lengths_fill_their_space_too() => Assert.That(LookLegal(new byte[400]), Is.False);
+    public void An_incomplete_code_length_alphabet_is_rejected() => Assert.That(LookLegal(new byte[400]), Is.False);
 
     private static bool LookLegal(byte[] header)
     {

@@ -55,7 +55,7 @@ public sealed class EncodedRunsTests
     [TestCase(26, 5)]
     [TestCase(43, 10)]
     [TestCase(86, 16)]
-    public void Noise_is_looked_at_only_where_it_has_as_many_grams_of_text_as_the_shortest_run(int shortest, int grams)
+    public void Binary_data_is_decoded_only_where_it_has_enough_text_grams_for_the_shortest_run(int shortest, int grams)
     {
         foreach (var noise in new[] { "\u0080\u0080", "\u00C2\u00C2", "\u00E1\u0080", "a\u0080", "\u00C2a" })
         {

@@ -17,6 +17,6 @@ public sealed class EscapedTextTests
         Assert.That(Views.Of(EscapedText.Decode, text), Is.EqualTo(new[] { ("backslash escapes", 0, plain) }));
 
     [Test]
-    public void What_is_no_escape_gives_no_view([Values("plain", @"\", @"\q", @"\x4", @"\x4g", @"\400", @"\108", @"\10", @"\u004", @"\u00g1", @"\U00110000")] string text) =>
+    public void Text_without_a_valid_escape_is_not_decoded([Values("plain", @"\", @"\q", @"\x4", @"\x4g", @"\400", @"\108", @"\10", @"\u004", @"\u00g1", @"\U00110000")] string text) =>
         Assert.That(Views.Of(EscapedText.Decode, text), Is.Empty);
 }

@@ -8,6 +8,6 @@ public sealed class Latin1TextTests
     [TestCase("\u00C3\u00A9", "\u00E9")]
     [TestCase("\u00C3a\u00A9\u00C3", "\u00C3a\u00A9\u00C3")]
     [TestCase("\u00C3\u00C3\u00A9", "\u00C3\u00E9")]
-    public void Whole_characters_become_bytes_and_halves_stay(string text, string plain) =>
+    public void Complete_UTF8_characters_decode_to_Latin1_and_partial_ones_are_kept(string text, string plain) =>
         Assert.That(Views.Of(Latin1Text.Decode, text), Is.EqualTo(new[] { ("UTF-8", 0, plain) }));
 }

@@ -23,14 +23,14 @@ public sealed class LayerScannerTests
     [TestCase("numbered characters", "numbered characters", 50)]
     [TestCase("uuencode", "uuencode", 69)]
     [TestCase("hex inside JSON inside base64", "hexadecimal inside base64", 53)]
-    public void An_encoded_value_or_part_is_told_where_its_outermost_encoding_begins(string encoding, string name, long offset)
+    public void An_encoded_leak_is_reported_at_the_start_of_its_outermost_encoding(string encoding, string name, long offset)
     {
         Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding](Binary), .. Wall], Binary, at: 1000), Is.EqualTo($"{name} at {1000 + offset}"));
         Assert.That(Scan([.. Wall, .. "is "u8, .. Encodings.All[encoding]([.. Binary[..24], .. Wall]), .. Wall], Binary, at: 1000), Is.EqualTo($"part {name} at {1000 + offset}"));
     }
 
     [Test]
-    public void A_plain_value_or_part_is_told_where_it_begins([Values] bool isText)
+    public void A_plain_leak_is_reported_at_its_start_offset([Values] bool isText)
     {
         var value = isText ? Scans.Late : Binary;
 
@@ -77,7 +77,7 @@ public sealed class LayerScannerTests
 
     /// <summary>Base64 of the value has 43 letters.</summary>
     [Test]
-    public void Nor_is_such_a_run_of_UTF8([Values(42, 43)] int length) => Assert.That(
+    public void A_UTF8_run_too_short_for_a_whole_value_is_not_decoded([Values(42, 43)] int length) => Assert.That(
         Scan(Views.Bytes(Views.Text(Encodings.All["UTF-8 of Latin-1"](Binary[..20])).PadRight(length)), Binary), Is.EqualTo(length == 43 ? "part UTF-8 at 0" : ""));
 
     [Test]
@@ -99,7 +99,7 @@ public sealed class LayerScannerTests
             Is.Empty);
 
     [Test]
-    public void Twelve_packings_are_undone_and_a_thirteenth_is_told()
+    public void Twelve_compression_layers_are_unpacked_and_a_thirteenth_is_reported()
     {
         Assert.That(Scan(Nested(Scans.Late, 12, Gzip)), Does.StartWith(Views.Repeat("a gzip stream inside ", 11) + "a gzip stream at 0"));
         Assert.That(Scan(Nested(Scans.Late, 13, Gzip)), Is.EqualTo("is nested more than 12 layers deep"));
@@ -120,7 +120,7 @@ public sealed class LayerScannerTests
         Assert.That(Scan([.. Wall, .. Gzip(Scans.Late)], seen: seen), Is.EqualTo(found));
 
     [Test]
-    public void A_stream_without_a_mark_is_tried_only_where_a_file_or_an_unpacked_stream_begins()
+    public void A_headerless_stream_is_tried_only_at_the_start_of_a_file_or_unpacked_stream()
     {
         var bare = Deflate(Scans.Late);
 
@@ -130,7 +130,7 @@ public sealed class LayerScannerTests
     }
 
     [Test]
-    public void A_broken_stream_is_told_only_if_it_is_marked_and_the_file_itself()
+    public void A_broken_stream_is_reported_only_if_it_has_a_header_and_starts_the_file()
     {
         byte[] broken = [0x1F, 0x8B, 8, .. new byte[7], .. Wall];
 
@@ -145,7 +145,7 @@ public sealed class LayerScannerTests
     [TestCase(9, 26, true)]
     [TestCase(10, 26, true)]
     [TestCase(13, 26, true)]
-    public void What_a_broken_stream_gave_is_decoded_if_nine_tenths_of_its_beginning_are_text(byte other, int count, bool isDecoded)
+    public void Output_of_a_broken_stream_is_decoded_if_its_start_is_90_percent_text(byte other, int count, bool isDecoded)
     {
         byte[] plain = [.. Enumerable.Repeat(other, count), .. Views.Bytes(Convert.ToBase64String(Scans.Late).PadRight(4200))];
 
@@ -153,7 +153,7 @@ public sealed class LayerScannerTests
     }
 
     [Test]
-    public void Of_less_than_256_bytes_all_count([Values(10, 11)] int zeros)
+    public void The_text_ratio_of_output_under_256_bytes_uses_all_its_bytes([Values(10, 11)] int zeros)
     {
         var packed = new MemoryStream();
         using (var frames = new Snappier.SnappyStream(packed, CompressionMode.Compress))
@@ -169,11 +169,11 @@ public sealed class LayerScannerTests
     }
 
     [Test]
-    public void The_second_piece_of_a_stream_is_no_beginning() =>
+    public void A_headerless_stream_is_not_tried_at_the_start_of_a_later_piece() =>
         Assert.That(Scan(Gzip([.. Views.Bytes(new string('\u00FF', (1 << 18) - SegmentScanner.Overlap)), .. Deflate(Scans.Late), .. new byte[5000]])), Is.Empty);
 
     [Test]
-    public void The_name_of_a_file_tells_its_outermost_packing_only()
+    public void The_file_extension_applies_only_to_the_outermost_compression()
     {
         var packed = new MemoryStream();
         using (var brotli = new BrotliStream(packed, CompressionLevel.Optimal))

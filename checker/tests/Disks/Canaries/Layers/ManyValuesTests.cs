@@ -11,7 +11,7 @@ public sealed class ManyValuesTests
     private const int Values = 300;
 
     [TestCaseSource(typeof(Encodings), nameof(Encodings.All))]
-    public void Each_is_found(KeyValuePair<string, Func<byte[], byte[]>> encoding)
+    public void Each_of_many_encoded_values_in_a_log_is_found(KeyValuePair<string, Func<byte[], byte[]>> encoding)
     {
         var random = new Random(encoding.Key.Length);
         var canaries = new List<Canary>();

@@ -15,7 +15,7 @@ public sealed class NumberFormsTests
     [TestCase("octal numbers", "000", "\0")]
     [TestCase("octal numbers", "377", "\u00FF")]
     [TestCase("octal numbers", "177501", "A\u00FF")]
-    public void Numbers_are_bytes_if_they_are_enough_for_a_value(string form, string number, string bytes)
+    public void A_number_list_is_decoded_only_if_long_enough_for_a_value(string form, string number, string bytes)
     {
         var enough = 16 / bytes.Length;
 
@@ -27,7 +27,7 @@ public sealed class NumberFormsTests
     [TestCase("hexadecimal numbers", "41 ", "4 414 0x414 414243444546474849")]
     [TestCase("hexadecimal words", "4141 ", "41 414141")]
     [TestCase("octal numbers", "101 ", "400 200000 108 10 0101 0x101")]
-    public void A_number_that_does_not_fit_ends_what_was_begun(string form, string number, string misfits)
+    public void An_out_of_range_number_splits_the_list(string form, string number, string misfits)
     {
         var list = Views.Repeat(number, 16);
 
@@ -36,7 +36,7 @@ public sealed class NumberFormsTests
     }
 
     [Test]
-    public void Words_begin_behind_a_single_byte() =>
+    public void Hexadecimal_words_are_decoded_after_a_leading_single_byte() =>
         Assert.That(Views.Of(Decode, "00 4241 4443 4645 4847 4a49 4c4b 4e4d 504f", "hexadecimal words"), Is.EqualTo(new[] { (3, Views.Sixteen) }));
 
     [Test]

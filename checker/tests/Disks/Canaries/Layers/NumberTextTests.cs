@@ -17,7 +17,7 @@ public sealed class NumberTextTests
         Assert.That(Views.Of(NumberText.Decode, $"{List}|{List}", Hex), Is.EqualTo(new[] { (0, Views.Sixteen), (48, Views.Sixteen) }));
 
     [Test]
-    public void Of_a_dump_neither_offsets_nor_text_are_read([Values("", "\n", "dump\n", "at 12:\n\n")] string before, [Values("", "\n", "\n12 more")] string behind) =>
+    public void The_offset_and_text_columns_of_a_dump_are_skipped([Values("", "\n", "dump\n", "at 12:\n\n")] string before, [Values("", "\n", "\n12 more")] string behind) =>
         Assert.That(Views.Of(NumberText.Decode, before + Dump + behind, Hex), Is.EqualTo(new[] { (before.Length + 8, Views.Sixteen + Views.Sixteen) }));
 
     [Test]

@@ -14,7 +14,7 @@ public sealed class NumberTokenTests
     public void A_dump_begins_with_an_offset_of_six_to_sixteen_digits(string line, bool isDump) => Assert.That(NumberToken.IsDump(Views.Bytes(line)), Is.EqualTo(isDump));
 
     [Test]
-    public void Behind_the_offset_stands_a_space_or_a_digit() => Assert.That(
+    public void A_dump_offset_must_be_followed_by_a_space_or_a_hex_digit() => Assert.That(
         string.Concat(Enumerable.Range(0, 256).Select(next => (char)next).Where(next => NumberToken.IsDump(Views.Bytes($"000010 {next}")))), Is.EqualTo(" 0123456789abcdef"));
 
     [TestCase("1, -22,ff", 0, "1|minus 22|ff")]
@@ -23,7 +23,7 @@ public sealed class NumberTokenTests
     [TestCase("1x2 00x3 0 4", 0, "1|2|00|3|0|4")]
     [TestCase("0x, 7", 0, "hex |7")]
     [TestCase("000010: 41 42", 1, "41|42")]
-    public void Numbers_are_read_with_what_stands_before_them(string text, int line, string numbers)
+    public void Numbers_are_read_with_their_sign_and_radix_prefix(string text, int line, string numbers)
     {
         var tokens = new List<NumberToken>();
 

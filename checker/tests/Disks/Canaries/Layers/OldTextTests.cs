@@ -23,12 +23,12 @@ public sealed class OldTextTests
     [TestCase(30, "#", false)]
     [TestCase(78, "##", true)]
     [TestCase(79, "##", false)]
-    public void Ascii85_has_twenty_signs_and_two_rare_ones_among_the_first_eighty(int letters, string rare, bool isRead) =>
+    public void Ascii85_needs_twenty_characters_and_two_rare_ones_among_the_first_eighty(int letters, string rare, bool isRead) =>
         Assert.That(Views.Of(OldText.Decode, "is " + new string('A', letters) + rare), Has.Count.EqualTo(isRead ? 5 : 0));
 
     [TestCase(1, new[] { 20, 16 })]
     [TestCase(9, new[] { 52, 16, 20, 24, 28, 32, 36, 40, 44 })]
-    public void Each_of_the_first_eight_quotes_may_be_the_end(int quotes, int[] lengths) => Assert.That(
+    public void Each_of_the_first_eight_quotes_is_tried_as_the_end_of_Ascii85_text(int quotes, int[] lengths) => Assert.That(
         Views.Of(OldText.Decode, Signs + Views.Repeat("\"AAAA", quotes)).Where(view => view.Offset == 0).Select(view => view.Text.Length), Is.EqualTo(lengths));
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class OldTextTests
     [TestCase("#04)#0")]
     [TestCase("$04)#")]
     [TestCase("N0000000000000000000000000000000000000000000000000000000000000000")]
-    public void A_line_that_is_no_uuencode_parts_those_around_it(string line) => Assert.That(
+    public void An_invalid_line_splits_a_uuencoded_block(string line) => Assert.That(
         Views.Of(OldText.Decode, $"{Lines(Views.Sixteen)}\n{line}\n{Lines(Views.Sixteen)}", "uuencode"),
         Is.EqualTo(new[] { (0, Views.Sixteen), (27 + line.Length, Views.Sixteen) }));
 

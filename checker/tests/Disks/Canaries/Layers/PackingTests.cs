@@ -11,7 +11,7 @@ public sealed class PackingTests
     internal const string Xz = "FD377A585A000004E6D6B446020021010C0000008F98419C01000F" + Letters + "0046C650AA7467FE8200012810E50B6C601FB6F37D010000000004595A";
 
     [Test]
-    public void Each_has_a_name_and_only_three_may_begin_by_accident()
+    public void Every_compression_format_has_a_name_and_only_three_can_match_by_chance()
     {
         Packing[] all =
         [
@@ -27,10 +27,10 @@ public sealed class PackingTests
     }
 
     [Test]
-    public void Zstd_that_is_cut_off_gives_what_there_is() => Assert.That(Unpack(Packing.Zstandard, Zstandard[..^2]), Is.EqualTo(Views.Sixteen[..^1]));
+    public void A_truncated_zstd_stream_yields_its_available_bytes() => Assert.That(Unpack(Packing.Zstandard, Zstandard[..^2]), Is.EqualTo(Views.Sixteen[..^1]));
 
     [Test]
-    public void Bzip2_ends_with_its_stream_for_the_next_is_found_by_its_own_mark() => Assert.That(Unpack(Packing.Bzip2, Bzip2 + Bzip2), Is.EqualTo(Views.Sixteen));
+    public void Bzip2_unpacking_stops_at_the_end_of_the_first_stream() => Assert.That(Unpack(Packing.Bzip2, Bzip2 + Bzip2), Is.EqualTo(Views.Sixteen));
 
     private static string Unpack(Packing packing, string hex)
     {

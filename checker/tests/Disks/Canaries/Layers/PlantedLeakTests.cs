@@ -58,7 +58,7 @@ public sealed class PlantedLeakTests
     }
 
     [Test]
-    public void A_value_is_found_where_two_workers_meet([Values("raw", "hex lower", "JSON, all escaped", "gzip", "UTF-16 big")] string encoding)
+    public void A_value_is_found_across_a_segment_boundary([Values("raw", "hex lower", "JSON, all escaped", "gzip", "UTF-16 big")] string encoding)
     {
         var value = NewBytes(32);
         var leak = Encodings.All[encoding](value);

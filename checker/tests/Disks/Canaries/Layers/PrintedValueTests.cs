@@ -52,7 +52,7 @@ public sealed class PrintedValueTests
     }
 
     [Test]
-    public void Eight_bytes_of_a_value_are_too_few() =>
+    public void Eight_bytes_of_a_value_are_not_reported_as_a_leak() =>
         Assert.That(
             Scans.Of(
                 Views.Bytes($"register {Convert.ToHexString(Scans.Noise(8))} is set"), Scans.Written(Scans.Noise(32))),

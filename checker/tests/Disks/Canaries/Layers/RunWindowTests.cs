@@ -22,7 +22,7 @@ public sealed class RunWindowTests
     [TestCase("a", 32, 1, 64, true, true, 0)]
     [TestCase("\u0001", 31, 31, 64, false, false, 31)]
     [TestCase("\u0001", 31, 31, 65, true, true, 0)]
-    public void A_run_is_ruled_out_if_both_its_ends_are_seen_too_near(string filling, int before, int behind, int shortest, bool latin, bool plain, int reach)
+    public void A_run_is_ruled_out_if_its_ends_are_too_close_together(string filling, int before, int behind, int shortest, bool latin, bool plain, int reach)
     {
         // The byte beside the run is no UTF-8, but the window takes it for printable: text seems longer by one on either side.
         var text = Views.Repeat("\0\u00FF", 20) + Views.Repeat(filling, before + behind) + Views.Repeat("\u00FF\0", 20);

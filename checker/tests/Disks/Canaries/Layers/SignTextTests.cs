@@ -15,10 +15,10 @@ public sealed class SignTextTests
     [TestCase("&#x4a;&#X4B;", "JK")]
     [TestCase("&#00065;", "A")]
     [TestCase("&165;&#65;&", "&165;A&")]
-    public void Numbered_characters_become_bytes(string text, string plain) =>
+    public void Numeric_character_references_are_decoded(string text, string plain) =>
         Assert.That(Views.Of(SignText.Decode, text), Is.EqualTo(new[] { ("numbered characters", 0, plain) }));
 
     [Test]
-    public void Signs_that_encode_no_byte_give_no_view([Values("a", "a=", "=4", "=4g", "=g4", "&#;", "&#65", "&#256;", "&#6a;", "&#x4g;", "&#000065;")] string text) =>
+    public void Invalid_escapes_and_character_references_are_not_decoded([Values("a", "a=", "=4", "=4g", "=g4", "&#;", "&#65", "&#256;", "&#6a;", "&#x4g;", "&#000065;")] string text) =>
         Assert.That(Views.Of(SignText.Decode, text), Is.Empty);
 }

@@ -43,7 +43,7 @@ public sealed class UnpackedStreamTests
 
     [TestCaseSource(nameof(Pairs))]
     [Category("Slow")]
-    public void A_value_is_found_in_each_packing_and_in_each_inside_another(string inner, string outer)
+    public void A_value_is_found_in_each_compression_format_alone_and_nested(string inner, string outer)
     {
         var length = Thoroughness.Of(1_000_000, quick: outer == "gzip" ? 1_000_000 : 100_000);
         var content = Packings[inner](Log(length));
@@ -66,17 +66,17 @@ public sealed class UnpackedStreamTests
     public void Xz_is_unpacked_too() => Assert.That(Scan("old.xz", Convert.FromBase64String(PackedByXz)).Verdict, Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void Brotli_is_known_by_its_name_only() =>
+    public void Brotli_is_recognized_by_the_file_extension() =>
         Assert.That(Scan("old.br", Pack(Log(length: 100_000), packed => new BrotliStream(packed, CompressionLevel.Fastest))).Verdict, Is.EqualTo(Verdict.Invalid));
 
     [Test]
-    public void Lzip_is_known_where_a_file_begins() =>
+    public void Lzip_is_recognized_at_the_start_of_a_file() =>
         Assert.That(Scan("old", Pack(Log(length: 100_000), packed => new SharpCompress.Compressors.LZMA.LZipStream(packed, PackedMode.Compress))).Verdict, Is.EqualTo(Verdict.Invalid));
 
     [TestCase("gzip")]
     [TestCase("zstd")]
     [TestCase("lz4")]
-    public void One_that_is_damaged_makes_the_answer_unknown(string packing)
+    public void A_damaged_compressed_stream_makes_the_verdict_unknown(string packing)
     {
         var packed = Packings[packing](Log(length: 600_000)[..500_000]);
         packed.AsSpan(packed.Length / 2, 100).Fill(0xFF);
@@ -85,7 +85,7 @@ public sealed class UnpackedStreamTests
     }
 
     [Test]
-    public void What_is_packed_too_many_times_over_makes_the_answer_unknown()
+    public void Compression_nested_too_deeply_makes_the_verdict_unknown()
     {
         var content = Log(length: 1_000);
         for (var depth = 0; depth <= Layer.MaximumDepth; depth++)
@@ -97,7 +97,7 @@ public sealed class UnpackedStreamTests
     }
 
     [Test]
-    public void All_packings_of_a_file_share_one_budget()
+    public void All_compression_layers_of_a_file_share_one_budget()
     {
         const int Most = 2_000_000;
         var budget = new UnpackBudget(Most);
@@ -116,7 +116,7 @@ public sealed class UnpackedStreamTests
     }
 
     [Test]
-    public void What_only_begins_like_a_stream_costs_nothing_of_the_budget()
+    public void A_stream_that_breaks_early_is_not_charged_to_the_budget()
     {
         var content = Packings["zlib"](Log(length: 100_000));
         content.AsSpan(content.Length / 2, 100).Fill(0xFF);

@@ -30,7 +30,7 @@ public sealed class UnpackedTextTests
     }
 
     [Test]
-    public void Each_byte_is_spent_once([Values(100, Piece + 5_000)] int length, [Values(0, 1)] int spare)
+    public void Each_unpacked_byte_is_charged_to_the_budget_once([Values(100, Piece + 5_000)] int length, [Values(0, 1)] int spare)
     {
         var budget = new UnpackBudget(length + spare);
         using var text = new UnpackedText(new MemoryStream(Plain, 0, length), AsItIs, Somewhere, budget);
@@ -49,7 +49,7 @@ public sealed class UnpackedTextTests
     }
 
     [Test]
-    public void A_stream_that_breaks_is_proven_and_paid_for_only_if_it_filled_a_piece([Values(Piece - 1, Piece)] int length)
+    public void A_broken_stream_is_confirmed_and_charged_only_if_it_filled_a_piece([Values(Piece - 1, Piece)] int length)
     {
         var budget = new UnpackBudget(length + 1);
         budget.Spend(Somewhere, 1);
@@ -62,7 +62,7 @@ public sealed class UnpackedTextTests
     [TestCase(typeof(InvalidDataException))]
     [TestCase(typeof(EndOfStreamException))]
     [TestCase(typeof(NotSupportedException))]
-    public void Damage_ends_the_stream_for_good(Type exception)
+    public void A_damaged_stream_is_not_read_again(Type exception)
     {
         var budget = new UnpackBudget();
         using var broken = new Failing((Exception)Activator.CreateInstance(exception)!);
@@ -104,7 +104,7 @@ public sealed class UnpackedTextTests
     }
 
     [Test]
-    public void What_was_read_ahead_is_given_up_with_the_text()
+    public void Disposing_the_text_also_disposes_its_read_ahead_streams()
     {
         var text = new UnpackedText(new MemoryStream(Plain), AsItIs, Somewhere, new UnpackBudget());
         var ahead = text.OpenAt(0);

@@ -37,7 +37,7 @@ public sealed class WordsTests
     [TestCase(60, "\r", 45)]
     [TestCase(60, "\n", 45)]
     [TestCase(60, "\n ", 45)]
-    public void A_full_line_goes_on_in_the_next(int letters, string behind, int bytes) =>
+    public void A_full_base64_line_continues_on_the_next_line(int letters, string behind, int bytes) =>
         Assert.That(Read(Views.Repeat("QUFB", letters / 4) + behind, "base64")[0], Is.EqualTo((0, new string('A', bytes))));
 
     [Test]
@@ -58,10 +58,10 @@ public sealed class WordsTests
 
     [TestCase("hexadecimal", 31)]
     [TestCase("base32", 25)]
-    public void Fewer_letters_than_sixteen_bytes_take_are_not_read(string name, int letters) => Assert.That(Read(new string('A', letters), name), Is.Empty);
+    public void A_word_too_short_to_encode_sixteen_bytes_is_skipped(string name, int letters) => Assert.That(Read(new string('A', letters), name), Is.Empty);
 
     [Test]
-    public void Behind_an_empty_line_another_word_begins() =>
+    public void An_empty_line_starts_a_new_base64_word() =>
         Assert.That(Read(Views.Repeat("QUFB", 15) + "\n\n" + Views.Repeat("QkJC", 6), "base64"), Does.Contain((62, new string('B', 18))));
 
     private static List<(int Offset, string Text)> Read(string text, string name, int shortestRun = 16) =>

@@ -10,7 +10,7 @@ public sealed class ZipMemberTests
     [TestCase(20, 100, 1, false)]
     [TestCase(20, 8, 0, false)]
     [TestCase(20, 8, 4097, false)]
-    public void A_header_has_a_version_a_method_and_a_name_that_may_be(byte version, byte method, int name, bool isHeader) =>
+    public void A_zip_header_needs_a_plausible_version_method_and_name_length(byte version, byte method, int name, bool isHeader) =>
         Assert.That(ZipMember.IsHeader(Header(method, version, name)), Is.EqualTo(isHeader));
 
     [TestCase(8, "011000EFFF" + PackingTests.Letters)]
@@ -31,7 +31,7 @@ public sealed class ZipMemberTests
 
     [TestCase(8, 1, "is encrypted")]
     [TestCase(98, 0, "uses compression method 98, which is not supported")]
-    public void A_member_that_cannot_be_unpacked_is_told_wherever_it_stands(byte method, byte flags, string reason) =>
+    public void A_zip_member_that_cannot_be_unpacked_is_reported_with_its_offset(byte method, byte flags, string reason) =>
         Assert.That(
             Scans.Of([0xFF, 0xFF, .. Header(method, flags: flags)]).Single().Message,
             Does.Contain("old of n1").And.Contain($"offset 2 {reason}"));

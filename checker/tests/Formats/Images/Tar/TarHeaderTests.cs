@@ -10,7 +10,7 @@ public sealed class TarHeaderTests
     [TestCase('\0', "ustar", "top", ExpectedResult = "top/a")]
     [TestCase('7', "ustar", "", ExpectedResult = "a")]
     [TestCase('0', "ustar  ", "top", ExpectedResult = "a")]
-    public string Only_the_form_of_POSIX_has_a_prefix(char type, string magic, string prefix)
+    public string Only_POSIX_headers_have_a_name_prefix(char type, string magic, string prefix)
     {
         var header = TarHeader.Parse(ForgedArchive.Member(type, "a", "123456789", (157, new string('l', 100)), (257, magic), (345, prefix)))!;
 

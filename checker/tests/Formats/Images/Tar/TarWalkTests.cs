@@ -9,7 +9,7 @@ public sealed class TarWalkTests
     private const string Malformed = "the sparse map of a file in the archive is malformed";
 
     [Test]
-    public void Extended_headers_go_before_long_names_and_hold_for_one_member([Values('1', '2')] char type)
+    public void Pax_headers_override_long_names_and_apply_to_one_member([Values('1', '2')] char type)
     {
         var link = ForgedArchive.Member(type, "short", "", (157, "s"));
         byte[] names = [.. ForgedArchive.Member('L', "", "long\0"), .. ForgedArchive.Member('K', "", "l\0")];
@@ -18,7 +18,7 @@ public sealed class TarWalkTests
     }
 
     [Test]
-    public void A_size_may_stand_in_an_extended_header_of_one_member_or_of_all()
+    public void The_size_may_come_from_a_local_or_global_pax_header()
     {
         var file = ForgedArchive.Member('0', "a", "12345");
 
@@ -26,7 +26,7 @@ public sealed class TarWalkTests
     }
 
     [Test]
-    public void What_is_no_file_is_passed_over([Values('3', '4', '5', '6', 'D', 'V', '0')] char type)
+    public void Members_that_are_not_files_are_skipped([Values('3', '4', '5', '6', 'D', 'V', '0')] char type)
     {
         Assert.That(Told(ForgedArchive.Member(type, type == '0' ? "old/" : "other"), ForgedArchive.Member('0', "a")), Is.EqualTo("a 0 (0, 0) "));
     }
@@ -51,7 +51,7 @@ public sealed class TarWalkTests
         Told(ForgedArchive.Pax("GNU.sparse.major=1 GNU.sparse.realsize=9"), ForgedArchive.Member('0', "a", ("1".PadLeft(digits, '0') + "\n4\n3\n").PadRight(512) + "abc"));
 
     [Test]
-    public void The_old_form_has_four_ranges_in_its_header_and_more_behind_it()
+    public void Old_GNU_sparse_files_have_four_ranges_in_the_header_and_more_after_it()
     {
         var header = ForgedArchive.Member('S', "a", "", [(124, "5"), (482, "1"), (483, "12"), .. "01214161".Select((digit, i) => (386 + (12 * i), $"{digit}"))]);
         var more = Changed(new byte[512], 0, Utf8("10".PadRight(12) + "1"));
@@ -60,7 +60,7 @@ public sealed class TarWalkTests
     }
 
     [Test]
-    public void A_million_ranges_are_enough()
+    public void A_sparse_map_beyond_the_extent_limit_is_rejected()
     {
         Assert.That(
             () => SparseMap.Add([.. new TarExtent[SparseMap.MaximumExtents]], 0, 0),
@@ -68,7 +68,7 @@ public sealed class TarWalkTests
     }
 
     [Test]
-    public void What_cannot_be_walked_is_refused_with_its_reason()
+    public void An_unsupported_or_damaged_archive_is_rejected_with_the_reason()
     {
         Assert.That(Told(ForgedArchive.Member('M', "a")), Does.Contain("multi-volume"));
         Assert.That(Told(Filled(512)), Does.Contain("invalid data"));

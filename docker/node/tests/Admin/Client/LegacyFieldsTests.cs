@@ -42,7 +42,7 @@ public sealed class LegacyFieldsTests
     }
 
     [Test]
-    public void Later_fields_of_upstream_are_not_taken_for_ours()
+    public void New_upstream_fields_are_not_read_as_legacy_fields()
     {
         var capability = LegacyFields.Upgrade(CapabilityReport.Parser.ParseFrom([0x30, 1, 0x3a, 1, 0xab]));
         var state = LegacyFields.Upgrade(SidecarStateReport.Parser.ParseFrom([0x10, 1, 0x40, 40]));

@@ -92,7 +92,7 @@ public sealed class EncryptionCommandTests
     }
 
     [Test]
-    public async Task Keys_made_elsewhere_are_taken_as_they_are()
+    public async Task Bootstrap_stores_externally_wrapped_keys_unchanged()
     {
         string kek = _directory.WriteKek(_served.Cluster.KekBytes);
         string storage = (await RunAsync("make-dek", "--kekFile", kek)).Output;
@@ -106,7 +106,7 @@ public sealed class EncryptionCommandTests
 
     /// <summary>No claim about speed: what is measured depends on the machine.</summary>
     [Test]
-    public async Task The_envelope_is_measured_beside_its_cipher()
+    public async Task The_envelope_benchmark_compares_against_the_raw_cipher()
     {
         (int code, string output) = await RunAsync("bench-envelope", "--value-bytes", "100", "--seconds", "0");
 
@@ -127,7 +127,7 @@ public sealed class EncryptionCommandTests
 
     [TestCase("0x1d4c0", "full_node_id: 0x000000000001d4c0 (120000)\nnode_id: 0xd4c0 (54464)")]
     [TestCase("120000", "full_node_id: 0x000000000001d4c0 (120000)\nnode_id: 0xd4c0 (54464)")]
-    public async Task A_node_id_is_taken_apart_offline(string id, string output) =>
+    public async Task A_node_id_is_decoded_offline(string id, string output) =>
         Assert.That(await RunAsync("probe-node-id", "--full-node-id", id), Is.EqualTo((0, output)));
 
     [Test]
@@ -158,7 +158,7 @@ public sealed class EncryptionCommandTests
     [TestCase("rotate-dek", "--purpose", "other", "-purpose: want storage or raft")]
     [TestCase("retire-dek", "--key-id", "-1", "-key-id: want a whole number below 2^32")]
     [TestCase("probe-node-id", "--full-node-id", "n1", "-full-node-id: want a whole number, decimal or after 0x")]
-    public async Task A_value_that_cannot_be_read_is_answered_with_what_is_wanted(string subcommand, string flag, string value, string reason) =>
+    public async Task An_invalid_flag_value_is_rejected_with_the_expected_format(string subcommand, string flag, string value, string reason) =>
         Assert.That((await RunForErrorAsync(subcommand, flag, value)).Error.Split('\n')[0], Is.EqualTo($"invalid value for flag {reason}"));
 
     [TestCase("status", "--no-such-flag")]
@@ -198,7 +198,7 @@ public sealed class EncryptionCommandTests
     }
 
     [Test]
-    public void The_command_line_of_a_node_is_no_command() => Assert.That(OfflineCommand.Find(["--raftId", "n1"]), Is.Null);
+    public void Node_arguments_are_not_parsed_as_an_offline_command() => Assert.That(OfflineCommand.Find(["--raftId", "n1"]), Is.Null);
 
     private async Task<(int Code, string Output)> RunAsync(string subcommand, params string[] arguments)
     {

@@ -11,9 +11,9 @@ public sealed class HealthCommandTests
             Is.EqualTo((string[])["10.0.0.1:6379", "10.0.0.1:50051"]));
 
     [Test]
-    public void Without_flags_they_are_the_nodes_own_defaults() =>
+    public void Without_flags_the_health_check_uses_the_default_node_addresses() =>
         Assert.That(HealthCommand.Addresses("elastickv-node\0--raftId\0n1\0"), Is.EqualTo((string[])["localhost:6379", "localhost:50051"]));
 
     [Test]
-    public void It_is_a_command_and_no_node() => Assert.That(OfflineCommand.Find(["health"]), Is.Not.Null);
+    public void Health_is_an_offline_command() => Assert.That(OfflineCommand.Find(["health"]), Is.Not.Null);
 }

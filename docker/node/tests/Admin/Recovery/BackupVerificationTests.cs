@@ -24,7 +24,7 @@ public sealed class BackupVerificationTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_whole_copy_is_opened_and_counted_and_left_as_it_is()
+    public async Task An_intact_backup_is_verified_and_counted_without_being_modified()
     {
         await EncryptAsync();
         var before = Hashes();
@@ -37,7 +37,7 @@ public sealed class BackupVerificationTests
     }
 
     [Test]
-    public async Task A_copy_without_its_sidecar_is_lost()
+    public async Task A_backup_without_its_sidecar_is_rejected()
     {
         await EncryptAsync();
         File.Delete(_cluster.SidecarPath(0));
@@ -46,7 +46,7 @@ public sealed class BackupVerificationTests
     }
 
     [Test]
-    public async Task A_sidecar_older_than_the_data_is_not_enough()
+    public async Task A_backup_whose_sidecar_is_behind_the_log_is_rejected()
     {
         var rollout = new RolloutClient(_cluster);
         await rollout.BootstrapAsync(1, 2);
@@ -59,7 +59,7 @@ public sealed class BackupVerificationTests
     }
 
     [Test]
-    public async Task The_KEK_must_fit()
+    public async Task A_wrong_KEK_is_rejected()
     {
         await EncryptAsync();
         await File.WriteAllBytesAsync(_cluster.KekFile(), new byte[32]);
@@ -93,7 +93,7 @@ public sealed class BackupVerificationTests
     }
 
     [Test]
-    public async Task What_is_no_copy_of_a_node_is_refused()
+    public async Task A_folder_that_is_not_a_node_backup_is_rejected()
     {
         var (code, _, error) = await RunAsync("--dir", _cluster.Root);
 

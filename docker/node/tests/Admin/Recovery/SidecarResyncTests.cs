@@ -25,7 +25,7 @@ public sealed class SidecarResyncTests
     public void Remove() => _directory.Dispose();
 
     [Test]
-    public async Task A_lost_sidecar_is_rebuilt_as_the_leaders_but_for_the_epochs()
+    public async Task A_lost_sidecar_is_rebuilt_from_the_leader_with_its_own_epochs()
     {
         await using ServedCluster served = await RolledOutAsync();
         await served.Cluster.Service.RegisterEncryptionWriterAsync(Register(dek: 3, node: "n2", epoch: 4), default);
@@ -50,7 +50,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public async Task An_epoch_is_never_lowered_below_any_witness()
+    public async Task A_rebuilt_epoch_is_never_below_any_recorded_epoch()
     {
         await using ServedCluster served = await RolledOutAsync();
         Sidecar old = served.Cluster.Stored!;
@@ -80,7 +80,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public void A_node_that_ended_before_it_registered_under_a_new_key_may_start_and_one_without_any_row_may_not()
+    public void A_node_may_start_without_a_row_for_a_new_key_but_not_without_any_registry_row()
     {
         Sidecar sidecar = Sidecar.Empty.WithKey(1, Key(Purpose.Storage)).WithKey(2, Key(Purpose.Raft)).WithKey(3, Key(Purpose.Storage)) with
         {
@@ -105,7 +105,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public async Task The_command_line_of_a_normal_start_will_do()
+    public async Task Resync_accepts_the_command_line_of_a_normal_start()
     {
         await using ServedCluster served = await RolledOutAsync();
 
@@ -130,7 +130,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public async Task A_leader_that_knows_less_than_this_node_is_not_believed()
+    public async Task Resync_rejects_a_leader_that_is_behind_the_local_sidecar()
     {
         await using ServedCluster served = await RolledOutAsync();
         File.Write(served.Cluster.Stored! with { RaftAppliedIndex = 100_000 });
@@ -143,7 +143,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public async Task Without_a_leader_it_gives_up_after_its_time()
+    public async Task Resync_times_out_without_a_leader()
     {
         await using ServedCluster served = await RolledOutAsync();
         served.Cluster.Status = served.Cluster.Status with { Role = "follower", LeaderId = "n3", LeaderAddress = "n3:raft" };
@@ -155,7 +155,7 @@ public sealed class SidecarResyncTests
     }
 
     [Test]
-    public async Task A_running_node_is_left_alone()
+    public async Task Resync_refuses_to_run_while_the_node_is_running()
     {
         await using ServedCluster served = await RolledOutAsync();
         using RowStore running = RowStore.Open(_directory.File("data", "n2", "fsm.db"));

@@ -30,10 +30,10 @@ public sealed class UsedEpochsTests
     }
 
     [Test]
-    public void An_empty_store_bears_witness_to_nothing() => Assert.That(UsedEpochs.Find(_rows, Node), Is.Empty);
+    public void An_empty_store_has_no_used_epochs() => Assert.That(UsedEpochs.Find(_rows, Node), Is.Empty);
 
     [Test]
-    public void The_greatest_of_rows_and_nonces_counts()
+    public void The_used_epoch_is_the_maximum_of_registry_rows_and_nonces()
     {
         Seal(Node, epoch: 4, keyId: 1, "a");
         Seal(Node, epoch: 6, keyId: 1, "b");

@@ -45,7 +45,7 @@ public sealed class EncryptionAdminArgumentTests
     private static IEnumerable<string> RotationNames => BadRotations.Select(bad => bad.Name);
 
     [TestCaseSource(nameof(BootstrapNames))]
-    public async Task Bootstrap_is_refused(string name)
+    public async Task Bootstrap_rejects_invalid_arguments(string name)
     {
         using FakeCluster cluster = Fresh();
         BootstrapEncryptionRequest request = cluster.Bootstrap();
@@ -56,7 +56,7 @@ public sealed class EncryptionAdminArgumentTests
     }
 
     [TestCaseSource(nameof(RotationNames))]
-    public async Task Rotate_is_refused(string name)
+    public async Task Rotate_rejects_invalid_arguments(string name)
     {
         using FakeCluster cluster = await BootstrappedAsync();
         RotateDEKRequest request = cluster.Rotate();
@@ -66,7 +66,7 @@ public sealed class EncryptionAdminArgumentTests
     }
 
     [Test]
-    public async Task Register_is_refused()
+    public async Task Register_rejects_invalid_arguments()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         RegisterEncryptionWriterRequest none = Register();
@@ -81,7 +81,7 @@ public sealed class EncryptionAdminArgumentTests
     }
 
     [Test]
-    public async Task Enable_is_refused()
+    public async Task Enable_rejects_invalid_arguments()
     {
         using FakeCluster cluster = await BootstrappedAsync();
 

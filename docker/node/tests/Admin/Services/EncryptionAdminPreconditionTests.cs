@@ -25,7 +25,7 @@ public sealed class EncryptionAdminPreconditionTests
     private static IEnumerable<string> AllButBootstrap => All.Skip(1);
 
     [TestCaseSource(nameof(All))]
-    public async Task Without_a_kek_no_mutation_is_offered(string name)
+    public async Task Mutations_are_refused_without_a_KEK(string name)
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.Kek = null;
@@ -43,7 +43,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [TestCaseSource(nameof(All))]
-    public async Task Without_a_leader_none_is_named(string name)
+    public async Task Without_a_leader_the_refusal_says_that_none_is_known(string name)
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.Status = cluster.Status with { Role = "candidate", LeaderId = null, LeaderAddress = null };
@@ -52,7 +52,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [TestCaseSource(nameof(All))]
-    public async Task A_node_that_only_believes_it_leads_does_not_decide(string name)
+    public async Task A_deposed_leader_refuses_mutations(string name)
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.Fence = _ => throw new NotLeaderException("leadership lost", mayHaveHappened: false);
@@ -61,7 +61,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [TestCaseSource(nameof(AllButBootstrap))]
-    public async Task Before_bootstrap_there_is_nothing_to_change(string name)
+    public async Task Mutations_are_refused_before_bootstrap(string name)
     {
         using FakeCluster cluster = Fresh();
 
@@ -69,7 +69,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [TestCaseSource(nameof(All))]
-    public async Task A_sidecar_of_an_unknown_version_is_for_the_operator(string name)
+    public async Task An_unknown_sidecar_version_is_a_failed_precondition(string name)
     {
         using FakeCluster cluster = Fresh();
         cluster.SidecarError = new EncryptionException(EncryptionError.SidecarVersion, "3");
@@ -105,7 +105,7 @@ public sealed class EncryptionAdminPreconditionTests
 
     /// <summary>H-05: while the members were asked, another leader may have bootstrapped the cluster. A second bootstrap would halt every replica.</summary>
     [Test]
-    public async Task What_was_judged_in_one_lead_is_not_proposed_in_the_next()
+    public async Task A_request_validated_in_one_term_is_not_proposed_in_the_next()
     {
         using FakeCluster cluster = Fresh();
         cluster.Probes["n2:raft"] = _ =>
@@ -120,7 +120,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task Capability_is_asked_anew_each_time()
+    public async Task Capabilities_are_probed_again_for_each_step()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         int before = cluster.Probed;
@@ -143,7 +143,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task A_member_that_does_not_answer_costs_the_caller_its_deadline()
+    public async Task An_unresponsive_member_makes_the_call_exceed_its_deadline()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.Probes["n2:raft"] = async token =>
@@ -158,7 +158,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task A_waiting_mutation_respects_its_deadline_and_the_turn_is_not_lost()
+    public async Task A_waiting_mutation_respects_its_deadline_and_does_not_leak_the_lock()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         var gate = new TaskCompletionSource();
@@ -174,7 +174,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task A_caller_that_gives_up_leaves_its_turn_to_the_entry_until_that_is_decided()
+    public async Task A_cancelled_call_holds_the_lock_until_its_entry_is_decided()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         var gate = new TaskCompletionSource();
@@ -190,7 +190,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task What_a_proposal_ends_with_has_its_code()
+    public async Task Proposal_failures_map_to_RPC_codes()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.BeforeApply = _ => throw new NotLeaderException("leadership lost", mayHaveHappened: true);
@@ -201,7 +201,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task Questions_about_a_missing_sidecar_are_refused()
+    public async Task Queries_are_refused_when_the_sidecar_is_missing()
     {
         using FakeCluster cluster = Fresh();
         Assert.That((await FakeCluster.RefusedAsync(() => cluster.Service.GetSidecarStateAsync(new Empty(), default))).Code, Is.EqualTo(RpcCode.FailedPrecondition));
@@ -296,7 +296,7 @@ public sealed class EncryptionAdminPreconditionTests
     }
 
     [Test]
-    public async Task A_used_id_or_a_used_key_is_not_rotated_to()
+    public async Task Rotation_to_a_used_id_or_key_is_refused()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         RotateDEKRequest usedId = cluster.Rotate(2);

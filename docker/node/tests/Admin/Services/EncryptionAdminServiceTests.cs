@@ -71,7 +71,7 @@ public sealed class EncryptionAdminServiceTests
     }
 
     [Test]
-    public async Task The_same_bootstrap_or_rotation_again_is_answered_and_not_proposed()
+    public async Task A_repeated_bootstrap_or_rotation_returns_its_index_without_a_new_proposal()
     {
         using FakeCluster cluster = Fresh();
         BootstrapEncryptionRequest bootstrap = cluster.Bootstrap();
@@ -84,7 +84,7 @@ public sealed class EncryptionAdminServiceTests
     }
 
     [Test]
-    public async Task Capability_tells_the_real_epochs()
+    public async Task The_capability_report_contains_the_actual_epochs()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.SetOwnEpoch(6);
@@ -96,7 +96,7 @@ public sealed class EncryptionAdminServiceTests
     }
 
     [Test]
-    public async Task State_tells_everything_a_sidecar_holds_and_on_the_leader_the_registry()
+    public async Task The_state_report_contains_the_sidecar_and_on_the_leader_also_the_registry()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         await cluster.Service.EnableStorageEnvelopeAsync(EnableStorage(), default);
@@ -116,7 +116,7 @@ public sealed class EncryptionAdminServiceTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_leader_that_cannot_commit_still_tells_its_keys_to_a_follower_that_installs_its_snapshot()
+    public async Task A_leader_that_cannot_commit_still_reports_its_keys()
     {
         using FakeCluster cluster = await BootstrappedAsync();
         cluster.Fence = stop => Task.Delay(Timeout.Infinite, stop);

@@ -20,7 +20,7 @@ public sealed class RaftAdminServiceTests
     public void Close() => _cluster.Dispose();
 
     [Test]
-    public async Task Status_tells_what_the_node_knows()
+    public async Task Status_reports_the_Raft_state_of_the_node()
     {
         _cluster.Status = _cluster.Status with { Role = "follower", LeaderId = "n2", LeaderAddress = "n2:raft", Term = 3, CommitIndex = 9, AppliedIndex = 7, LastContact = TimeSpan.FromMilliseconds(5) };
 
@@ -53,16 +53,16 @@ public sealed class RaftAdminServiceTests
     [TestCase("n2", "")]
     [TestCase("", "n2:raft")]
     [TestCase("", "")]
-    public async Task The_lead_is_handed_to_a_voter(string id, string address) =>
+    public async Task Leadership_can_be_transferred_to_a_voter(string id, string address) =>
         Assert.That(await _service.TransferLeadershipAsync(new RaftAdminTransferLeadershipRequest { TargetId = id, TargetAddress = address }, default), Is.Not.Null);
 
     [TestCase("n9", RpcCode.InvalidArgument)]
     [TestCase("n3", RpcCode.FailedPrecondition)]
-    public async Task The_lead_is_handed_to_no_one_else(string id, RpcCode code) =>
+    public async Task Leadership_transfer_to_any_other_target_is_refused(string id, RpcCode code) =>
         Assert.That((await FakeCluster.RefusedAsync(() => _service.TransferLeadershipAsync(new RaftAdminTransferLeadershipRequest { TargetId = id }, default))).Code, Is.EqualTo(code));
 
     [Test]
-    public async Task A_follower_cannot_hand_over_the_lead()
+    public async Task A_follower_cannot_transfer_leadership()
     {
         _cluster.Status = _cluster.Status with { Role = "follower" };
 

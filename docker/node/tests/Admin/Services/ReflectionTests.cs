@@ -34,7 +34,7 @@ public sealed class ReflectionTests
     }
 
     [Test]
-    public async Task Older_clients_see_them_too()
+    public async Task The_v1alpha_reflection_API_lists_both_services()
     {
         using var call = new V1Alpha.ServerReflection.ServerReflectionClient(_channel).ServerReflectionInfo();
         await call.RequestStream.WriteAsync(new V1Alpha.ServerReflectionRequest { ListServices = "*" });

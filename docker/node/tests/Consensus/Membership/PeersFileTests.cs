@@ -20,7 +20,7 @@ public sealed class PeersFileTests
     }
 
     [Test]
-    public void Peers_come_back_and_older_versions_are_read()
+    public void Peers_round_trip_and_older_versions_are_read()
     {
         using var directory = new TemporaryDirectory();
         var peers = new PeersFile(9, [new PersistedPeer(1, "a", "host:1", false), new PersistedPeer(2, "b", "", true)]);

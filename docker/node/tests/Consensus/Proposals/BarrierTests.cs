@@ -31,7 +31,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void Users_are_refused_and_the_operator_passes_while_it_drains()
+    public void A_draining_barrier_refuses_user_proposals_and_admits_admin_proposals()
     {
         Shut(appended: false);
 
@@ -41,7 +41,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void Nothing_passes_a_marker_in_the_log()
+    public void Nothing_is_appended_while_an_unapplied_marker_is_in_the_log()
     {
         Shut(appended: true);
 
@@ -54,7 +54,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void It_opens_when_the_marker_is_applied()
+    public void The_barrier_opens_when_the_marker_is_applied()
     {
         var marker = Shut(appended: true);
 
@@ -65,7 +65,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void It_opens_when_the_caller_gives_up_before_the_marker_is_in_the_log()
+    public void The_barrier_opens_if_the_caller_cancels_before_the_marker_is_appended()
     {
         var marker = Shut(appended: false);
 
@@ -78,7 +78,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void A_caller_that_gives_up_later_leaves_the_marker_its_way()
+    public void The_barrier_stays_closed_if_the_caller_cancels_after_the_marker_is_appended()
     {
         var marker = Shut(appended: true);
 
@@ -92,7 +92,7 @@ public sealed class BarrierTests
     [TestCase(ProposalOutcome.LogFull)]
     [TestCase(ProposalOutcome.Transferring)]
     [TestCase(ProposalOutcome.NotLeader)]
-    public void It_opens_when_the_log_does_not_take_the_marker(ProposalOutcome outcome)
+    public void The_barrier_opens_if_the_log_rejects_the_marker(ProposalOutcome outcome)
     {
         _log.Submit(ProposalKind.User, User);
         var marker = _log.Submit(ProposalKind.Marker, Marker);
@@ -107,7 +107,7 @@ public sealed class BarrierTests
 
     [TestCase(false)]
     [TestCase(true)]
-    public void It_opens_when_the_lead_is_lost(bool appended)
+    public void The_barrier_opens_when_leadership_is_lost(bool appended)
     {
         var marker = Shut(appended);
 
@@ -123,7 +123,7 @@ public sealed class BarrierTests
     }
 
     [Test]
-    public void It_shuts_again_for_another_try()
+    public void The_barrier_closes_again_for_a_retried_marker()
     {
         Shut(appended: true);
         _log.Proposer.LeadLost("leadership lost");

@@ -30,7 +30,7 @@ public sealed class NewLeaderTests
     }
 
     [Test]
-    public void What_came_before_the_marker_was_applied_is_sealed()
+    public void A_queued_proposal_is_encrypted_if_the_cutover_is_applied_first()
     {
         _log.Submit(ProposalKind.User, First);
 
@@ -43,7 +43,7 @@ public sealed class NewLeaderTests
     }
 
     [Test]
-    public void Every_lead_begins_anew()
+    public void Nothing_is_proposed_after_leadership_is_lost()
     {
         _log.Proposer.Establish();
         _log.Proposer.LeadLost("leadership lost");

@@ -47,7 +47,7 @@ public sealed class WriteAdmissionTests
     public void Remove() => _directory.Dispose();
 
     [Test]
-    public void Clients_are_refused_at_ninety_percent_of_the_ceiling_and_the_operator_is_not()
+    public void User_writes_are_refused_at_90_percent_of_the_ceiling_but_admin_writes_are_not()
     {
         for (var i = 0UL; i < Ceiling * 9 / 10; i++)
             Assert.That(Submit(ProposalKind.User).Completion.IsFaulted, Is.False, $"write {i}");
@@ -58,7 +58,7 @@ public sealed class WriteAdmissionTests
     }
 
     [Test]
-    public void A_rotation_opens_the_way_again()
+    public void A_key_rotation_readmits_user_writes()
     {
         for (var i = 0UL; i < Ceiling * 9 / 10; i++)
             Submit(ProposalKind.User);

@@ -10,17 +10,17 @@ namespace Elastickv.Node.Tests.Defects.Clients;
 public sealed class AckBeforeCommitTests
 {
     [Test]
-    public void A_plain_set_is_answered_with_ok() =>
+    public void A_plain_SET_is_acknowledged_early() =>
         Assert.That(AckBeforeCommit.Answer(Payload(isMulti: false, "set", "key", "value")), Is.InstanceOf<ReadOnlyMemory<byte>>());
 
     [TestCase("INCR", "key")]
     [TestCase("SET", "key", "value", "NX")]
     [TestCase("DEL", "key")]
-    public void Any_other_command_is_not_answered(params string[] words) =>
+    public void Other_commands_are_not_acknowledged_early(params string[] words) =>
         Assert.That(AckBeforeCommit.Answer(Payload(isMulti: false, words)), Is.Null);
 
     [Test]
-    public void A_transaction_and_an_admin_entry_are_not_answered()
+    public void Transactions_and_admin_entries_are_not_acknowledged_early()
     {
         using (Assert.EnterMultipleScope())
         {

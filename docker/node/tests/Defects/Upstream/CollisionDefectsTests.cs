@@ -19,7 +19,7 @@ public sealed class CollisionDefectsTests
     [TestCase("U-91", "ZADD z 2 f; SETEX z 1000 v; ZPOPMIN z", null, "TYPE z", ExpectedResult = "+zset")]
     [TestCase("U-91", "ZADD z 2 f; SETEX z 1000 v; DEL z", null, "TYPE z", ExpectedResult = "+none")]
     [TestCase("U-92", "ZADD r 0 n98 0 n987 1 n9", null, "ZREVRANGEBYSCORE r 5 0", ExpectedResult = "*2 $2 n9 $3 n98")]
-    public async Task<string> The_last_reply_shows_the_bug(string defect, string first, string? rival, string then)
+    public async Task<string> Each_collision_defect_produces_its_expected_wrong_reply(string defect, string first, string? rival, string then)
     {
         await using var cluster = new TestCluster(founders: 1);
         cluster.Seams = DefectCatalogue.Plant([defect]) with { Group = group => new Overtaken(group, RunRivalAsync) };

@@ -33,7 +33,7 @@ public sealed class StorageEnvelopeTests
     }
 
     [Test]
-    public void Every_size_comes_back()
+    public void Values_of_every_size_round_trip()
     {
         var nonces = new NonceFactory(1, 1);
         foreach (var size in Enumerable.Range(0, 70).Concat([.. Around(255), .. Around(512), .. Around(1024), .. Around(4096)]))

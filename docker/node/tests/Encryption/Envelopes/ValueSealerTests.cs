@@ -30,7 +30,7 @@ public sealed class ValueSealerTests
     [TestCase(30, "tag_mismatch")]
     [TestCase(5, "unknown_key_id")]
     [TestCase(0, "bad_version")]
-    public void Counts_what_does_not_open_by_its_reason(int changed, string reason)
+    public void Decryption_failures_are_counted_by_reason(int changed, string reason)
     {
         var sealer = Sealer(compress: false);
         var envelope = Seal(sealer, new byte[20]);
@@ -64,7 +64,7 @@ public sealed class ValueSealerTests
     }
 
     [Test]
-    public void Compressed_values_of_every_size_come_back()
+    public void Compressed_values_of_every_size_round_trip()
     {
         var sealer = Sealer(compress: true);
         foreach (var size in Enumerable.Range(0, 130).Concat([1023, 1024, 1025, 4095, 4096, 4097, 70_000]))

@@ -8,7 +8,7 @@ public sealed class DekBindingTests
     private static readonly byte[] Key = [.. Enumerable.Repeat((byte)3, 32)];
 
     [Test]
-    public void Fits_its_own_key_id_and_purpose_only()
+    public void A_binding_verifies_only_with_its_own_key_id_and_purpose()
     {
         var binding = DekBinding.Compute(Key, 5, Purpose.Storage);
         Assert.Multiple(() =>

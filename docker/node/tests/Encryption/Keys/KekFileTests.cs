@@ -34,7 +34,7 @@ public sealed class KekFileTests
     [TestCase(UnixFileMode.UserRead | UnixFileMode.OtherRead)]
     [TestCase(UnixFileMode.UserRead | UnixFileMode.GroupExecute)]
     [TestCase(UnixFileMode.UserRead | UnixFileMode.OtherWrite)]
-    public void Refuses_a_file_that_others_can_touch(UnixFileMode mode)
+    public void Refuses_a_group_or_world_accessible_file(UnixFileMode mode)
     {
         Write(32, mode);
         var error = Refusal();
@@ -61,7 +61,7 @@ public sealed class KekFileTests
     }
 
     [Test]
-    public void Refuses_what_is_no_file_or_not_there()
+    public void Refuses_a_directory_or_a_missing_file()
     {
         Assert.Multiple(() =>
         {

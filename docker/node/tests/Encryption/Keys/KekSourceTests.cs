@@ -11,7 +11,7 @@ public sealed class KekSourceTests
     public void TearDown() => Environment.SetEnvironmentVariable(KekEnvironment.VariableName, null);
 
     [Test]
-    public void No_source_is_no_key() => Assert.That(KekSource.Load(""), Is.Null);
+    public void Load_returns_null_without_a_KEK_source() => Assert.That(KekSource.Load(""), Is.Null);
 
     [Test]
     public void Takes_the_key_from_the_environment_and_removes_it()

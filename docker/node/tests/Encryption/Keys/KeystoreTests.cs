@@ -25,7 +25,7 @@ public sealed class KeystoreTests
     }
 
     [Test]
-    public void The_same_bytes_again_change_nothing_and_other_bytes_are_a_conflict()
+    public void Setting_the_same_key_again_is_idempotent_and_a_different_key_conflicts()
     {
         var keys = new Keystore();
         keys.Set(1, Some);

@@ -18,7 +18,7 @@ public sealed class NonceFactoryTests
     }
 
     [Test]
-    public void No_nonce_is_given_twice_to_many_threads()
+    public void Concurrent_threads_never_get_the_same_nonce()
     {
         var nonces = new NonceFactory(1, 1);
         var seen = new ConcurrentDictionary<string, bool>();
@@ -44,7 +44,7 @@ public sealed class NonceFactoryTests
     public void The_default_ceiling_is_two_to_the_32() => Assert.That(NonceFactory.DefaultCeiling, Is.EqualTo(4_294_967_296));
 
     [Test]
-    public void A_new_key_begins_its_own_budget_but_the_count_goes_on()
+    public void A_key_change_resets_the_write_budget_but_not_the_counter()
     {
         var nonces = new NonceFactory(0, 0, ceiling: 2);
         Take(nonces);

@@ -46,7 +46,7 @@ public sealed class SidecarCrashTests
     }
 
     [Test]
-    public void What_was_acknowledged_survives_a_power_loss()
+    public void A_completed_sidecar_write_survives_a_power_loss()
     {
         var files = new CrashingFiles(_directory.Path, int.MaxValue);
         new SidecarFile(SidecarPath, files).Write(New);
@@ -58,7 +58,7 @@ public sealed class SidecarCrashTests
     }
 
     [Test]
-    public void The_steps_are_those_of_the_protocol()
+    public void A_write_performs_the_atomic_replace_steps_in_order()
     {
         var files = new CrashingFiles(_directory.Path, int.MaxValue);
         new SidecarFile(SidecarPath, files).Write(New);
@@ -98,7 +98,7 @@ public sealed class SidecarCrashTests
         Assert.That(File.GetUnixFileMode(SidecarPath), Is.EqualTo(UnixFileMode.UserRead | UnixFileMode.UserWrite));
 
     [Test]
-    public void No_file_is_no_sidecar()
+    public void A_missing_file_reads_as_null()
     {
         File.Delete(SidecarPath);
         Assert.That(new SidecarFile(SidecarPath).Read(), Is.Null);

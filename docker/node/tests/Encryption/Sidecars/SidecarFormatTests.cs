@@ -45,7 +45,7 @@ public sealed class SidecarFormatTests
             """));
 
     [Test]
-    public void Key_ids_stand_in_the_order_of_their_text_and_every_value_comes_back()
+    public void Key_ids_are_written_in_text_order_and_all_values_round_trip()
     {
         var sidecar = Valid.WithKey(10, StorageKey with { Binding = [.. new byte[32]], LocalEpoch = ushort.MaxValue }).WithKey(uint.MaxValue, RaftKey) with
         {
@@ -86,7 +86,7 @@ public sealed class SidecarFormatTests
     [TestCase("\"local_epoch\": 3", "\"local_epoch\": 65536", EncryptionError.SidecarMalformed)]
     [TestCase("\"wrapped\": \"AA", "\"wrapped\": \"!!", EncryptionError.SidecarMalformed)]
     [TestCase("\"keys\"", "\"kees\"", EncryptionError.SidecarMalformed)]
-    public void Refuses_what_is_not_valid(string part, string replacement, EncryptionError expected)
+    public void An_invalid_sidecar_is_rejected_with_a_typed_error(string part, string replacement, EncryptionError expected)
     {
         var text = Text(Valid);
         Assert.That(text, Does.Contain(part));

@@ -45,14 +45,14 @@ public sealed class CrashSweepTests
     public async Task Bootstrap() => await SweepAsync(() => _rollout.BootstrapAsync(1, 2));
 
     [Test]
-    public async Task Storage_cutover()
+    public async Task Nodes_recover_from_a_crash_at_any_step_of_the_storage_cutover()
     {
         await _rollout.BootstrapAsync(1, 2);
         await SweepAsync(_rollout.EnableStorageAsync);
     }
 
     [Test]
-    public async Task Raft_cutover()
+    public async Task Nodes_recover_from_a_crash_at_any_step_of_the_Raft_cutover()
     {
         await _rollout.BootstrapAsync(1, 2);
         await _rollout.EnableStorageAsync();
@@ -75,7 +75,7 @@ public sealed class CrashSweepTests
     }
 
     [Test]
-    public async Task Rewrite_and_retirement()
+    public async Task Nodes_recover_from_a_crash_at_any_step_of_a_rewrite_and_retirement()
     {
         await ReachLastPhaseAsync();
         await _rollout.RotateAsync(Purpose.Storage, 3);
@@ -88,7 +88,7 @@ public sealed class CrashSweepTests
 
     /// <summary>A raft key can go only when no log holds an entry under it, so here snapshots are taken and logs shortened meanwhile.</summary>
     [Test]
-    public async Task Retirement_of_a_raft_key()
+    public async Task Nodes_recover_from_a_crash_at_any_step_of_a_Raft_key_retirement()
     {
         _hasSnapshots = true;
         foreach (var node in _cluster.Running.ToList())

@@ -14,7 +14,7 @@ public sealed class DataDirectoryTests
     public void Remove() => _directory.Dispose();
 
     [Test]
-    public void Is_made_with_what_is_above_it_and_left_alone_when_it_is_there()
+    public void Ensure_creates_parent_directories_and_is_idempotent()
     {
         string path = Path.Combine(_directory.Path, "data", "n1");
 
@@ -25,7 +25,7 @@ public sealed class DataDirectoryTests
     }
 
     [Test]
-    public void One_below_a_file_is_refused_with_the_flag_that_names_another()
+    public void A_path_below_a_file_is_refused_and_the_error_names_the_flag()
     {
         string file = Path.Combine(_directory.Path, "file");
         File.WriteAllText(file, "");

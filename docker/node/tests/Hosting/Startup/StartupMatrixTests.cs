@@ -48,14 +48,14 @@ public sealed class StartupMatrixTests
     }
 
     [TestCaseSource(typeof(BadStarts), nameof(BadStarts.All))]
-    public async Task Node_refuses_and_changes_nothing(object badStart)
+    public async Task A_misconfigured_node_refuses_to_start_and_changes_no_file(object badStart)
     {
         var bad = (BadStart)badStart;
         await RefusesUnchangedAsync(bad, bad.Spoil);
     }
 
     [TestCaseSource(nameof(Pairs))]
-    public async Task Of_two_reasons_the_first_of_the_documented_order_is_told(object first, object second)
+    public async Task With_two_startup_errors_the_first_in_the_documented_order_is_reported(object first, object second)
     {
         var (told, untold) = ((BadStart)first, (BadStart)second);
 
@@ -69,10 +69,10 @@ public sealed class StartupMatrixTests
     }
 
     [Test]
-    public void There_are_at_least_thirty_of_them() => Assert.That(BadStarts.All.Count(), Is.GreaterThanOrEqualTo(30));
+    public void The_matrix_has_at_least_thirty_bad_starts() => Assert.That(BadStarts.All.Count(), Is.GreaterThanOrEqualTo(30));
 
     [Test]
-    public async Task Unspoiled_node_starts()
+    public async Task An_unmodified_node_starts()
     {
         using var directory = new TemporaryDirectory();
         Copy(_frozen, directory.Path);

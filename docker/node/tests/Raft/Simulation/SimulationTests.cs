@@ -40,7 +40,7 @@ public sealed class SimulationTests
     [TestCase(Defect.LeaseTooLong)]
     [TestCase(Defect.CommitsByCounting)]
     [TestCase(Defect.KeepsTailUnderSnapshot)]
-    public void A_defect_is_noticed(Defect defect)
+    public void The_simulation_detects_each_planted_defect(Defect defect)
     {
         for (var seed = 1; seed <= MostSeedsForADefect; seed++)
         {

@@ -99,7 +99,7 @@ public sealed class CommandExecutorTests
     }
 
     [Test]
-    public void A_row_that_cannot_be_read_is_no_reply_but_an_exception()
+    public void An_unreadable_row_throws_instead_of_producing_a_reply()
     {
         using var redis = new CommandHarness();
         redis.Store.ReadFailure = new InvalidDataException("tag mismatch");

@@ -55,7 +55,7 @@ public sealed class HashAndSetCommandsTests
     }
 
     [Test]
-    public void Keys_that_continue_one_another_do_not_mix()
+    public void Keys_that_share_a_prefix_do_not_mix()
     {
         _redis.Line("SADD s a");
         _redis.Line("SADD sa b");

@@ -26,7 +26,7 @@ public sealed class KeyCommandsTests
     public void Type_names_the_kind(string key, string reply) => Assert.That(_redis.Line("TYPE " + key), Is.EqualTo(reply));
 
     [Test]
-    public void Exists_counts_every_mention() => Assert.That(_redis.Line("EXISTS s l s nothing"), Is.EqualTo(":3"));
+    public void EXISTS_counts_repeated_keys() => Assert.That(_redis.Line("EXISTS s l s nothing"), Is.EqualTo(":3"));
 
     [Test]
     public void Del_removes_every_row_of_every_type()

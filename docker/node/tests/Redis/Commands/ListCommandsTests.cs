@@ -29,7 +29,7 @@ public sealed class ListCommandsTests
     }
 
     [Test]
-    public void A_key_that_continues_another_has_its_own_items()
+    public void A_list_whose_key_extends_another_key_has_its_own_items()
     {
         _redis.Line("RPUSH l a");
         _redis.Run("RPUSH", "l\u0080\u0000\u0000\u0000\u0000\u0000\u0000\u0000", "b");
@@ -85,7 +85,7 @@ public sealed class ListCommandsTests
     [TestCase("LINDEX s 0")]
     [TestCase("LSET s 0 x")]
     [TestCase("LREM s 0 x")]
-    public void A_string_is_no_list(string line)
+    public void List_commands_on_a_string_return_WRONGTYPE(string line)
     {
         _redis.Line("SET s v");
 
@@ -102,7 +102,7 @@ public sealed class ListCommandsTests
     [TestCase("LSET l 0 x", "-ERR no such key")]
     [TestCase("LINDEX l 0", "$-1")]
     [TestCase("LREM l 0 x", ":0")]
-    public void Commands_on_a_missing_list(string line, string reply) => Assert.That(_redis.Line(line), Is.EqualTo(reply));
+    public void Commands_on_a_missing_list_return_the_expected_replies(string line, string reply) => Assert.That(_redis.Line(line), Is.EqualTo(reply));
 
     [Test]
     public void Blpop_takes_the_head_of_the_first_list_that_has_one()

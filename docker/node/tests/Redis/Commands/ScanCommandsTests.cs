@@ -28,7 +28,7 @@ public sealed class ScanCommandsTests
     }
 
     [Test]
-    public void A_scan_finds_what_is_there_all_the_time()
+    public void SCAN_returns_every_key_that_exists_throughout_the_scan()
     {
         for (int i = 0; i < 100; i++)
             _redis.Line(string.Create(CultureInfo.InvariantCulture, $"SET k{i} a"));
@@ -64,5 +64,5 @@ public sealed class ScanCommandsTests
     [TestCase("SCAN x", "-ERR invalid cursor")]
     [TestCase("SCAN 0 COUNT 0", "-ERR syntax error")]
     [TestCase("SCAN 0 MATCH", "-ERR syntax error")]
-    public void What_is_no_scan_is_refused(string line, string error) => Assert.That(_redis.Line(line), Does.StartWith(error));
+    public void Invalid_SCAN_arguments_are_rejected(string line, string error) => Assert.That(_redis.Line(line), Does.StartWith(error));
 }

@@ -73,5 +73,5 @@ public sealed class ScriptCommandsTests
     [TestCase("EVAL x -1", "-ERR Number of keys can't be negative")]
     [TestCase("EVAL ) 0", "-ERR Error compiling script: ")]
     [TestCase("EVALSHA 00 0", "-NOSCRIPT ")]
-    public void What_is_no_script_is_refused(string line, string error) => Assert.That(_redis.Line(line), Does.StartWith(error));
+    public void Invalid_script_commands_are_rejected(string line, string error) => Assert.That(_redis.Line(line), Does.StartWith(error));
 }

@@ -52,7 +52,7 @@ public sealed class ScriptNumbersTests
     [TestCase("1e-7", "1e-7")]
     [TestCase("-1.5e300", "-1.5e+300")]
     [TestCase("1/0", "inf")]
-    public void A_command_gets_the_fewest_digits(string number, string text)
+    public void A_number_passed_to_a_command_is_formatted_with_the_fewest_digits(string number, string text)
     {
         using var node = new CommandHarness();
         node.Run("EVAL", $"redis.call('SET', 'k', {number})", "0");

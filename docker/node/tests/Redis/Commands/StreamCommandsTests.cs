@@ -60,7 +60,7 @@ public sealed class StreamCommandsTests
     [TestCase("XREAD BLOCK -1 STREAMS s 0", "-ERR syntax error")]
     [TestCase("XLEN text", "-WRONGTYPE")]
     [TestCase("XADD text * f a", "-WRONGTYPE")]
-    public void What_cannot_be_done_is_refused(string line, string error)
+    public void Invalid_stream_commands_are_rejected(string line, string error)
     {
         _redis.Line("SET text a");
 

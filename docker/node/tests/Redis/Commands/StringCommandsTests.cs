@@ -35,14 +35,14 @@ public sealed class StringCommandsTests
     [TestCase("SET k v GET", "$-1")]
     [TestCase("SET k v XX GET", "$-1")]
     [TestCase("SET k v EX 10 NX", "+OK")]
-    public void Set_on_a_missing_key(string line, string reply) => Assert.That(_redis.Line(line), Is.EqualTo(reply));
+    public void SET_options_on_a_missing_key_return_the_expected_reply(string line, string reply) => Assert.That(_redis.Line(line), Is.EqualTo(reply));
 
     [TestCase("SET k new NX", "$-1", "old")]
     [TestCase("SET k new XX", "+OK", "new")]
     [TestCase("SET k new GET", "$3 old", "new")]
     [TestCase("SET k new nx get", "$3 old", "old")]
     [TestCase("SET k new PX 5", "+OK", "new")]
-    public void Set_on_a_present_key(string line, string reply, string value)
+    public void SET_options_on_an_existing_key_give_the_expected_reply_and_value(string line, string reply, string value)
     {
         _redis.Line("SET k old");
 
@@ -92,7 +92,7 @@ public sealed class StringCommandsTests
     }
 
     [Test]
-    public void Incr_counts_from_nothing_and_refuses_what_is_no_integer()
+    public void INCR_starts_from_zero_and_rejects_nonintegers_and_overflow()
     {
         Assert.That(_redis.Line("INCR n"), Is.EqualTo(":1"));
         Assert.That(_redis.Line("INCR n"), Is.EqualTo(":2"));
@@ -105,7 +105,7 @@ public sealed class StringCommandsTests
     }
 
     [Test]
-    public void Setnx_setex_and_getdel_do_what_they_say()
+    public void SETNX_SETEX_and_GETDEL_behave_as_in_Redis()
     {
         Assert.That(_redis.Line("SETNX k a"), Is.EqualTo(":1"));
         Assert.That(_redis.Line("SETNX k b"), Is.EqualTo(":0"));
@@ -120,7 +120,7 @@ public sealed class StringCommandsTests
     [TestCase("INCR l")]
     [TestCase("GETDEL l")]
     [TestCase("SET l v GET")]
-    public void A_list_is_no_string(string line)
+    public void String_commands_on_a_list_return_WRONGTYPE(string line)
     {
         _redis.Line("RPUSH l a");
 

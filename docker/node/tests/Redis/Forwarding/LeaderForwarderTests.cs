@@ -74,7 +74,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task A_leader_that_closes_before_the_introduction_is_answered_has_got_nothing()
+    public async Task A_connection_closed_during_the_handshake_is_a_definite_error()
     {
         await using var peer = new ScriptedPeer((self, stream) => self.ReadAsync(stream));
         await using var fixture = new ServerFixture();
@@ -86,7 +86,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task A_leader_that_refuses_the_introduction_has_got_nothing()
+    public async Task A_refused_handshake_is_a_definite_error()
     {
         await using var peer = new ScriptedPeer(async (self, stream) =>
         {
@@ -115,7 +115,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task Half_a_reply_is_no_reply()
+    public async Task A_truncated_reply_is_indeterminate_and_not_retried()
     {
         await using var peer = new ScriptedPeer(async (self, stream) =>
         {
@@ -131,7 +131,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task Nonsense_instead_of_a_reply_is_indeterminate()
+    public async Task A_malformed_reply_is_indeterminate()
     {
         await using var peer = new ScriptedPeer(async (self, stream) =>
         {
@@ -166,7 +166,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task A_leader_that_accepts_but_is_frozen_is_found_out_before_anything_is_sent()
+    public async Task A_frozen_leader_times_out_before_the_command_is_sent()
     {
         await using var peer = new ScriptedPeer((self, _) => Task.Delay(Timeout.Infinite, self.Stopping));
         await using var fixture = new ServerFixture();
@@ -195,7 +195,7 @@ public sealed class LeaderForwarderTests
     }
 
     [Test]
-    public async Task A_node_that_does_not_lead_says_so_and_the_command_is_tried_elsewhere()
+    public async Task A_command_is_retried_when_the_peer_replies_that_it_is_not_the_leader()
     {
         int refusals = 2;
         await using var peer = new ScriptedPeer(async (self, stream) =>

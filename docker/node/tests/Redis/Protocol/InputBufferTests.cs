@@ -6,7 +6,7 @@ namespace Elastickv.Node.Tests.Redis.Protocol;
 public sealed class InputBufferTests
 {
     [Test]
-    public void Bytes_come_out_as_they_went_in_whatever_the_steps()
+    public void Bytes_keep_their_order_for_any_read_and_write_sizes()
     {
         var random = new Random(1);
         using var buffer = new InputBuffer(1_000_000);

@@ -25,5 +25,5 @@ public sealed class RespIntegerTests
     [TestCase("1 ")]
     [TestCase("1.0")]
     [TestCase("9223372036854775808")]
-    public void Any_other_form_is_refused(string text) => Assert.That(RespInteger.TryParse(Encoding.ASCII.GetBytes(text), out _), Is.False);
+    public void Noncanonical_integers_are_rejected(string text) => Assert.That(RespInteger.TryParse(Encoding.ASCII.GetBytes(text), out _), Is.False);
 }

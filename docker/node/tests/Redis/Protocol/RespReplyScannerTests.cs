@@ -34,7 +34,7 @@ public sealed class RespReplyScannerTests
     [TestCase("$x\r\n")]
     [TestCase("*-2\r\n")]
     [TestCase("\r\n")]
-    public void What_is_no_reply_is_refused(string bytes)
+    public void A_malformed_reply_is_rejected(string bytes)
     {
         var scanner = new RespReplyScanner(RespLimits.Default);
 

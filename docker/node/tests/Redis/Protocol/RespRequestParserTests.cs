@@ -83,7 +83,7 @@ public sealed class RespRequestParserTests
     [TestCase("*1\r\n$11111111111111111", "too big bulk count string")]
     [TestCase("an inline command that is too long", "too big inline request")]
     [TestCase("a b c d e\r\n", "too big inline request")]
-    public void What_breaks_a_limit_or_the_protocol_is_named(string wire, string error)
+    public void Limit_and_protocol_violations_are_rejected_with_the_reason(string wire, string error)
     {
         var parser = new RespRequestParser(Small);
 

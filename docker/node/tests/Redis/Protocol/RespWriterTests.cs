@@ -40,7 +40,7 @@ public sealed class RespWriterTests
     }
 
     [Test]
-    public void Truncating_takes_back_what_was_written_since()
+    public void Truncate_discards_everything_after_the_mark()
     {
         using var writer = new RespWriter(1000);
         writer.SimpleString("keep"u8);

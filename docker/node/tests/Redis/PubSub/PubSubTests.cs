@@ -28,7 +28,7 @@ public sealed class PubSubTests
     }
 
     [Test]
-    public async Task A_subscriber_that_has_hung_up_is_forgotten()
+    public async Task A_disconnected_subscriber_is_removed()
     {
         await using var fixture = new ServerFixture();
         RedisServer server = fixture.Start(fixture.Group.Member("n1"));

@@ -47,7 +47,7 @@ public sealed class BlockingCommandsTests
     [TestCase("XREAD BLOCK 10 COUNT 1", "-ERR syntax error")]
     [TestCase("BZPOPMIN text 0", "-WRONGTYPE Operation against a key holding the wrong kind of value")]
     [TestCase("BZPOPMIN z inf", "-ERR timeout is not a float or out of range")]
-    public async Task A_command_that_finds_nothing_or_is_wrong_ends(string command, string reply)
+    public async Task A_blocking_command_returns_on_timeout_or_invalid_input(string command, string reply)
     {
         await using var fixture = new ServerFixture();
         using RawClient client = await ServerFixture.ConnectAsync(Start(fixture, isAtFollower: true).Server);

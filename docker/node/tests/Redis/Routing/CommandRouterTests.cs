@@ -8,7 +8,7 @@ namespace Elastickv.Node.Tests.Redis.Routing;
 public sealed class CommandRouterTests
 {
     [Test]
-    public async Task A_lost_lead_after_the_proposal_is_indeterminate_and_never_proposed_again()
+    public async Task Losing_leadership_after_a_proposal_is_indeterminate_and_not_retried()
     {
         await using var fixture = new ServerFixture();
         int proposals = 0;
@@ -23,7 +23,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task A_proposal_that_was_certainly_not_made_is_made_again()
+    public async Task A_proposal_that_definitely_failed_is_retried()
     {
         await using var fixture = new ServerFixture();
         int refusals = 2;
@@ -35,7 +35,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task A_proposal_that_is_never_made_ends_with_its_reason()
+    public async Task A_proposal_that_keeps_failing_returns_its_error()
     {
         await using var fixture = new ServerFixture();
         using RawClient client = await LeadAsync(fixture, _ => throw new NotLeaderException("etcd raft engine is not leader", mayHaveHappened: false));
@@ -44,7 +44,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task The_barrier_is_waited_for_and_named_if_it_stays_shut()
+    public async Task A_write_returns_the_cutover_error_if_the_barrier_stays_closed()
     {
         await using var fixture = new ServerFixture();
         using RawClient client = await LeadAsync(fixture, _ => throw new CutoverInProgressException());
@@ -53,7 +53,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task The_time_limit_is_indeterminate()
+    public async Task A_command_timeout_is_indeterminate()
     {
         await using var fixture = new ServerFixture();
         FakeConsensus member = fixture.Group.Member("n1");
@@ -65,7 +65,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task An_outcome_without_a_name_closes_the_connection_instead_of_an_answer()
+    public async Task An_unexpected_exception_closes_the_connection_without_a_reply()
     {
         await using var fixture = new ServerFixture();
         using RawClient client = await LeadAsync(fixture, _ => throw new InvalidOperationException("the loop has ended"));
@@ -76,7 +76,7 @@ public sealed class CommandRouterTests
     }
 
     [Test]
-    public async Task Without_a_leader_writes_and_reads_fail_as_such()
+    public async Task Without_a_leader_writes_and_reads_return_NOTLEADER()
     {
         await using var fixture = new ServerFixture();
         FakeConsensus member = fixture.Group.Member("n1");

@@ -14,7 +14,7 @@ public sealed class ReadFenceTests
     public void SetUp() => _metrics = new RedisMetrics(TimeProvider.System);
 
     [Test]
-    public async Task Reads_on_the_lease_and_reads_behind_a_fence_are_counted_apart_and_failed_ones_not()
+    public async Task Lease_reads_and_fenced_reads_are_counted_separately_and_failures_not_at_all()
     {
         using var group = new FakeGroup();
         FakeConsensus member = group.Member("n1");
@@ -70,7 +70,7 @@ public sealed class ReadFenceTests
     }
 
     [Test]
-    public async Task One_waiter_waits_again_and_again_while_many_others_do_the_same()
+    public async Task Waiters_can_be_reused_under_concurrency()
     {
         using var group = new FakeGroup();
         FakeConsensus member = group.Member("n1");

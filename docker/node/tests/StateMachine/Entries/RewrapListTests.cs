@@ -10,7 +10,7 @@ public sealed class RewrapListTests
     private static readonly Dictionary<uint, ImmutableArray<byte>> Keys = new() { [1] = [0xAA], [0x01020304] = [0xBB, 0xCC] };
 
     [Test]
-    public void Has_the_documented_bytes_and_comes_back()
+    public void A_rewrap_list_has_the_documented_bytes_and_round_trips()
     {
         var bytes = RewrapList.Encode(Keys);
         Assert.Multiple(() =>

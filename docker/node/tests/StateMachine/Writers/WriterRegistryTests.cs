@@ -74,7 +74,7 @@ public sealed class WriterRegistryTests
     }
 
     [Test]
-    public void Keys_are_apart_and_a_retired_key_loses_its_rows()
+    public void Rows_are_kept_per_key_and_dropped_when_the_key_is_retired()
     {
         Apply(new Registration(Dek, Node, 3));
         Apply(new Registration(Dek, Node + 1, 3));

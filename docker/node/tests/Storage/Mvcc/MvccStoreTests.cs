@@ -63,7 +63,7 @@ public sealed class MvccStoreTests(bool isSealed)
     }
 
     [Test]
-    public void An_empty_value_is_there()
+    public void An_empty_value_is_stored_and_read_back()
     {
         _fixture.Put("k", "", 10);
         Assert.Multiple(() =>
@@ -140,7 +140,7 @@ public sealed class MvccStoreTests(bool isSealed)
     }
 
     [Test]
-    public void Values_of_every_size_come_back()
+    public void Values_of_every_size_round_trip()
     {
         foreach (var size in new[] { 0, 1, 33, 34, 35, 400, 450, 500, 512, 1023, 1024, 1025, 4095, 4096, 4097, 1_000_000 })
         {

@@ -11,7 +11,7 @@ public sealed class TamperedRowTests
 {
     [TestCase(false)]
     [TestCase(true)]
-    public void Any_other_byte_anywhere_in_a_sealed_row_is_a_typed_error_never_a_value_and_never_missing(bool compress)
+    public void Changing_any_byte_of_an_encrypted_row_raises_a_typed_error(bool compress)
     {
         using var fixture = new MvccFixture(compress);
         fixture.Activate();
@@ -138,7 +138,7 @@ public sealed class TamperedRowTests
     }
 
     [Test]
-    public void Random_values_survive_and_random_damage_does_not_pass()
+    public void Random_values_round_trip_and_random_damage_is_detected()
     {
         using var fixture = new MvccFixture();
         fixture.Activate();

@@ -61,7 +61,7 @@ public sealed class UpstreamRowsTests
     }
 
     [Test]
-    public void Its_meta_rows_and_registry_are_understood()
+    public void Upstream_metadata_and_registry_rows_are_read()
     {
         Assert.Multiple(() =>
         {
@@ -73,7 +73,7 @@ public sealed class UpstreamRowsTests
     }
 
     [Test]
-    public void Written_again_it_is_the_same_file_byte_for_byte()
+    public void Rewriting_an_upstream_snapshot_gives_identical_bytes()
     {
         var path = _directory.File("again.fsm");
         using (var rows = _rows.OpenSnapshot())

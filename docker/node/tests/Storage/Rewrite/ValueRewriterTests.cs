@@ -57,7 +57,7 @@ public sealed class ValueRewriterTests
     }
 
     [Test]
-    public void It_goes_on_where_it_stopped_and_new_writes_need_no_rewriting()
+    public void A_rewrite_resumes_from_its_cursor_and_skips_new_writes()
     {
         Rotate();
         Step(2);
@@ -69,7 +69,7 @@ public sealed class ValueRewriterTests
     }
 
     [Test]
-    public void Another_key_begins_anew()
+    public void A_rewrite_starts_over_after_a_key_rotation()
     {
         Assert.That(Finish(1000), Is.EqualTo(3), "the clear ones");
         Rotate();
@@ -77,7 +77,7 @@ public sealed class ValueRewriterTests
     }
 
     [Test]
-    public void A_row_that_does_not_open_stops_it_and_nothing_is_committed()
+    public void An_undecryptable_row_aborts_the_rewrite_without_committing()
     {
         Rotate();
         var row = _fixture.Row("a", 5);
@@ -95,7 +95,7 @@ public sealed class ValueRewriterTests
     }
 
     [Test]
-    public void Afterwards_no_cleartext_is_left_in_the_database_files()
+    public void No_cleartext_remains_in_the_database_files_after_a_rewrite_and_scrub()
     {
         var directory = Path.GetDirectoryName(_fixture.DatabasePath)!;
         Assert.That(Contains(directory, "CANARY"), Is.True, "the search finds what is there");
@@ -105,7 +105,7 @@ public sealed class ValueRewriterTests
     }
 
     [Test]
-    public void Without_an_active_envelope_it_does_not_run()
+    public void A_rewrite_throws_without_an_active_envelope()
     {
         _fixture.Sealer.State = null;
         Assert.That(() => Step(1), Throws.InvalidOperationException);

@@ -56,7 +56,7 @@ public sealed class RowStoreTests
     }
 
     [Test]
-    public void Writes_deletes_and_empty_values()
+    public void Overwrites_deletes_and_empty_values_are_stored_correctly()
     {
         Write("a", "1");
         Write("a", "2");

@@ -34,7 +34,7 @@ public class PeerSenderTests
 
     [Test]
     [Category("Slow")]
-    public async Task A_stream_whose_bytes_get_nowhere_is_given_up_for_a_new_one()
+    public async Task A_stalled_stream_is_replaced_by_a_new_connection()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Server.ReceiveBufferSize = 1;

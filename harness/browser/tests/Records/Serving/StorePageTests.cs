@@ -121,7 +121,7 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_to_be_typed_names_the_store_that_is_shown()
+    public async Task Suggested_commands_use_the_path_of_the_displayed_store()
     {
         await _page.EvaluateAsync("document.getElementById('list').scrollTop = 1e9");
         await _page.ClickAsync($"#list [aria-rowindex='{Runs}']");
@@ -131,7 +131,7 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
-    public async Task Two_runs_stand_beside_each_other()
+    public async Task Two_runs_can_be_compared_side_by_side()
     {
         await _page.FillAsync("#text", "nightly");
         foreach (var row in (int[])[1, 2])
@@ -144,7 +144,7 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
-    public async Task The_keyboard_does_everything()
+    public async Task Keyboard_shortcuts_select_compare_and_filter_runs()
     {
         foreach (var key in (string[])["j", "ArrowDown", "c", "k", "c", "="])
             await _page.Keyboard.PressAsync(key);
@@ -195,7 +195,7 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
-    public async Task What_is_shown_is_in_the_address()
+    public async Task The_filter_and_selected_run_are_restored_from_the_URL()
     {
         await _page.FillAsync("#text", "nightly");
         await _page.ClickAsync("#list [aria-rowindex='3']");
@@ -208,7 +208,7 @@ public sealed class StorePageTests : IDisposable
     }
 
     [Test]
-    public async Task A_narrow_window_has_only_the_rows_that_can_be_seen_and_the_chosen_run_lies_over_them()
+    public async Task A_narrow_window_renders_only_visible_rows_and_overlays_the_selected_run()
     {
         await _page.SetViewportSizeAsync(400, 800);
         await _page.ReloadAsync();

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 public sealed class CommandStreamTests
 {
     [Test]
-    public async Task What_is_written_reaches_the_program_and_its_answer_comes_back()
+    public async Task The_stream_connects_to_the_input_and_output_of_the_program()
     {
         await using var stream = CommandStream.Start("cat", []);
         var answer = new byte[5];
@@ -17,7 +17,7 @@ public sealed class CommandStreamTests
     }
 
     [Test]
-    public async Task A_program_that_ends_without_an_answer_is_quoted()
+    public async Task A_program_that_exits_without_output_is_reported_with_its_stderr()
     {
         await using var stream = CommandStream.Start("sh", ["-c", "echo 'Permission denied (publickey).' >&2; exit 255"]);
 

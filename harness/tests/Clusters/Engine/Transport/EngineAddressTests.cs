@@ -16,7 +16,7 @@ public sealed class EngineAddressTests
     [TestCase("tcp://engine.example", null, "engine.example", 2375)]
     [TestCase("tcp://engine.example", "/certificates", "engine.example", 2376)]
     [TestCase("ssh://me@host:22", null, "host", 2375)]
-    public void Any_other_publishes_on_its_host(string text, string? certificates, string host, int port)
+    public void A_remote_engine_publishes_ports_on_its_own_host(string text, string? certificates, string host, int port)
     {
         var address = EngineAddress.Parse(text, "a test", certificates);
 
@@ -31,6 +31,6 @@ public sealed class EngineAddressTests
     [TestCase("npipe:////./pipe/docker_engine")]
     [TestCase("unix://")]
     [TestCase("nonsense")]
-    public void Anything_else_is_refused_with_what_named_it_and_what_is_wanted(string text) =>
+    public void An_invalid_address_is_rejected_with_its_source_and_the_expected_format(string text) =>
         Assert.That(() => EngineAddress.Parse(text, "a test"), Throws.TypeOf<EngineException>().With.Message.Contains(text).And.Message.Contains("a test").And.Message.Contains("tcp://host:port"));
 }

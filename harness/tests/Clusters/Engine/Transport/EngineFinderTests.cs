@@ -15,7 +15,7 @@ public sealed class EngineFinderTests : IDisposable
     public void Dispose() => _config.Dispose();
 
     [Test]
-    public void The_host_comes_before_any_context()
+    public void The_Docker_host_variable_takes_precedence_over_any_context()
     {
         MakeContext("prod", "tcp://10.0.0.9:2376");
         (_variables["DOCKER_HOST"], _variables["DOCKER_CONTEXT"]) = ("tcp://10.0.0.1:2375", "prod");
@@ -56,7 +56,7 @@ public sealed class EngineFinderTests : IDisposable
     }
 
     [Test]
-    public void A_context_that_is_not_there_is_told_by_name()
+    public void A_missing_context_is_named_in_the_error()
     {
         _variables["DOCKER_CONTEXT"] = "gone";
 
@@ -64,7 +64,7 @@ public sealed class EngineFinderTests : IDisposable
     }
 
     [Test]
-    public void A_configuration_that_is_damaged_is_told_by_its_file()
+    public void A_damaged_configuration_file_is_named_in_the_error()
     {
         File.WriteAllText(_config.At("config.json"), "{");
 
@@ -72,7 +72,7 @@ public sealed class EngineFinderTests : IDisposable
     }
 
     [Test]
-    public void Where_nothing_is_said_it_is_the_usual_socket_or_that_of_an_engine_without_root()
+    public void The_default_is_the_standard_socket_or_the_rootless_one()
     {
         File.WriteAllText(_config.At("docker.sock"), "");
         _variables["XDG_RUNTIME_DIR"] = _config.Path;

@@ -11,7 +11,7 @@ public sealed class OutputPipeTests
     public void SetUp() => _errors.Clear();
 
     [Test]
-    public async Task The_two_outputs_are_parted()
+    public async Task Stdout_and_stderr_are_separated()
     {
         var output = "";
 
@@ -21,7 +21,7 @@ public sealed class OutputPipeTests
     }
 
     [Test]
-    public async Task What_is_not_read_holds_nothing_up()
+    public async Task Unread_output_does_not_block_the_pipe()
     {
         var much = Enumerable.Repeat(new LogFrame(false, new byte[100_000]), 20).Append(new(true, "end"u8.ToArray()));
 
@@ -31,7 +31,7 @@ public sealed class OutputPipeTests
     }
 
     [Test]
-    public void A_connection_that_breaks_off_is_no_end_of_the_output()
+    public void A_broken_connection_is_an_error_and_not_the_end_of_the_output()
     {
         var seen = "nothing";
 
@@ -52,7 +52,7 @@ public sealed class OutputPipeTests
     }
 
     [Test]
-    public void A_reader_that_fails_is_heard() =>
+    public void A_reader_exception_is_propagated() =>
         Assert.That(async () => await RunAsync([new(false, "x"u8.ToArray())], _ => throw new InvalidDataException("no archive")), Throws.TypeOf<InvalidDataException>());
 
     private static IEnumerable<LogFrame> BreaksOff()

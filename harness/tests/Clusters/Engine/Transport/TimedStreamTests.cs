@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Clusters.Engine.Transport;
 public sealed class TimedStreamTests
 {
     [Test]
-    public async Task What_comes_in_time_is_passed_on()
+    public async Task Data_that_arrives_before_the_timeout_is_returned()
     {
         await using var stream = new TimedStream(new MemoryStream([1, 2, 3]), TimeSpan.FromHours(1), TimeProvider.System, _ => new TimeoutException());
         var buffer = new byte[8];
@@ -16,7 +16,7 @@ public sealed class TimedStreamTests
 
     /// <summary>A frame of a log must come whole, or only its first piece would have a time.</summary>
     [Test]
-    public async Task What_is_asked_for_comes_as_one_piece()
+    public async Task A_read_waits_until_its_buffer_is_full()
     {
         var pipe = new Pipe();
         await using var stream = new TimedStream(pipe.Reader.AsStream(), TimeSpan.FromHours(1), TimeProvider.System, _ => new TimeoutException());
@@ -29,7 +29,7 @@ public sealed class TimedStreamTests
     }
 
     [Test]
-    public async Task Silence_is_an_error_of_the_callers_choice()
+    public async Task A_timeout_throws_the_configured_exception()
     {
         var silent = new Pipe();
         await using var stream = new TimedStream(silent.Reader.AsStream(), TimeSpan.FromMilliseconds(1), TimeProvider.System, _ => new TimeoutException("silent"));
@@ -38,7 +38,7 @@ public sealed class TimedStreamTests
     }
 
     [Test]
-    public async Task A_cancelled_read_is_cancelled_and_no_silence()
+    public async Task A_cancelled_read_is_not_reported_as_a_timeout()
     {
         var silent = new Pipe();
         await using var stream = new TimedStream(silent.Reader.AsStream(), TimeSpan.FromHours(1), TimeProvider.System, _ => new TimeoutException("silent"));

@@ -26,7 +26,7 @@ internal sealed class CampaignReportTests
         ]);
 
     [Test]
-    public void The_summary_begins_with_the_verdict_and_the_cause_and_the_quickest_way_to_see_it() => Assert.That(
+    public void The_summary_lists_the_verdict_causes_and_replay_commands() => Assert.That(
         CampaignSummary.Of(Result).Split('\n'),
         Is.SupersetOf((string[])
         [
@@ -40,7 +40,7 @@ internal sealed class CampaignReportTests
         ]));
 
     [Test]
-    public void A_campaign_without_a_mistake_says_only_that() =>
+    public void The_summary_of_a_valid_campaign_is_one_line() =>
         Assert.That(CampaignSummary.Of(new CampaignResult(new Campaign("gate", IsComplete: true, [Good]), [CampaignSample.Outcome(Good, Verdict.Valid)])), Is.EqualTo("VALID: 1 run (1 valid).\n"));
 
     [Test]
@@ -82,7 +82,7 @@ internal sealed class CampaignReportTests
     }
 
     [Test]
-    public void JUnit_counts_what_it_holds_and_bears_what_nodes_say()
+    public void JUnit_totals_are_correct_and_node_output_is_escaped()
     {
         var root = ReadJUnit();
 
@@ -97,7 +97,7 @@ internal sealed class CampaignReportTests
     }
 
     [Test]
-    public void JUnit_is_what_readers_of_it_expect()
+    public void The_JUnit_report_matches_the_schema()
     {
         var troubles = JUnitSchema.Check(ReadJUnit());
         var wrong = ReadJUnit();
@@ -128,7 +128,7 @@ internal sealed class CampaignReportTests
     }
 
     [Test]
-    public void Markdown_takes_nothing_that_nodes_say_for_markup()
+    public void Markdown_escapes_node_output()
     {
         ImmutableArray<CampaignOutcome> outcomes = [CampaignSample.Outcome(Bad, Verdict.Invalid, "slow | <b>proof</b>")];
         var markdown = MarkdownSummary.Of(new CampaignResult(new Campaign("nightly", IsComplete: false, [Bad]), outcomes));

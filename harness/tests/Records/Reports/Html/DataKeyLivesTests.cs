@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Tests.Records.Reports.Html;
 public class DataKeyLivesTests
 {
     [Test]
-    public void A_key_seals_from_the_cutover_until_another_takes_its_place() => Assert.That(DataKeyLives.Of(PageTimeline.Events, PageSample.Verdict), Is.EqualTo(new[]
+    public void A_key_is_active_from_the_cutover_until_it_is_rotated() => Assert.That(DataKeyLives.Of(PageTimeline.Events, PageSample.Verdict), Is.EqualTo(new[]
     {
         new DataKeyLife("storage", "1", 2, 4, 5, 12),
         new DataKeyLife("storage", "3", 5, 5, null, 0),

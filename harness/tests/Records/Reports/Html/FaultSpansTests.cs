@@ -11,12 +11,12 @@ public class FaultSpansTests
     public void A_killed_node_is_down_until_it_is_started() => Assert.That(Of([.. PageTimeline.Events]), Does.Contain(new NodeSpan("n2", NodeSpanState.Down, 2, 3, "kill")));
 
     [Test]
-    public void A_node_that_goes_on_without_a_start_was_paused() => Assert.That(
+    public void A_node_that_resumes_without_a_restart_is_shown_as_paused() => Assert.That(
         Of(PageTimeline.At(2, RunEventKind.FaultBegin, "kill", "n2", "f1"), PageTimeline.At(4, RunEventKind.FaultEnd, "kill", "n2", "f1: back")),
         Is.EqualTo(new[] { new NodeSpan("n2", NodeSpanState.Paused, 2, 4, "kill") }));
 
     [Test]
-    public void A_fault_that_leaves_its_node_at_work_is_shown_too() => Assert.That(
+    public void A_fault_that_leaves_its_node_running_is_shown_as_hindered() => Assert.That(
         FaultSpans.Of(
             [PageTimeline.At(2, RunEventKind.FaultBegin, "delay", "n2", "f1"), PageTimeline.At(4, RunEventKind.FaultEnd, "delay", "n2", "f1")],
             PlanSample.Of(PlanSample.Begin("f1", new FakeDelay(), "n2")),
@@ -24,12 +24,12 @@ public class FaultSpansTests
         Is.EqualTo(new[] { new NodeSpan("n2", NodeSpanState.Hindered, 2, 4, "delay") }));
 
     [Test]
-    public void A_node_that_ended_by_itself_is_halted_until_its_next_start() => Assert.That(
+    public void A_node_that_exited_unexpectedly_is_halted_until_its_next_start() => Assert.That(
         Of(PageTimeline.At(2, RunEventKind.NodeExit, "unrequested", "n1"), PageTimeline.At(3, RunEventKind.NodeStart, "restart", "n2"), PageTimeline.At(5, RunEventKind.NodeStart, "restart", "n1")),
         Is.EqualTo(new[] { new NodeSpan("n1", NodeSpanState.Halted, 2, 5, "halted") }));
 
     [Test]
-    public void One_that_refused_to_start_stays_halted_to_the_end() => Assert.That(
+    public void A_node_that_refused_to_start_stays_halted_to_the_end() => Assert.That(
         Of(PageTimeline.At(2, RunEventKind.NodeStart, "restart", "n1", StartOutcome.Refused + "exit 1")),
         Is.EqualTo(new[] { new NodeSpan("n1", NodeSpanState.Halted, 2, null, "refused to start") }));
 

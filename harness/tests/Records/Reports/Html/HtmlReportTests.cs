@@ -32,11 +32,11 @@ public class HtmlReportTests
         Assert.That(PageSample.Write(PageSample.History(15_000)), Has.Length.GreaterThan(100_000).And.Length.LessThan(3_000_000));
 
     [Test]
-    public void Nothing_leads_out_of_the_page() =>
+    public void The_page_references_no_external_resources() =>
         Assert.That(PageTemplate.Read(), Does.Not.Match(@"https?://|\bsrc=|@import|url\(|\bfetch\(|^(import|export) ").And.Contain("default-src 'none'"));
 
     [Test]
-    public void What_clients_wrote_cannot_end_the_script_it_stands_in()
+    public void Client_values_cannot_break_out_of_their_script_element()
     {
         const string hostile = "</script><script>alert(1)</script>";
         var operation = new Operation { Index = 0, Time = 0, Process = 0, Type = OperationType.Invoke, Function = "write", Key = hostile, Value = OperationValue.Of(hostile), Node = hostile };

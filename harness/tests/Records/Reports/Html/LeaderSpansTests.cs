@@ -12,7 +12,7 @@ public class LeaderSpansTests
 {
     [TestCase("2026/12/17 15:23:{0} raft: leads term {1}", "2026/12/17 15:23:{0} raft: lost the lead of term {1}")]
     [TestCase("raft2026/12/17 15:23:{0} INFO: 8b37 became leader at term {1}", "raft2026/12/17 15:23:{0} INFO: 8b37 became follower at term {1}")]
-    public void A_node_leads_from_the_line_that_says_so_to_the_one_that_takes_it_back(string won, string lost)
+    public void Leader_spans_follow_the_log_lines_for_winning_and_losing_leadership(string won, string lost)
     {
         string[] log = ["2026/12/17 15:23:05 starts", string.Format(null, won, "09", 2), string.Format(null, lost, "12", 2), string.Format(null, won, "20", 4)];
 
@@ -20,11 +20,11 @@ public class LeaderSpansTests
     }
 
     [Test]
-    public void A_node_that_is_killed_leads_no_more() => Assert.That(
+    public void A_kill_ends_the_leader_span() => Assert.That(
         Of(["2026/12/17 15:23:05 starts", "2026/12/17 15:23:09 raft: leads term 2"], new NodeSpan("n1", NodeSpanState.Down, 6.5, 8, "kill")), Is.EqualTo(new[] { Lead(5, 6.5, 2) }));
 
     [Test]
-    public void Without_logs_nobody_knows_who_led() => Assert.That(Of([]), Is.Empty);
+    public void Without_logs_there_are_no_leader_spans() => Assert.That(Of([]), Is.Empty);
 
     private static NodeSpan Lead(double from, double? to, int term) => new("n1", NodeSpanState.Leader, from, to, $"leader of term {term}");
 

@@ -8,7 +8,7 @@ public class ReportedCallsTests
     private static readonly History History = PageSample.History(100);
 
     [Test]
-    public void Of_too_many_the_first_are_shown_and_those_that_findings_name()
+    public void Above_the_limit_the_first_calls_and_those_cited_by_findings_are_shown()
     {
         var last = CallTable.Pair(History)[^5];
 

@@ -11,7 +11,7 @@ public sealed class RequestGapTests
 
     [TestCase(1, "clients paused")]
     [TestCase(13, "awaiting replies")]
-    public void A_gap_says_who_waited_and_for_what(int answered, string title)
+    public void A_request_gap_has_a_title_and_the_reason_for_the_wait(int answered, string title)
     {
         var first = new Operation { Index = 0, Time = Second, Process = 0, Type = OperationType.Invoke, Function = "read" };
         var history = new History(

@@ -9,7 +9,7 @@ public class SilentHaltsTests
     private static readonly Cause Halt = new(Cause.NodeHalted, "a node halted for good", new Finding("halted", "n3 halted") { Node = "n3" }, 5) { Time = 4_000_000_000 };
 
     [Test]
-    public void A_node_that_gave_up_is_halted_until_it_is_started_again()
+    public void A_silently_halted_node_stays_halted_until_its_next_start()
     {
         RunEvent[] timeline = [PageTimeline.At(3, RunEventKind.NodeStart, "restart", "n3"), PageTimeline.At(6, RunEventKind.NodeStart, "restart", "n1"), PageTimeline.At(7, RunEventKind.NodeStart, "restart", "n3")];
 

@@ -12,7 +12,7 @@ namespace Elastickv.Node.Tests.Defects.Upstream.Clients;
 public sealed class ChunksDeletedInDoubtTests
 {
     [Test]
-    public async Task A_put_in_doubt_destroys_the_object_only_if_it_committed([Values] bool commits)
+    public async Task An_indeterminate_put_destroys_the_object_only_if_it_committed([Values] bool commits)
     {
         await using var fixture = await S3Fixture.StartAsync();
         await fixture.PutAsync("o", "old");

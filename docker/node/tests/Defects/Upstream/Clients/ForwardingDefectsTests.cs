@@ -13,7 +13,7 @@ public sealed class ForwardingDefectsTests
     [TestCase("U-03", 4, "-NOTLEADER connection to leader ")]
     [TestCase("U-17", 1, "-EOF")]
     [TestCase("upstream forward-retried bare-errors", 4, "-EOF")]
-    public async Task A_write_whose_connection_breaks_is_sent_so_often_and_answered_so(
+    public async Task Defects_determine_the_retries_and_reply_of_a_write_whose_connection_breaks(
         string defects, int sent, string reply)
     {
         await using var leader = new ScriptedPeer(async (self, stream) =>

@@ -58,7 +58,7 @@ public sealed class CampaignPageTests
     }
 
     [Test]
-    public async Task The_page_decides_on_its_first_screen_keeps_text_as_text_and_prints_its_folds()
+    public async Task The_page_shows_the_verdict_first_and_escapes_text_and_prints_collapsed_sections()
     {
         var troubles = new List<string>();
         await using var chromium = await Chromium.StartAsync();

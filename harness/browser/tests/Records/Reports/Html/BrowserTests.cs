@@ -68,7 +68,7 @@ public sealed class BrowserTests : IDisposable
     }
 
     [Test]
-    public async Task On_paper_all_findings_and_events_are_there()
+    public async Task Printing_includes_all_findings_and_events()
     {
         await OpenAsync("");
         await _page.EvaluateAsync("dispatchEvent(new Event('beforeprint'))");
@@ -81,7 +81,7 @@ public sealed class BrowserTests : IDisposable
     }
 
     [Test]
-    public async Task The_page_reads_what_was_written()
+    public async Task The_page_decodes_the_embedded_history_correctly()
     {
         await OpenAsync("");
         var written = new PageReader(PageSample.Write(PageSample.History(500)));
@@ -118,7 +118,7 @@ public sealed class BrowserTests : IDisposable
     }
 
     [Test]
-    public async Task Where_nothing_is_left_to_draw_the_page_says_so()
+    public async Task An_empty_filter_result_shows_a_notice()
     {
         await OpenAsync("#no-such-key");
         await Assertions.Expect(_page.Locator("#none")).ToBeVisibleAsync();
