@@ -11,6 +11,9 @@ internal sealed class CampaignDocument(CampaignResult result)
     /// <summary>The maximum number of required guarantees to spell out before showing only a count.</summary>
     private const int MaxRequired = 3;
 
+    /// <summary>The first screen names so many of the unlisted bugs that the base has too.</summary>
+    private const int MaxShared = 1;
+
     public Campaign Campaign => result.Campaign;
 
     public ImmutableArray<PromiseRow> Promises { get; } = PromiseRow.ListAll(result);
@@ -32,6 +35,7 @@ internal sealed class CampaignDocument(CampaignResult result)
     /// <summary>A line for each stage that has something to say.</summary>
     public IEnumerable<string> Summaries => result.StageReports.Select(stage => stage.Summary)
         .Append(BaselineChange.Of(result) is { } change ? $"Since the baseline: {change.Counts}" : null)
+        .Concat(BugSections.DescribeShared(result).Items.Take(MaxShared).Select(bug => $"Not listed: {bug.Text}"))
         .OfType<string>();
 
     public string? KnownLine => BugSections.Count(result);
