@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.CommandLine;
-using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Terminal;
 using Elastickv.Jepsen.Cli.Tools.Manual;
 using Elastickv.Jepsen.Harness.Plans.Faults;

@@ -1,9 +1,10 @@
 using System.CommandLine;
 using System.Globalization;
+using Elastickv.Jepsen.Cli.Commands.Help;
 using Elastickv.Jepsen.Cli.Commands.Options;
 using Elastickv.Jepsen.Cli.Terminal;
 
-namespace Elastickv.Jepsen.Cli.Commands.Help;
+namespace Elastickv.Jepsen.Cli.Commands;
 
 /// <summary>Formats the command tree as a Markdown page, so that the manual cannot differ from the help.</summary>
 internal static class CommandReference
