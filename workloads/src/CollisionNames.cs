@@ -15,7 +15,7 @@ internal static class CollisionNames
     /// <summary>Returns an error message for the first unknown request pair or key-name kind, or null.</summary>
     public static string? FindUnknown(Avoidance? avoid)
     {
-        var kinds = Awkward.Sets.SelectMany(set => set.Kinds).Distinct(StringComparer.Ordinal).ToList();
+        var kinds = EdgeCases.Sets.SelectMany(set => set.Kinds).Distinct(StringComparer.Ordinal).ToList();
         if (avoid?.Names.Except(kinds, StringComparer.Ordinal).ToList() is [var kind, ..])
             return $"the avoided names {kind} are unknown: use {string.Join(", ", kinds)}.";
         if (avoid?.Pairs.FirstOrDefault(text => !Pairs.Value.Exists(PairName.Parse(text).Matches)) is not { } pair)

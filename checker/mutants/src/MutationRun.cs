@@ -33,7 +33,7 @@ internal sealed class MutationRun(Settings settings, TextWriter output)
         File.WriteAllLines(Path.Combine(settings.Output, "report.html"), SourceReport.Of(page, report, outcomes, reasons));
         output.WriteLine(string.Join('\n', [.. summary.Survivors(explainedToo: false), .. summary.Contradictions(), "", .. summary.Scores()]));
         output.WriteLine($"\n{(settings.SurvivorsOnly ? "Mutants that earlier runs killed were skipped. " : "")}Report: {Path.Combine(settings.Output, "report.html")}");
-        return summary.KeepsEveryBar;
+        return summary.MeetsAllThresholds;
     }
 
     private void Try(List<Mutant> mutants, List<Mutant> all, Outcomes kept, CancellationToken stop)

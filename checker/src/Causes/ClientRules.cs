@@ -50,7 +50,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private static bool IsOfRegisters(Clue clue) => clue.Checker is "linearizable" or "durable" || clue.Finding.Capture is not null;
 
-    private List<Clue> Open() => clues.FindAll(clue => clue.Mechanism.Scope == MechanismScope.Key && clue.IsViolation && !clue.IsExplained);
+    private List<Clue> FindUnexplained() => clues.FindAll(clue => clue.Mechanism.Scope == MechanismScope.Key && clue.IsViolation && !clue.IsExplained);
 
     /// <summary>The fault that had just deposed the node through which an operation completed, if any.</summary>
     private Period? FindDeposition(Operation operation) =>
@@ -76,7 +76,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             is not { } root)
             return;
         var differences = clues.Where(clue => clue.Mechanism.Name.EndsWith("-incompatible", StringComparison.Ordinal));
-        foreach (var clue in Open().Concat(differences))
+        foreach (var clue in FindUnexplained().Concat(differences))
             clue.Follow(root);
     }
 
@@ -86,12 +86,12 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FindTornTransactions()
     {
-        if (!run.Timeline.Any(happened => happened.Data is GroupLeaderSeen) || Open().Find(IsNotAtomic) is not { } root)
+        if (!run.Timeline.Any(happened => happened.Data is GroupLeaderSeen) || FindUnexplained().Find(IsNotAtomic) is not { } root)
             return;
         var keys = TornTransactions.FindKeys(run.History);
         if (keys.Count == 0)
             return;
-        foreach (var clue in Open().Where(clue => IsNotAtomic(clue) || keys.Contains(clue.Finding.Key ?? "")))
+        foreach (var clue in FindUnexplained().Where(clue => IsNotAtomic(clue) || keys.Contains(clue.Finding.Key ?? "")))
             clue.Follow(root);
         root.Title = "transactions took effect in part";
 
@@ -104,7 +104,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FindLostAppends()
     {
-        var cycles = Open().FindAll(clue =>
+        var cycles = FindUnexplained().FindAll(clue =>
             clue.Mechanism.Name != MechanismCatalogue.WriteTwice
             && clue.Operations.Any(operation => operation.Function == FunctionName.Txn));
         if (cycles.Count == 0)
@@ -129,7 +129,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void NameWorkloads()
     {
-        foreach (var group in Open().GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList())
+        foreach (var group in FindUnexplained().GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList()).ToList())
         {
             if (!group.Exists(clue => IsOfRegisters(clue) || clue.Checker != group[0].Checker))
                 group.ForEach(clue => clue.Signature = Signatures.Join(clue.Signature, clue.Checker));
@@ -142,7 +142,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FollowStrongestOfKey(Predicate<Clue> explains)
     {
-        foreach (var key in Open().Where(clue => clue.Finding.Key is not null).GroupBy(clue => clue.Finding.Key, StringComparer.Ordinal))
+        foreach (var key in FindUnexplained().Where(clue => clue.Finding.Key is not null).GroupBy(clue => clue.Finding.Key, StringComparer.Ordinal))
         {
             var strongest = key.MinBy(clue => MechanismCatalogue.Rank(clue.Mechanism))!;
             foreach (var clue in key.Where(clue => explains(strongest) && clue.Mechanism.Name != strongest.Mechanism.Name))
@@ -156,7 +156,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FindDeposedLeaders()
     {
-        var wrong = Open().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
+        var wrong = FindUnexplained().FindAll(clue => IsWrongRead(clue) && clue.Finding.Capture is null);
         var stale = (
             from clue in wrong
             let read = clue.Operations.Where(operation => IsRead(operation) && FindDeposition(operation) is not null)
@@ -180,7 +180,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
         }
 
         // A disk is compared with the last read of its key, so a stale read makes a correct row look outdated.
-        foreach (var clue in Open().Where(clue => clue.Finding.Kind == ReplicaKinds.StaleValue && clue.Operations.Any(IsDeposedRead)))
+        foreach (var clue in FindUnexplained().Where(clue => clue.Finding.Kind == ReplicaKinds.StaleValue && clue.Operations.Any(IsDeposedRead)))
             clue.SumUp(proof ?? stale[0].Clue);
 
         bool IsDeposedRead(Operation operation) =>
@@ -196,7 +196,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FollowRepeatedWrites()
     {
-        var proofs = Open().FindAll(clue => clue.Mechanism.Name == MechanismCatalogue.WriteTwice && IsOfRegisters(clue));
+        var proofs = FindUnexplained().FindAll(clue => clue.Mechanism.Name == MechanismCatalogue.WriteTwice && IsOfRegisters(clue));
         if (proofs.Count == 0)
             return;
         var repeated = proofs.SelectMany(clue => clue.Operations).ToList();
@@ -205,7 +205,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
             .Where(write => repeated.Exists(other => other.Node == write.Node && Math.Abs(other.Time - write.Time) <= SameMoment))
             .Select(write => write.Key)
             .ToHashSet(StringComparer.Ordinal);
-        foreach (var clue in Open().Where(clue =>
+        foreach (var clue in FindUnexplained().Where(clue =>
             IsWrongRead(clue) && !IsOfRegisters(clue) && clue.Finding.Key is { } key && keys.Contains(key)))
             clue.Follow(proofs[0]);
     }
@@ -217,7 +217,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     {
         if (clues.Find(clue => clue.Mechanism.Scope == MechanismScope.Replicas && clue.IsViolation) is not { } replicas)
             return;
-        foreach (var clue in Open().Where(clue =>
+        foreach (var clue in FindUnexplained().Where(clue =>
             clue.Mechanism.Name is not (MechanismCatalogue.WriteTwice or MechanismCatalogue.WriteLost)))
             clue.Follow(replicas);
     }
@@ -227,7 +227,7 @@ internal sealed class ClientRules(RunRecord run, List<Clue> clues)
     /// </summary>
     private void FollowWorkload()
     {
-        var open = Open();
+        var open = FindUnexplained();
         foreach (var clue in open.Where(clue => clue.Mechanism.Name == MechanismCatalogue.NotLinearizable))
         {
             if (open.Find(other => other.Checker == clue.Checker && other.Mechanism.Name != clue.Mechanism.Name) is { } reason)

@@ -19,7 +19,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     public void Apply()
     {
-        foreach (var root in Open(clue =>
+        foreach (var root in FindUnexplained(clue =>
             clue.Mechanism.Name is MechanismCatalogue.StartedInSpite or MechanismCatalogue.KeysMissed or "rebuilt-without-key"
             && clue.Node is not null))
             _damaged.TryAdd(root.Node!, root);
@@ -61,10 +61,10 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     }
 
     /// <summary>The violations that no rule has explained yet.</summary>
-    private List<Clue> Open(Predicate<Clue> matches) => clues.FindAll(clue => clue.IsViolation && !clue.IsExplained && matches(clue));
+    private List<Clue> FindUnexplained(Predicate<Clue> matches) => clues.FindAll(clue => clue.IsViolation && !clue.IsExplained && matches(clue));
 
     private List<List<Clue>> OpenGroups(Predicate<Clue> matches) =>
-        [.. Open(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
+        [.. FindUnexplained(matches).GroupBy(clue => clue.Signature, StringComparer.Ordinal).Select(group => group.ToList())];
 
     /// <summary>
     /// Attributes a start that should have been refused to a more specific one: a node that starts without one flag
@@ -72,7 +72,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// </summary>
     private void FollowNarrowerStarts()
     {
-        var starts = Open(clue => clue.Mechanism.Name == MechanismCatalogue.StartedInSpite);
+        var starts = FindUnexplained(clue => clue.Mechanism.Name == MechanismCatalogue.StartedInSpite);
         foreach (var start in starts)
         {
             if (starts.Find(other => other.Signature.StartsWith($"{start.Signature}: ", StringComparison.Ordinal)) is { } narrower)
@@ -85,7 +85,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// </summary>
     private void FollowFailedRepairs()
     {
-        var stops = Open(IsStop);
+        var stops = FindUnexplained(IsStop);
         foreach (var repair in run.Timeline.Where(happened => happened.Name == RunNote.SidecarRebuilt))
         {
             var node = repair.Nodes.FirstOrDefault();
@@ -102,7 +102,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
 
     private void FollowForbiddenCalls()
     {
-        foreach (var call in Open(clue => clue.Mechanism.Name == MechanismCatalogue.ForbiddenCallAccepted))
+        foreach (var call in FindUnexplained(clue => clue.Mechanism.Name == MechanismCatalogue.ForbiddenCallAccepted))
         {
             // A call is recorded with its reply, and a node may have applied it and halted before that.
             var sent = Period.Faults(run.Timeline)
@@ -165,7 +165,7 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// <summary>Attributes a lagging sidecar to the final stop of its node.</summary>
     private void FollowDeaths()
     {
-        foreach (var clue in Open(clue => IsSidecarLag(clue) && !_damaged.ContainsKey(clue.Node ?? "")))
+        foreach (var clue in FindUnexplained(clue => IsSidecarLag(clue) && !_damaged.ContainsKey(clue.Node ?? "")))
         {
             if (OutageRules.FindLastStop(run, clues, clue.Node) is { } stop)
                 clue.Follow(stop);
@@ -207,14 +207,14 @@ internal sealed partial class DamageRules(RunRecord run, NodeLogs logs, List<Clu
     /// </summary>
     private void FollowClearData()
     {
-        var (stores, snapshots) = (Open(clue => clue.Signature == Signatures.ClearStore), Open(clue => clue.Signature == Signatures.ClearSnapshots));
+        var (stores, snapshots) = (FindUnexplained(clue => clue.Signature == Signatures.ClearStore), FindUnexplained(clue => clue.Signature == Signatures.ClearSnapshots));
         var origin = snapshots.Find(snapshot => snapshot.Node is not null && !stores.Exists(store => store.Node == snapshot.Node));
         if (origin is not null && stores.TrueForAll(store => store.Node is { } node && HowItCaughtUp(node) is not null))
             Follow(stores, origin);
         else if (stores is [var store, ..])
             Follow(snapshots, store);
-        if (Open(clue => clue.Signature is Signatures.ClearLog or Signatures.CorruptEntry) is [var entry, ..])
-            Follow(Open(IsAboutEnvelopes), entry);
+        if (FindUnexplained(clue => clue.Signature is Signatures.ClearLog or Signatures.CorruptEntry) is [var entry, ..])
+            Follow(FindUnexplained(IsAboutEnvelopes), entry);
     }
 
     [GeneratedRegex(@"unknown key|sidecar.*(no such file|missing|not found)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]

@@ -35,7 +35,7 @@ internal sealed class NodeDuties
         _isWatched = _sinceHealing.Exists(
             entry => entry is { Kind: RunEventKind.FinalReads } or { Name: RunNote.NoMajority });
         _whyUnsettled = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal)
-            .ToDictionary(node => node, Examine, StringComparer.Ordinal);
+            .ToDictionary(node => node, FindUnsettledReason, StringComparer.Ordinal);
     }
 
     public static NodeDuties Of(RunRecord run) => Derived.From(run.History, run, () => new NodeDuties(run));
@@ -87,7 +87,7 @@ internal sealed class NodeDuties
     private static bool IsStop(RunEvent entry) =>
         entry is { Kind: RunEventKind.NodeExit } or { Data: NodeStarted { Result: not StartResult.Ready } };
 
-    private string? Examine(string node)
+    private string? FindUnsettledReason(string node)
     {
         if (!RanWhenHealed(node))
             return "the node was not running when all faults were healed";

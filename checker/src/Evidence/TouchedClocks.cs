@@ -12,7 +12,7 @@ public static class TouchedClocks
     public const long Tolerance = 500_000_000;
 
     /// <summary>The longest delay before a change of the host's clock is detected, in nanoseconds.</summary>
-    private const long Notice = 1_000_000_000;
+    private const long DetectionDelay = 1_000_000_000;
 
     /// <summary>
     /// Returns the time of the first clock fault or host clock change, in nanoseconds of the run, or
@@ -23,7 +23,7 @@ public static class TouchedClocks
     private static long? TouchedAt(RunEvent happened) => happened.Kind switch
     {
         RunEventKind.FaultBegin when happened.Name.StartsWith(ClockFaults, StringComparison.Ordinal) => happened.Time,
-        RunEventKind.Note when happened.Name == RunNote.ClockSet => happened.Time - Notice,
+        RunEventKind.Note when happened.Name == RunNote.ClockSet => happened.Time - DetectionDelay,
         _ => null,
     };
 }

@@ -16,7 +16,7 @@ internal sealed class CatchUps(List<Attempt> attempts)
         .Select(one => one.Invocation).Where(sent => sent is { Function: FunctionName.Write, Value.IsNil: false })
         .ToLookup(sent => (sent.Key, sent.Value), sent => sent.Time);
 
-    public static CatchUps Of(RunEvidence evidence) => evidence.Share(() => new CatchUps(evidence.Attempts));
+    public static CatchUps Of(RunEvidence evidence) => evidence.GetOrCreate(() => new CatchUps(evidence.Attempts));
 
     /// <summary>
     /// Each node's first reply that shows a write which began after a moment. A node that gives none within the limit

@@ -31,7 +31,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
     public List<Finding> Diagnoses { get; } = [];
 
     /// <summary>Whether the disks proved that the bug took effect, with or without a violation.</summary>
-    public bool HasSign { get; set; }
+    public bool HasDiskEvidence { get; set; }
 
     public IssueOutcome Outcome => new(issue.Id)
     {
@@ -58,11 +58,11 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         _exposures = FindExposures(explanation);
         var version = History.Version;
         explanation.Apply(this);
-        HasSign |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
+        HasDiskEvidence |= explanation.Stage < ExplanationStage.Weaken && History.Version != version;
     }
 
     /// <summary>Records how often the bug's trigger occurred, keeping the highest count.</summary>
-    public void Witness(int triggers) => _triggers = Math.Max(_triggers, triggers);
+    public void RecordTriggers(int triggers) => _triggers = Math.Max(_triggers, triggers);
 
     /// <summary>Records for the verdict what was weakened or corrected, such as 14 of 9,120 reads.</summary>
     public void Count(long count, long total, string unit)
@@ -91,7 +91,7 @@ internal sealed class ExplanationContext(RunEvidence evidence, ExplainedIssue is
         if (trigger is null)
             return [TriggerWindow.Always];
         var windows = trigger.FindWindows(evidence).Select(KeepExposed).OfType<TriggerWindow>().ToList();
-        Witness(windows.Count);
+        RecordTriggers(windows.Count);
         return windows;
     }
 

@@ -12,7 +12,7 @@ public static class ExplanationDraft
     /// <summary>The factor by which the drafted limit on findings exceeds the observed count.</summary>
     private const int Margin = 4;
 
-    private const int Few = 20;
+    private const int MinFindingLimit = 20;
 
     /// <summary>
     /// Drafts the narrowest known-issue rules that cover a cause. Returns none if its list of findings is truncated.
@@ -81,7 +81,7 @@ public static class ExplanationDraft
             Checker = checker,
             When = trigger,
             WithEffects = isAnomaly,
-            AtMost = bounds == DraftBounds.Narrow && !isSample ? Math.Max(Few, most * Margin) : null,
+            AtMost = bounds == DraftBounds.Narrow && !isSample ? Math.Max(MinFindingLimit, most * Margin) : null,
         };
     }
 

@@ -27,7 +27,7 @@ internal static class FailedWorkarounds
                    from use in uses
                    where use.Time > failure.Time && use.Node == failure.Node && !use.Used.IsUndone
                    where use.Used.Workaround == failure.Used.Workaround
-                       && !(use.IsForAll && IsAway(run, use.Node, use.Time))
+                       && !(use.IsForAll && IsUnreachable(run, use.Node, use.Time))
                    select use.Time
                select new TriggerWindow([failure.Node], failure.Time, failure.Time)
                {
@@ -39,7 +39,7 @@ internal static class FailedWorkarounds
     /// <summary>
     /// Checks whether a node was down or disconnected at a time, and so missed a cluster-wide workaround.
     /// </summary>
-    private static bool IsAway(RunRecord run, string node, long time) =>
+    private static bool IsUnreachable(RunRecord run, string node, long time) =>
         Period.Faults(run.Timeline).Any(fault =>
             fault.Does(FaultActions.Disconnects) && fault.Nodes.Contains(node) && fault.Covers(time))
         || run.Timeline.LastOrDefault(entry =>

@@ -61,7 +61,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
             && (!StopsWrites || attempt.Request.Writes)
             && leadership.MayHave(Through, attempt.Node, attempt.Invocation.Time));
         if (When is null && !Disturbed)
-            context.Witness(attempts.Count);
+            context.RecordTriggers(attempts.Count);
         var signs = (windows.Count == 0 ? null : ShownBy?.FindWindows(context.Evidence)) ?? [];
         var (excused, outageBegan, committed) = (0, (long?)null, long.MinValue);
         var others = new List<Attempt>();
@@ -78,7 +78,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
             if (Disturbed && !context.Evidence.Requests.Disturbances.Exists(cause => cause.Reaches(attempt)))
                 continue;
             var hasError = Parameters.MatchesFailure(Error, attempt.Completion);
-            if (!hasError && !CanFollow(attempt.Completion))
+            if (!hasError && !MayBeCausedByOutage(attempt.Completion))
                 continue;
             hasError = hasError
                 || signs.Exists(sign => sign.Begin > committed && IsAffected(sign, attempt, leadership));
@@ -102,8 +102,8 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
     /// <summary>
     /// Checks whether an outage could explain a failure. Wrong replies and decryption errors never qualify.
     /// </summary>
-    private static bool CanFollow(Operation failed) =>
-        !failed.Failure.IsWrongReply() && !DecryptionFailures.IsOne(failed.Error);
+    private static bool MayBeCausedByOutage(Operation failed) =>
+        !failed.Failure.IsWrongReply() && !DecryptionFailures.Matches(failed.Error);
 
     private bool Excuse(HistoryEditor history, Attempt attempt)
     {
@@ -125,7 +125,7 @@ public sealed record FailuresExplanation(string Error) : IssueExplanation
 
     private bool IsAffected(TriggerWindow window, Attempt attempt, Leadership leadership) =>
         window.LastsOn(attempt.Node, attempt.Completion.Time)
-        && (window.Key is not { } key || attempt.Names(key))
+        && (window.Key is not { } key || attempt.MentionsKey(key))
         && (StopsWrites && !window.Nodes.IsEmpty
             ? window.Nodes.Any(node => Leads(leadership, node, attempt.Completion.Time))
             : window.Concerns(attempt.Node));

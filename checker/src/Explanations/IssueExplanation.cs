@@ -71,7 +71,7 @@ public abstract record IssueExplanation
         var (steps, keys) = (StepAnalysis.Of(context.Evidence), DamagedKeys.Of(context.Evidence));
         context.Excuse(finding => finding.Step is { } step && accepts(step));
         keys.Apply(context, accepts);
-        StruckKeys.ExcuseErrors(
+        DamagedKeyErrors.ExcuseErrors(
             context, attempt => steps.MetDamage(attempt, accepts) || keys.MetDamage(attempt, accepts));
         var attempts = context.Evidence.Attempts;
         var cutShort = attempts.Where(one => one.AnsweredSteps > 0 && steps.MissedTable(one, accepts));

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 internal static class IssueSigns
 {
     /// <summary>Describes the first evidence that the known bug is still present, or returns null.</summary>
-    public static string? Find(ExplanationContext context) => context.HasSign
+    public static string? Find(ExplanationContext context) => context.HasDiskEvidence
         ? string.Join(" in ", context.Outcome.Excused.Take(1).Select(part => $"{part}").Prepend("the disks show it"))
         : context.Issue.Explains.Select(explanation => explanation switch
         {
@@ -37,6 +37,6 @@ internal static class IssueSigns
     /// count.
     /// </summary>
     private static bool HasStop(NodeDownExplanation down, RunEvidence evidence) =>
-        evidence.Share(() => NodeStops.Of(evidence.Run).ToList()).Exists(stop =>
+        evidence.GetOrCreate(() => NodeStops.Of(evidence.Run).ToList()).Exists(stop =>
             stop.Error.IsCrash && down.Lists(Signatures.Join(Cause.NodeDown, stop.Error.Signature)));
 }

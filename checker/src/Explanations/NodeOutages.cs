@@ -22,7 +22,7 @@ internal sealed class NodeOutages
     public NodeOutages(ExplanationContext context)
     {
         _evidence = context.Evidence;
-        context.Excuse(Follows);
+        context.Excuse(IsConsequence);
     }
 
     public void Begin(Finding stop)
@@ -36,11 +36,11 @@ internal sealed class NodeOutages
             && _evidence.Run.Timeline.Any(entry => entry.Kind == RunEventKind.Healed && entry.Time < time);
         _outages.Add((stop, new TriggerWindow([node], time, time) { Until = start?.Time ?? long.MaxValue }));
         if (start is null || keepsStopping)
-            Lose(node);
+            MarkLost(node);
     }
 
     /// <summary>Records that a node cannot serve at the end of the run.</summary>
-    public void Lose(string node)
+    public void MarkLost(string node)
     {
         _lost.Add(node);
         _evidence.LostNodes.Add(node);
@@ -78,7 +78,7 @@ internal sealed class NodeOutages
         || EventsOf(node).Select(entry => entry.Data).OfType<MembershipChanged>()
             .LastOrDefault(change => change.Failure is null) is null or { Role: MemberRole.Voter });
 
-    private bool Follows(Finding finding) => _outages.Count + _lost.Count > 0 && _evidence.MechanismOf(finding).Scope switch
+    private bool IsConsequence(Finding finding) => _outages.Count + _lost.Count > 0 && _evidence.MechanismOf(finding).Scope switch
     {
         MechanismScope.Node => _outages.Exists(outage =>
             (outage.Stop.Node, outage.Stop.Time, outage.Stop.Variant) == (finding.Node, finding.Time, finding.Variant)),

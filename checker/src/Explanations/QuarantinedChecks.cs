@@ -25,7 +25,7 @@ internal static class QuarantinedChecks
             .ToHashSet(StringComparer.Ordinal);
         var violations = result.Violations.ToLookup(finding =>
             KindCatalogue.Of(finding.Kind).CanBeQuarantined && !unlisted.Contains(finding.Key)
-            && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.IsOne(reply.Error)));
+            && !context.Evidence.OperationsOf(finding).Any(reply => DecryptionFailures.Matches(reply.Error)));
         var (covered, left) = (violations[true].ToList(), violations[false].ToList());
         if (left.Find(finding => !unlisted.Contains(finding.Key)) is { } beyond)
             context.Decline($"a quarantine covers only consistency and availability, not {beyond.Kind}");

@@ -66,7 +66,7 @@ internal sealed class RunEvidence(
     public List<Untested> NotTested { get; } = [];
 
     /// <summary>Computes something once for all issues, such as the replay of the log.</summary>
-    public T Share<T>(Func<T> create)
+    public T GetOrCreate<T>(Func<T> create)
         where T : class =>
         Derived.From(this, inputs: null, create);
 

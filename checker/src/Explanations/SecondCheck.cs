@@ -18,7 +18,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult> check)
 {
     /// <summary>How many remaining findings of one kind are listed for a file.</summary>
-    private const int ListedOfAFile = 20;
+    private const int MaxListedPerFile = 20;
 
     /// <summary>Maps an invocation to the client request that it sends.</summary>
     public Func<Operation, ClientRequest> RequestOf { get; init; } = ClientRequest.Of;
@@ -119,7 +119,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
     /// Attributes a coverage gap to the known issue whose correction removed the only operations that provided the
     /// coverage.
     /// </summary>
-    private static CheckResult AttributeLostWitnesses(CheckResult before, CheckResult after, string issue)
+    private static CheckResult AttributeCoverageGaps(CheckResult before, CheckResult after, string issue)
     {
         var id = before.Findings.FirstOrDefault(IsGap) is { } earlier ? earlier.Issue : issue;
         return id is null || !after.Findings.Any(IsGap) ? after : after with
@@ -179,7 +179,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
 
             var left = after.Violations.Select(Identify).ToHashSet();
             context.Explained.AddRange(before.Violations.Where(finding => !left.Contains(Identify(finding))));
-            results[place] = AttributeLostWitnesses(before, after, context.Issue.Id);
+            results[place] = AttributeCoverageGaps(before, after, context.Issue.Id);
 
             bool IsNewDoubt(Finding finding) => finding.Is(EvidenceKinds.CheckerFailed, HistoryKinds.MalformedHistory);
         }
@@ -224,7 +224,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
                 continue;
             // A bug that spoils every reply of one kind also keeps the workload from showing that kind to work.
             if (excused.Any(finding => finding.Step is not null))
-                result = AttributeLostWitnesses(result with { Findings = [] }, result, issue.Issue.Id);
+                result = AttributeCoverageGaps(result with { Findings = [] }, result, issue.Issue.Id);
             issue.Explained.AddRange(Sample(excused));
             issue.Count(excused.Count(), violations.Count, $"findings of {result.Checker}");
         }
@@ -240,7 +240,7 @@ public sealed class SecondCheck(RunRecord run, Func<int, RunRecord, CheckResult>
             .GroupBy(finding => (finding.Kind, finding.Node, finding.File))
             .SelectMany(same => same.Key.File is null ? same : Shorten([.. same]));
 
-        static IEnumerable<Finding> Shorten(List<Finding> same) => same.Take(ListedOfAFile).Select((finding, place) =>
-            place == ListedOfAFile - 1 ? finding with { Weight = same.Skip(place).Sum(rest => rest.Weight) } : finding);
+        static IEnumerable<Finding> Shorten(List<Finding> same) => same.Take(MaxListedPerFile).Select((finding, place) =>
+            place == MaxListedPerFile - 1 ? finding with { Weight = same.Skip(place).Sum(rest => rest.Weight) } : finding);
     }
 }

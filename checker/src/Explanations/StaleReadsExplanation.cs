@@ -72,7 +72,7 @@ public sealed record StaleReadsExplanation : IssueExplanation
         }
 
         if (When is null)
-            context.Witness(weakened);
+            context.RecordTriggers(weakened);
         context.Count(weakened, reads.Count, "reads");
     }
 

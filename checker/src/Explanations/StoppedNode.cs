@@ -19,7 +19,7 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
     public List<RunEvent> Events => field ??= [.. evidence.Run.Timeline.Where(entry => entry.Nodes.Contains(Node))];
 
     /// <summary>The error text that the node printed, or else the finding's message.</summary>
-    public string Error => evidence.Share(() => NodeStops.Of(evidence.Run).ToList())
+    public string Error => evidence.GetOrCreate(() => NodeStops.Of(evidence.Run).ToList())
         .Find(other => other.Node == Node && other.Event.Time == stop.Time)?.Error.Text ?? stop.Message;
 
     /// <summary>The first log report of the error, which may be long before the process exited.</summary>
@@ -39,7 +39,7 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
         && !evidence.Stops.Exists(other => other.Node == Node && other.Time > entry.Time
             && (other.Variant == stop.Variant || other.Time < entry.Time + NodeOutages.ReplayTime)));
 
-    public RaftGroups Groups => evidence.Share(() => new RaftGroups(evidence.Run));
+    public RaftGroups Groups => evidence.GetOrCreate(() => new RaftGroups(evidence.Run));
 
     private long LastStart =>
         Events.FindLast(entry => entry.Time < Time && entry.Data is NodeStarted { Result: StartResult.Ready })?.Time

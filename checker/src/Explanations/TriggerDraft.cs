@@ -17,7 +17,7 @@ internal static class TriggerDraft
     private const int Slack = 3;
 
     /// <summary>An event that ended longer ago than this, in nanoseconds, is not taken for a trigger.</summary>
-    private const long Reach = 15_000_000_000;
+    private const long MaxTriggerAge = 15_000_000_000;
 
     /// <summary>
     /// Drafts a trigger from all events of a kind that occurred shortly before or among the findings. Returns null if
@@ -33,7 +33,7 @@ internal static class TriggerDraft
                 return null;
             var near = (kind == TriggerEvent.Fault ? Period.Faults(timeline) : Period.Steps(timeline))
                 .Select(period => period with { End = period.End ?? timeline[^1].Time })
-                .Where(period => period.Begin <= last && period.End + Reach >= first)
+                .Where(period => period.Begin <= last && period.End + MaxTriggerAge >= first)
                 .Where(period => anyNode || (!part.Nodes.IsEmpty && part.Nodes.All(period.Nodes.Contains)))
                 .ToList();
             if (!near.Exists(period => period.Begin <= first))

@@ -107,7 +107,7 @@ internal static class TriggerEvents
 
     /// <summary>The history lacks the requests of setups, probes and programs. A crash's stack shows any.</summary>
     private static IEnumerable<TriggerWindow> FindInStacks(IssueTrigger trigger, RunEvidence evidence) =>
-        from stop in evidence.Share(() => NodeStops.Of(evidence.Run).ToList())
+        from stop in evidence.GetOrCreate(() => NodeStops.Of(evidence.Run).ToList())
         where stop.Error.Handlers.Any(handler =>
             trigger.Name.Any(name => FileSystemName.MatchesSimpleExpression(name, handler, ignoreCase: true)))
         select At(stop.Event);

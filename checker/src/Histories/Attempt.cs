@@ -72,7 +72,7 @@ internal sealed record Attempt(Operation Invocation, Operation Completion, Clien
     public bool Sends(ImmutableArray<string> commands) => commands.IsEmpty || Request.Commands.Any(commands.Contains);
 
     /// <summary>Checks whether the operation accesses or mentions the key.</summary>
-    public bool Names(string key) => Key == key || Request.ImpliedKeys.Contains(key) || Holds(Invocation.Value, key);
+    public bool MentionsKey(string key) => Key == key || Request.ImpliedKeys.Contains(key) || Holds(Invocation.Value, key);
 
     private static bool Holds(OperationValue value, string key) =>
         value.Text == key || value.Items?.Any(item => Holds(item, key)) == true;

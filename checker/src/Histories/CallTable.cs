@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Histories;
 public sealed class CallTable(HistoryNeeds needs) : IReadOnlyList<Call>, ICallEvents
 {
     private readonly ChunkedList<CallContext> _contexts = new();
-    private readonly NamelessCalls _nameless = new(needs);
+    private readonly SyntheticProcesses _nameless = new(needs);
     private readonly Dictionary<int, int> _open = [];
 
     public CallTable()

@@ -16,7 +16,7 @@ internal sealed class NameIndex
     public int Find(ReadOnlySpan<byte> name)
     {
         var hash = TextHash.Of(name);
-        return _slots[Place(_slots, hash, name)].Number;
+        return _slots[FindSlot(_slots, hash, name)].Number;
     }
 
     /// <summary>Adds a name, which must not already be present.</summary>
@@ -25,11 +25,11 @@ internal sealed class NameIndex
         if (++_count * 2 > _slots.Length)
             Grow();
         var hash = TextHash.Of(name);
-        _slots[Place(_slots, hash, name)] = new Slot(hash, _bytes.Count, name.Length, number);
+        _slots[FindSlot(_slots, hash, name)] = new Slot(hash, _bytes.Count, name.Length, number);
         _bytes.AddRange(name);
     }
 
-    private int Place(Slot[] slots, ulong hash, ReadOnlySpan<byte> name)
+    private int FindSlot(Slot[] slots, ulong hash, ReadOnlySpan<byte> name)
     {
         var mask = slots.Length - 1;
         var place = (int)(hash >> 32) & mask;
@@ -46,7 +46,7 @@ internal sealed class NameIndex
         foreach (ref readonly var slot in _slots.AsSpan())
         {
             if (slot.Number != Missing)
-                grown[Place(grown, slot.Hash, BytesOf(slot))] = slot;
+                grown[FindSlot(grown, slot.Hash, BytesOf(slot))] = slot;
         }
 
         _slots = grown;

@@ -23,5 +23,5 @@ internal static class OperatorProbes
         new("capability-true", "GetCapability without a sidecar path") { Topic = "no path", IsExtra = true };
 
     private static Probe Racing(string name, string? reason = null) =>
-        new(Answers, name, reason) { Topic = "concurrent calls", IsExtra = true, HasRivals = reason is null };
+        new(Answers, name, reason) { Topic = "concurrent calls", IsExtra = true, IsConcurrent = reason is null };
 }

@@ -38,7 +38,7 @@ public sealed record Probe(string Promise, string Name, string? Reason = null)
     /// <summary>
     /// Whether the probe is one of several concurrent calls, and so may be refused as long as it changes nothing.
     /// </summary>
-    internal bool HasRivals { get; init; }
+    internal bool IsConcurrent { get; init; }
 
     internal string Variant => Topic is null ? Promise : $"{Promise}: {Topic}";
 

@@ -21,14 +21,14 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
 
     public static IEnumerable<RacedCalls> FindAll(RunRecord run) =>
         from entry in run.Timeline
-        where entry.Data is CallsRaced || (NameProbe(entry) is { } name && Probes.Find(name) is { HasRivals: true })
+        where entry.Data is CallsRaced || (NameProbe(entry) is { } name && Probes.Find(name) is { IsConcurrent: true })
         where entry.Kind == EffectObserved.Kind
         group entry by (entry.Name, ListStarts(run, entry.Name).Count(start => start.Time <= entry.Time)) into race
         select new RacedCalls(run, [.. race]);
 
     /// <summary>Checks whether an answer must be evaluated together with those of its concurrent calls.</summary>
     public static bool Decides(ProbeAnswered answer) => answer.Probe == OperatorProbes.Members.Name
-        || (answer.Result == ProbeResult.Refused && Probes.Find(answer.Probe) is { HasRivals: true });
+        || (answer.Result == ProbeResult.Refused && Probes.Find(answer.Probe) is { IsConcurrent: true });
 
     /// <summary>The members that a node must list after these changes of one group.</summary>
     public static string ExpectMembers(IEnumerable<string> founders, IEnumerable<MemberChangeAcknowledged> changes) =>
@@ -128,7 +128,7 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
         foreach (var entry in ofNode)
         {
             var list = (ProbeAnswered)entry.Data!;
-            var founders = FindFounders(entry, list);
+            var founders = FindInitialMembers(entry, list);
             var shown = rounds.Where(changes => changes.TrueForAll(change => change.Time <= entry.Time))
                 .MaxBy(changes => Expect(changes) == list.Answer) ?? [];
             rounds.Remove(shown);
@@ -143,7 +143,7 @@ internal sealed class RacedCalls(RunRecord run, List<RunEvent> race)
     /// Returns the members before the race: the run's nodes, or the leader's earlier list if another fault changed the
     /// membership.
     /// </summary>
-    private IEnumerable<string> FindFounders(RunEvent entry, ProbeAnswered list) =>
+    private IEnumerable<string> FindInitialMembers(RunEvent entry, ProbeAnswered list) =>
         run.Timeline.Any(earlier => earlier.Time < entry.Time && earlier.Data is MembershipChanged)
             ? (list.Expected ?? "").Split(Separator)
                 .Except(OperatorProbes.Learners.Select(NameLearner), StringComparer.Ordinal)

@@ -43,7 +43,7 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
     /// <summary>
     /// The number and latency limit of other requests that prove that the nodes had CPU time, if 90 % met the limit.
     /// </summary>
-    private const long Witnesses = 5, Prompt = 250 * Millisecond;
+    private const long MinPromptRequests = 5, PromptLatency = 250 * Millisecond;
 
     /// <summary>
     /// The time allowed around an event, because followers apply a step after its reply and polling lags.
@@ -153,8 +153,8 @@ public sealed class StallChecker(Func<Operation, ClientRequest> requestOf, Immut
         var others = account.Traffic.Between(gap.Begin, gap.End)
             .Where(other => other.Request.Writes != gap.Writes)
             .ToList();
-        var prompt = others.Count(other => !other.HasFailed && other.Latency < Prompt);
-        return prompt >= Witnesses && prompt * 10 >= others.Count * 9;
+        var prompt = others.Count(other => !other.HasFailed && other.Latency < PromptLatency);
+        return prompt >= MinPromptRequests && prompt * 10 >= others.Count * 9;
     }
 
     private static Finding Describe(ServiceGap gap, Period? step)

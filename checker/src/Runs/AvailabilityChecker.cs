@@ -30,7 +30,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
         var attempts = account.Attempts.FindAll(quiet.Contains);
         ImmutableArray<Finding> found = [.. FindViolations(account)];
         if (found.IsEmpty)
-            found = [.. FindDoubts(account), .. FindMostlyRefused(account)];
+            found = [.. FindInconclusive(account), .. FindMostlyRefused(account)];
         var looked = ImmutableSortedDictionary<string, long>.Empty
             .Add("attempts", attempts.Count)
             .Add("failures", attempts.Count(attempt => attempt.HasFailed))
@@ -52,21 +52,21 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
             Variant = error[0].Signature,
         };
 
-    private static IEnumerable<Finding> FindDoubts(RequestAccount account)
+    private static IEnumerable<Finding> FindInconclusive(RequestAccount account)
     {
         var lawful = account.Unexplained.FindAll(entry => entry.Meaning is not null);
         var slow = account.Entries.FindAll(entry => entry is { Reason: Reason.Unexplained, Attempt.HasFailed: false });
         var starved =
             account.Entries.FindAll(entry => entry is { Reason: Reason.StarvedMachine, Attempt.HasFailed: true });
         if (!Tolerance.AreIsolated(lawful, account))
-            yield return Doubt(RunKinds.UnexplainedRequests, lawful, "failed for no known reason");
+            yield return Inconclusive(RunKinds.UnexplainedRequests, lawful, "failed for no known reason");
         var unlisted = account.Entries.FindAll(entry => entry.Reason == Reason.UnlistedError);
         if (Tolerance.AreMany(unlisted, account))
-            yield return Doubt(RunKinds.UnexplainedRequests, unlisted, "failed during faults with an unlisted error");
+            yield return Inconclusive(RunKinds.UnexplainedRequests, unlisted, "failed during faults with an unlisted error");
         if (Tolerance.AreMany(slow, account))
-            yield return Doubt(RunKinds.UnexplainedRequests, slow, "took over a second for no known reason");
+            yield return Inconclusive(RunKinds.UnexplainedRequests, slow, "took over a second for no known reason");
         if (Tolerance.AreMany(starved, account) || starved.Exists(entry => entry.IsBlocked))
-            yield return Doubt(RunKinds.Starved, starved, $"failed on a starved machine ({starved[0].Detail})");
+            yield return Inconclusive(RunKinds.Starved, starved, $"failed on a starved machine ({starved[0].Detail})");
     }
 
     private static IEnumerable<Finding> FindMostlyRefused(RequestAccount account) =>
@@ -79,9 +79,9 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
             one => !one.HasFailed && (one.Request.Workload, one.Request.Writes) == refused.Key)
         where refused.Skip(answered * RefusalsPerAnswer).Any()
         let what = $"were refused, and only {answered} like them answered"
-        select Doubt(CoverageKinds.MostlyRefused, [.. refused], what) with { Subject = refused.Key.Workload };
+        select Inconclusive(CoverageKinds.MostlyRefused, [.. refused], what) with { Subject = refused.Key.Workload };
 
-    private static Finding Doubt(FindingKind kind, List<AccountEntry> entries, string what) =>
+    private static Finding Inconclusive(FindingKind kind, List<AccountEntry> entries, string what) =>
         Describe(kind, entries, what) with { IsDoubt = true };
 
     private static Finding Describe(FindingKind kind, List<AccountEntry> entries, string what)
@@ -94,7 +94,7 @@ public sealed class AvailabilityChecker(Func<Operation, ClientRequest> requestOf
         return new Finding(kind, message) { Operations = [first.Attempt.Completion.Index] };
     }
 
-    private static IEnumerable<Untested> FindTooLittleQuiet(RunRecord run, Stretches quiet)
+    private static IEnumerable<Untested> FindTooLittleQuiet(RunRecord run, TimeIntervals quiet)
     {
         var end = run.Timeline.LastOrDefault(entry => entry.Kind == RunEventKind.FinalReads)?.Time ?? long.MaxValue;
         (string Name, RunEvent? Event)[] moments =

@@ -38,7 +38,7 @@ public sealed class CoverageChecker : IChecker
 
         // A plan that ended early has one finding, not one for each fault that was left.
         var gaps = faults is null ? Dropped(run) : stops.Count == 0 ? faults.Findings : [];
-        ImmutableArray<Finding> unseen = [.. run.Timeline.Where(IsUnseen).Select(Doubt), .. Lost(run), .. gaps, .. stops];
+        ImmutableArray<Finding> unseen = [.. run.Timeline.Where(IsUnseen).Select(DescribeUncaptured), .. Lost(run), .. gaps, .. stops];
         var notes = run.Timeline.Where(happened => happened.Kind == RunEventKind.Note).ToLookup(note => note.Name, StringComparer.Ordinal);
         var looked = ImmutableSortedDictionary.CreateBuilder<string, long>();
         looked["captures"] = run.Timeline.Count(happened => happened.Kind == RunEventKind.Capture);
@@ -65,7 +65,7 @@ public sealed class CoverageChecker : IChecker
     private static bool IsUnseen(RunEvent happened) =>
         happened.Kind == RunEventKind.Unseen || happened is { Kind: RunEventKind.Note, Name: RunNote.CaptureGivenUp or RunNote.CaptureIncomplete };
 
-    private static Finding Doubt(RunEvent unseen) =>
+    private static Finding DescribeUncaptured(RunEvent unseen) =>
         new(EvidenceKinds.NotCaptured,
             $"Not captured: {unseen.Detail}.")
         { Node = unseen.Nodes.FirstOrDefault(), IsDoubt = true };

@@ -11,7 +11,7 @@ internal static partial class DecryptionFailures
     private const RegexOptions Options =
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
-    public static bool IsOne(string? error) => error is not null && Failure().IsMatch(error) && !Other().IsMatch(error);
+    public static bool Matches(string? error) => error is not null && Failure().IsMatch(error) && !Other().IsMatch(error);
 
     /// <summary>Checks whether an error is an authentication failure, which a missing key cannot explain.</summary>
     public static bool IsCorruption(string error) => Corruption().IsMatch(error);

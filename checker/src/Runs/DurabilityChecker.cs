@@ -29,7 +29,7 @@ public sealed class DurabilityChecker : IChecker
             return Unknown(new Finding(HistoryKinds.MalformedHistory, e.Message));
         }
 
-        return Judge(KeyWrites.Gather(table, from), run.Nodes);
+        return CheckKeys(KeyWrites.Gather(table, from), run.Nodes);
     }
 
     /// <summary>
@@ -37,7 +37,7 @@ public sealed class DurabilityChecker : IChecker
     /// </summary>
     private static long? FinalReadsBegin(RunRecord run) => run.Timeline.LastOrDefault(e => e.Kind == RunEventKind.FinalReads)?.Time;
 
-    private CheckResult Judge(IReadOnlyCollection<KeyWrites> keys, ImmutableArray<string> nodes)
+    private CheckResult CheckKeys(IReadOnlyCollection<KeyWrites> keys, ImmutableArray<string> nodes)
     {
         var violations = keys.SelectMany(key => key.FindViolations()).ToImmutableArray();
         var gaps = keys.Select(key => key.FindGap(nodes)).OfType<Finding>().ToImmutableArray();

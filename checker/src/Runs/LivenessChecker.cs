@@ -42,10 +42,10 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             return Unknown(new Finding(HistoryKinds.MalformedHistory, e.Message));
         }
 
-        return Judge(table, run, healed, run.Timeline.LastOrDefault(e => e is { Kind: RunEventKind.Note, Name: RunNote.NoMajority }));
+        return CheckNodes(table, run, healed, run.Timeline.LastOrDefault(e => e is { Kind: RunEventKind.Note, Name: RunNote.NoMajority }));
     }
 
-    private CheckResult Judge(CallTable table, RunRecord run, RunEvent healing, RunEvent? few)
+    private CheckResult CheckNodes(CallTable table, RunRecord run, RunEvent healing, RunEvent? few)
     {
         var (nodes, healed) = (run.Nodes, healing.Time);
         var deadline = SuiteStalls.FindDeadline(run, healed, limit.Ticks * NanosecondsPerTick);
@@ -67,7 +67,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
             : [];
         var findings = services
             .Where(service => service.FirstAcknowledged > Math.Max(deadline, AfterRedial(service)))
-            .Select(service => lostQuorum || lost.Contains(service.Node) ? NotOwed(service, lost)
+            .Select(service => lostQuorum || lost.Contains(service.Node) ? NotRestored(service, lost)
                 : excused.Contains(service.Node) || (viaLeader && excused.Count > 0)
                     ? NotTried(service, $"A known issue kept {service.Node} from acknowledging writes in time.")
                     : Explain(service, healed, deadline, AfterRedial(service), few ?? FindStillDown(run, service.Node)))
@@ -121,7 +121,7 @@ public sealed class LivenessChecker(TimeSpan limit) : IChecker
            select last.Node,
     ];
 
-    private static Finding NotOwed(Service service, List<string> lost) =>
+    private static Finding NotRestored(Service service, List<string> lost) =>
         new(
             CoverageKinds.NotRestored,
             $"{service.Node} did not serve requests, but the suite had failed to recover {string.Join(", ", lost)}.")

@@ -53,7 +53,7 @@ public sealed class RefusalChecker : IChecker
 
     private static Finding? FindMissedRefusal(RunRecord run, RunEvent start)
     {
-        var way = FindWay(run, start);
+        var way = FindTamperingVariant(run, start);
         var what = way is null ? DescribeTampering(start) : $"{DescribeTampering(start)} ({way})";
         var finding = ResultOf(start) switch
         {
@@ -162,7 +162,7 @@ public sealed class RefusalChecker : IChecker
         ?? happened.Name;
 
     /// <summary>The name of the way in which the node was tampered with, where its fault has several.</summary>
-    private static string? FindWay(RunRecord run, RunEvent start) =>
+    private static string? FindTamperingVariant(RunRecord run, RunEvent start) =>
         run.Timeline.Where(happened => happened.Time <= start.Time && happened.Nodes.SequenceEqual(start.Nodes))
             .Select(happened => happened.Data).OfType<NodeTampered>().LastOrDefault()?.Variant;
 

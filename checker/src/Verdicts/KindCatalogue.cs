@@ -20,7 +20,7 @@ internal static class KindCatalogue
     /// Returns the kind with the given name. An undeclared name gets default metadata, which allows no exemptions.
     /// </summary>
     public static FindingKind Of(string name) =>
-        ByName.GetValueOrDefault(name) ?? ByName.GetValueOrDefault(WithoutOrder(name)) ?? new FindingKind(name);
+        ByName.GetValueOrDefault(name) ?? ByName.GetValueOrDefault(StripOrderSuffix(name)) ?? new FindingKind(name);
 
     /// <summary>
     /// Returns a kind's severity rank in an audit: 0 is the worst, and kinds without an impact text come last.
@@ -32,6 +32,6 @@ internal static class KindCatalogue
         table.GetFields().OrderBy(entry => entry.MetadataToken).Select(entry => entry.GetValue(null)).OfType<T>();
 
     /// <summary>Removes the <c>-realtime</c> and <c>-process</c> suffixes from an anomaly name.</summary>
-    private static string WithoutOrder(string name) =>
+    private static string StripOrderSuffix(string name) =>
         name.Replace("-realtime", "", StringComparison.Ordinal).Replace("-process", "", StringComparison.Ordinal);
 }

@@ -64,7 +64,7 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
                 lane =>
                 {
                     foreach (var (index, checker) in lane)
-                        results[index] = Ask(checker, run, cancellationToken);
+                        results[index] = RunChecker(checker, run, cancellationToken);
                 });
         }
         catch (AggregateException cancelled)
@@ -75,7 +75,7 @@ public sealed record RunVerdict(ImmutableArray<CheckResult> Results)
         return new RunVerdict([.. results]) { Workarounds = WorkaroundCount.In(run.Timeline) };
     }
 
-    private static CheckResult Ask(IChecker checker, RunRecord run, CancellationToken cancellationToken)
+    private static CheckResult RunChecker(IChecker checker, RunRecord run, CancellationToken cancellationToken)
     {
         try
         {

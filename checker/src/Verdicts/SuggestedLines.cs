@@ -9,7 +9,7 @@ internal static class SuggestedLines
     [
         .. from line in results.SelectMany(result => result.Findings, (_, one) => one.Addition).OfType<InventoryLine>()
            from name in line.Names
-           where LineRules.FindMistake(line, name) is null
+           where LineRules.FindError(line, name) is null
            group line with { Names = [name] } by (line.Topic, name) into rivals
            from line in rivals.GroupBy(Rank).MinBy(same => same.Key)!
            group line by (line.Topic, line.Like, line.Is) into same
@@ -35,7 +35,7 @@ internal static class SuggestedLines
     };
 
     private static int AddLimits(IEnumerable<InventoryLine> lines) => Math.Min(
-        InventoryLine.MostMetadataBytes,
+        InventoryLine.MaxMetadataBytes,
         lines.GroupBy(line => line.Names[0], StringComparer.Ordinal).Sum(same => same.Max(line => line.MaxBytes ?? 0)));
 
     private static IEnumerable<string> Sort(IEnumerable<string> names) =>

@@ -104,7 +104,7 @@ public sealed class IssueReportTests
     public void A_sign_on_the_disks_reports_the_total_of_corrected_operations()
     {
         var context = new RunSketch().Run.ApplyEntry(Excuse("other"));
-        context.HasSign = true;
+        context.HasDiskEvidence = true;
         context.Count(1, 9, "reads");
         context.Count(2, 7, "reads");
         context.Count(1, 5, "writes");

@@ -23,7 +23,7 @@ public sealed class ReplayedBootstrapTests
     {
         var context = Apply(node, captured, (ushort)epoch, commit: 10);
 
-        Assert.That((context.Excuses(Behind with { Node = node }), context.HasSign), Is.EqualTo((isExcused, isSign)));
+        Assert.That((context.Excuses(Behind with { Node = node }), context.HasDiskEvidence), Is.EqualTo((isExcused, isSign)));
         Assert.That(context.Excuses(Behind with { Key = "keys.3.local_epoch" }), Is.False);
     }
 

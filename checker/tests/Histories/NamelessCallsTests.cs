@@ -52,7 +52,7 @@ public sealed class NamelessCallsTests
     {
         Operation[] invocations = [Write("x", 1), Write("y", 1), Write("x", 2)];
         Operation[] completions = [Write(null, 2), Write("y", 1), Write("x", 1), Write("x", 1)];
-        var nameless = new NamelessCalls(HistoryNeeds.OnlyTime);
+        var nameless = new SyntheticProcesses(HistoryNeeds.OnlyTime);
 
         var processes = invocations.Concat(completions.Select(one => one with { Type = OperationType.Ok })).Select(one => nameless.Identify(one).Process).ToList();
 
@@ -62,7 +62,7 @@ public sealed class NamelessCallsTests
     [Test]
     public void A_missing_process_is_rejected_when_processes_are_required() =>
         Assert.That(
-            () => new NamelessCalls(HistoryNeeds.All).Identify(Write("x", 1)),
+            () => new SyntheticProcesses(HistoryNeeds.All).Identify(Write("x", 1)),
             Throws.Exception.With.Message.Match(@"operation 0:.*no process"));
 
     private static Operation Write(string? key, long value) =>

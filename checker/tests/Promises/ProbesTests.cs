@@ -16,7 +16,7 @@ public sealed class ProbesTests
         probe.MayBePreempted ? "may be preempted" : null,
         probe.IsIncidental ? "incidental" : null,
         probe.IsExtra ? "extra" : null,
-        probe.HasRivals ? "has rivals" : null,
+        probe.IsConcurrent ? "has rivals" : null,
     }.OfType<string>())).Order(StringComparer.Ordinal).AssertSnapshot();
 
     [Test]

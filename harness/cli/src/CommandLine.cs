@@ -31,7 +31,7 @@ public static class CommandLine
         string[] args, TextWriter output, TextWriter error, ImmutableArray<Fault> faults, bool? isLinux = null)
     {
         using var signals = new Signals();
-        args = Respell(args);
+        args = ExpandAliases(args);
         var parsed = CreateRoot(faults, signals).Parse(args);
         if (parsed.Errors.Count > 0 || ParseErrorText.FindStrayOption(parsed) is not null)
         {
@@ -136,7 +136,7 @@ public static class CommandLine
         return root;
     }
 
-    private static string[] Respell(string[] args) => args switch
+    private static string[] ExpandAliases(string[] args) => args switch
     {
         ["help", .. var words] => [.. words, "--help"],
         ["version"] => ["--version"],

@@ -5,6 +5,6 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 const int NarrowestTerminal = 60;
 if (!Console.IsOutputRedirected && Console.WindowWidth is > 0 and var columns)
     TextLayout.TerminalWidth = Math.Max(columns, NarrowestTerminal);
-Console.SetOut(new LastingOutput(Console.Out));
-Console.SetError(new LastingOutput(Console.Error));
+Console.SetOut(new HangupTolerantWriter(Console.Out));
+Console.SetError(new HangupTolerantWriter(Console.Error));
 return await CommandLine.RunAsync(args, Console.Out, Console.Error);

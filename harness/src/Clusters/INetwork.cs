@@ -71,7 +71,7 @@ public interface INetwork
     async Task SetAsync(string from, string to, LinkCondition condition, CancellationToken cancellationToken)
     {
         await HealAsync(from, to, cancellationToken);
-        await condition.ImposeAsync(this, from, to, cancellationToken);
+        await condition.ApplyAsync(this, from, to, cancellationToken);
     }
 
     /// <summary>Removes all faults from one link.</summary>

@@ -29,7 +29,7 @@ public sealed record LinkCondition
     };
 
     /// <summary>Applies this condition to a link in addition to its existing faults.</summary>
-    internal async Task ImposeAsync(INetwork network, string from, string to, CancellationToken cancellationToken)
+    internal async Task ApplyAsync(INetwork network, string from, string to, CancellationToken cancellationToken)
     {
         if (IsCut)
             await network.CutAsync(from, to, cancellationToken);

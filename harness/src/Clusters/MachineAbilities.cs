@@ -26,10 +26,10 @@ public sealed record MachineAbilities(bool Delays, bool Packets)
     public string? DuplicationObstacle { get; init; }
 
     /// <summary>The capabilities of local processes, whose connections the suite proxies.</summary>
-    public static readonly MachineAbilities OfProcesses = new(Delays: true, Packets: false) { ClockObstacle = ProcessClock.Obstacle };
+    public static readonly MachineAbilities OfProcesses = new(Delays: true, Packets: false) { ClockObstacle = ProcessClock.UnsupportedReason };
 
     /// <summary>
     /// The capabilities of containers on a fully featured kernel. The actual ones are probed once the containers run.
     /// </summary>
-    public static readonly MachineAbilities OfContainers = new(Delays: true, Packets: true) { ClockObstacle = ProcessClock.Obstacle };
+    public static readonly MachineAbilities OfContainers = new(Delays: true, Packets: true) { ClockObstacle = ProcessClock.UnsupportedReason };
 }

@@ -32,13 +32,13 @@ public sealed class NodeCommandLine
     {
         _help = help;
         Flags = ParseFlags(help);
-        Abilities = new NodeAbilities(resyncs, Knows(DefectFlag))
+        Abilities = new NodeAbilities(resyncs, HasFlag(DefectFlag))
         {
-            ReplacesKek = Knows(NextKekFlag),
-            KillsItself = Knows(KillFlag),
-            RotatesOnStartup = Knows(StartChange.RotateFlag),
-            TakesKekUri = Knows(KekUriFlag),
-            MissingProtocols = ImmutableHashSet<string>.Empty.Union(Protocols.Where(one => !Knows(one.Flag)).Select(one => one.Name)),
+            ReplacesKek = HasFlag(NextKekFlag),
+            KillsItself = HasFlag(KillFlag),
+            RotatesOnStartup = HasFlag(StartChange.RotateFlag),
+            TakesKekUri = HasFlag(KekUriFlag),
+            MissingProtocols = ImmutableHashSet<string>.Empty.Union(Protocols.Where(one => !HasFlag(one.Flag)).Select(one => one.Name)),
         };
     }
 
@@ -89,7 +89,7 @@ public sealed class NodeCommandLine
     /// <exception cref="ClusterException">The build lacks a required feature.</exception>
     internal void Require(NodeTuning tuning, string program)
     {
-        if (tuning.Groups > 1 && !Knows("raftGroupPeers"))
+        if (tuning.Groups > 1 && !HasFlag("raftGroupPeers"))
             throw new ClusterException($"{program} has no --raftGroupPeers flag: leave out --groups");
         if (tuning.KekUri is not null && !Abilities.TakesKekUri)
             throw new ClusterException($"{program} has no --{KekUriFlag} flag: leave out --kek-service");
@@ -118,8 +118,8 @@ public sealed class NodeCommandLine
             KekUri = node.KekUri,
             NextKekFile = node.NextKekFile,
         };
-        var arguments = flags.ToArguments(Knows);
-        if (Knows("pprofAddress"))
+        var arguments = flags.ToArguments(HasFlag);
+        if (HasFlag("pprofAddress"))
             arguments.AddRange(PprofArguments(node));
         if (node.Defect is { } defect)
             arguments.AddRange([$"--{DefectFlag}", defect]);
@@ -130,7 +130,7 @@ public sealed class NodeCommandLine
 
     /// <summary>Returns a node's start arguments with a change applied.</summary>
     internal ImmutableArray<string> Start(NodeSettings node, StartChange change) =>
-        change.Apply(Start(node), hasLearnerFlag: Knows(StartChange.LearnerFlag));
+        change.Apply(Start(node), hasLearnerFlag: HasFlag(StartChange.LearnerFlag));
 
     /// <summary>Decides how a defect is planted: by the flag where the help lists it, else by a variable.</summary>
     /// <exception cref="ClusterException">The help lists the flag, but not this defect.</exception>
@@ -159,13 +159,13 @@ public sealed class NodeCommandLine
         .SetItems(tuning.Variables());
 
     /// <summary>Checks whether the node's arguments enable pprof at the suite's address.</summary>
-    internal bool EnablesPprof(NodeSettings node) => Knows("pprofAddress") && PprofArguments(node)[1].Length > 0;
+    internal bool EnablesPprof(NodeSettings node) => HasFlag("pprofAddress") && PprofArguments(node)[1].Length > 0;
 
     /// <summary>Returns the pprof flags. Omits the suite's address and token if the user passes a pprof flag.</summary>
     private string[] PprofArguments(NodeSettings node)
     {
         var isUsers = node.ExtraArguments.Any(word => word.Contains("-pprof", StringComparison.Ordinal));
-        if (node.PprofAddress is not { } address || isUsers || (node.PprofToken is not null && !Knows("pprofToken")))
+        if (node.PprofAddress is not { } address || isUsers || (node.PprofToken is not null && !HasFlag("pprofToken")))
             return ["--pprofAddress", ""];
         return node.PprofToken is { } token
             ? ["--pprofAddress", address, "--pprofToken", token]
@@ -197,7 +197,7 @@ public sealed class NodeCommandLine
     private static NodeAddresses AddressesOf(NodePeer peer) =>
         new(peer.Id, peer.Groups, peer.Redis, peer.Dynamo, peer.S3, peer.Sqs) { RaftAlias = peer.MembershipAddress };
 
-    private bool Knows(string flag) => Flags.Contains(flag);
+    private bool HasFlag(string flag) => Flags.Contains(flag);
 
     /// <summary>Extracts flag names from the help lines that start with a dash.</summary>
     private static ImmutableSortedSet<string> ParseFlags(string help) => help.Split('\n')

@@ -12,8 +12,8 @@ public sealed record StartChange
 
     internal const string RotateFlag = "encryption-rotate-on-startup";
 
-    private const string Founder = "--raftBootstrap";
-    private const string Founders = "--raftBootstrapMembers";
+    private const string BootstrapFlag = "--raftBootstrap";
+    private const string BootstrapMembersFlag = "--raftBootstrapMembers";
     private const string Members = "--raftJoinMembers";
 
     /// <summary>The names, without dashes, of flags to omit along with their values.</summary>
@@ -73,7 +73,7 @@ public sealed record StartChange
     /// Carries over the persistent parts of an earlier change: the KEKs and build unless overridden, and the join flags
     /// and id until the node joins again.
     /// </summary>
-    internal StartChange After(StartChange earlier) => IgnoresEarlier ? this : this with
+    internal StartChange InheritFrom(StartChange earlier) => IgnoresEarlier ? this : this with
     {
         Keks = Keks ?? earlier.Keks,
         OnPreviousBuild = OnPreviousBuild ?? earlier.OnPreviousBuild,
@@ -103,11 +103,11 @@ public sealed record StartChange
         foreach (var argument in arguments)
         {
             if (argument.StartsWith('-'))
-                isLeftOut = Without.Contains(argument.TrimStart('-')) || (Joins && argument == Founder);
-            if (Joins && hasLearnerFlag && argument == Founder)
+                isLeftOut = Without.Contains(argument.TrimStart('-')) || (Joins && argument == BootstrapFlag);
+            if (Joins && hasLearnerFlag && argument == BootstrapFlag)
                 changed.Add($"--{LearnerFlag}");
             if (!isLeftOut)
-                changed.Add(Joins && argument == Founders ? Members : argument);
+                changed.Add(Joins && argument == BootstrapMembersFlag ? Members : argument);
         }
 
         changed.AddRange(Arguments);

@@ -27,7 +27,7 @@ internal static class TrialStart
         if (result.ExitCode > KilledBySignal)
             return new NodeStart(Ready: false, Exit: null);
         var lines = result.Output.TrimEnd().Split('\n');
-        var exit = new NodeExit(result.ExitCode, Requested: false, lines[^1]) { Output = LifeOutput.Of(lines) };
+        var exit = new NodeExit(result.ExitCode, Requested: false, lines[^1]) { Output = ExitOutput.Of(lines) };
         return new NodeStart(Ready: false, exit);
     }
 }

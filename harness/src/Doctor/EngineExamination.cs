@@ -45,7 +45,7 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
         return
         [
             new Examination(Subject, Grade.Good, $"{engine.ServerVersion} at {engine.Address} ({engine.Address.Why}), API {engine.ApiVersion}, {system}, kernel {engine.KernelVersion}"),
-            MachineExamination.Amount("Engine's memory", memory, MemoryForOneRun, EnoughMemory, "add memory to its machine, or lower --nodes"),
+            MachineExamination.GradeBytes("Engine's memory", memory, MemoryForOneRun, EnoughMemory, "add memory to its machine, or lower --nodes"),
             await NodeImageAsync(engine, cancellationToken),
             toolbox,
             .. toolbox.Grade == Grade.Good ? await KernelAsync(engine, cancellationToken) : [],
@@ -81,7 +81,7 @@ public sealed class EngineExamination(TimeProvider time, string? build, Immutabl
         return
         [
             await probe.FreeDiskAsync(cancellationToken) is { } free
-                ? MachineExamination.Amount("Engine's disk", free, DiskForOneRun, EnoughDisk, "run docker system prune, or give the Engine a larger disk")
+                ? MachineExamination.GradeBytes("Engine's disk", free, DiskForOneRun, EnoughDisk, "run docker system prune, or give the Engine a larger disk")
                 : new Examination("Engine's disk", Grade.Limited, "its free space could not be read", "docker system df"),
             await probe.CanAsync(KernelProbe.Filter, cancellationToken)
                 ? new Examination("packet filter", Grade.Good, "iptables can partition nodes and drop packets")

@@ -60,7 +60,7 @@ public sealed class MachineExamination(string nodeBinary, string store)
         : new Examination("processors", Grade.Limited, "1", "expect elections under load; a lower --rate helps");
 
     private static Examination Memory() =>
-        Amount("memory", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, MemoryForOneRun, EnoughMemory, "close other programs, or lower --nodes");
+        GradeBytes("memory", GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, MemoryForOneRun, EnoughMemory, "close other programs, or lower --nodes");
 
     private Examination Disk()
     {
@@ -77,7 +77,7 @@ public sealed class MachineExamination(string nodeBinary, string store)
         }
 
         var drive = new DriveInfo(folder);
-        return Amount($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with elastickv-jepsen prune, or choose another --store");
+        return GradeBytes($"disk of {store}", drive.AvailableFreeSpace, DiskForOneRun, EnoughDisk, "remove old runs with elastickv-jepsen prune, or choose another --store");
     }
 
     private static Examination LoopbackPorts()
@@ -100,7 +100,7 @@ public sealed class MachineExamination(string nodeBinary, string store)
     }
 
     /// <summary>Rates a byte count against a minimum and a recommended amount.</summary>
-    internal static Examination Amount(string subject, long bytes, long needed, long enough, string remedy)
+    internal static Examination GradeBytes(string subject, long bytes, long needed, long enough, string remedy)
     {
         var text = string.Create(CultureInfo.InvariantCulture, $"{bytes / (double)(1 << 30):0.0} GB");
         return bytes >= enough

@@ -25,7 +25,7 @@ public static class PlanCoverage
         .. plan.Steps.Select(step => step switch
         {
             FaultBeginStep { Fault: var fault } when FindAvoidance(plan.Settings, fault) is null =>
-                FindObstacle(fault, machine, node, profile),
+                FindUnsupportedReason(fault, machine, node, profile),
             RolloutStep { Action: var action } when RolloutAction.OptionalCall(action) is { } call =>
                 FindMissingCall(action, call, profile),
             _ => null,
@@ -33,7 +33,7 @@ public static class PlanCoverage
     ];
 
     /// <summary>Why a fault cannot be injected; null if it can.</summary>
-    internal static Untested? FindObstacle(Fault fault, MachineAbilities machine, NodeAbilities node, NodeProfile profile)
+    internal static Untested? FindUnsupportedReason(Fault fault, MachineAbilities machine, NodeAbilities node, NodeProfile profile)
     {
         if (fault.ObstacleOn(machine) is { } unavailable)
             return new Untested(UntestedReason.Unavailable, fault.Name, $"{unavailable}");
@@ -56,9 +56,9 @@ public static class PlanCoverage
     internal static IEnumerable<AvoidedSubject> ListAvoided(PlanSettings settings) =>
         from avoidance in settings.Avoid
         from subject in List(avoidance, settings)
-        select subject with { Reason = $"{subject.Reason}{Because(avoidance)}" };
+        select subject with { Reason = $"{subject.Reason}{FormatIssueSuffix(avoidance)}" };
 
-    internal static string Because(Avoidance avoidance) =>
+    internal static string FormatIssueSuffix(Avoidance avoidance) =>
         avoidance.Issue.Length == 0 ? "" : $" (known issue {avoidance.Issue})";
 
     private static IEnumerable<AvoidedSubject> List(Avoidance avoidance, PlanSettings settings)

@@ -8,7 +8,7 @@ public static class PlanTimes
     /// <summary>
     /// The typical time from a leader's failure to its successor's first entry, in election timeouts.
     /// </summary>
-    private const double Election = 2;
+    private const double TimeoutsPerElection = 2;
 
     private static readonly TimeSpan UsualElectionTimeout = TimeSpan.FromSeconds(2);
 
@@ -54,5 +54,5 @@ public static class PlanTimes
     private static TimeSpan Wait(Trigger when, PlanSettings settings) =>
         when.Delay
         + TimeSpan.FromSeconds(when.Entries / (settings.Rate * EntriesPerOperation))
-        + ((settings.ElectionTimeout ?? UsualElectionTimeout) * (when.Leader || when.NoLeader || when.On is Moment.NewLeader ? Election : 0));
+        + ((settings.ElectionTimeout ?? UsualElectionTimeout) * (when.Leader || when.NoLeader || when.On is Moment.NewLeader ? TimeoutsPerElection : 0));
 }

@@ -17,7 +17,7 @@ internal static class FirstStart
     {
         var faults = plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault).Where(fault =>
             PlanCoverage.FindAvoidance(plan.Settings, fault) is null
-            && PlanCoverage.FindObstacle(fault, cluster.Machine, cluster.Abilities, NodeProfile.Assumed) is null);
+            && PlanCoverage.FindUnsupportedReason(fault, cluster.Machine, cluster.Abilities, NodeProfile.Assumed) is null);
         foreach (var fault in faults)
             await fault.BeforeFirstStartAsync(cluster, cancellationToken);
     }

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Runs;
 public static class NodeProbe
 {
     private const int Writes = 5;
-    private const int LeastToSpareOne = 3;
+    private const int MinNodesToIsolateOne = 3;
 
     /// <summary>
     /// The factor that converts one observed election timeout, random in [T, 2T), into an estimate of 2T.
@@ -23,7 +23,7 @@ public static class NodeProbe
         ["ResyncSidecar", "RewrapDEKs", "RewriteValues", "RetireDEK", "VerifyStore"];
 
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan WriteLimit = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan FollowLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ElectionLimit = TimeSpan.FromSeconds(10);
@@ -123,14 +123,14 @@ public static class NodeProbe
         ICluster cluster, IClusterControl control, TimeProvider time, CancellationToken cancellationToken)
     {
         var running = cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
-        if (running.Count < Math.Max(LeastToSpareOne, cluster.Nodes.Count)
-            || await control.FindLeaderAsync(AskLimit, cancellationToken) is not { } leader)
+        if (running.Count < Math.Max(MinNodesToIsolateOne, cluster.Nodes.Count)
+            || await control.FindLeaderAsync(RequestTimeout, cancellationToken) is not { } leader)
         {
             return null;
         }
 
         var follower = running.Last(node => node.Id != leader.Id);
-        if (!await WaitAsync(follows: true, AskLimit))
+        if (!await WaitAsync(follows: true, RequestTimeout))
             return null;
         await cluster.Network.SetIsolatedAsync(follower.Id, isIsolated: true, CancellationToken.None);
         var start = time.GetTimestamp();
@@ -148,7 +148,7 @@ public static class NodeProbe
         return draw;
 
         Task<bool> WaitAsync(bool follows, TimeSpan limit) => Repeat.UntilAsync(
-            async stop => (await control.FindPositionAsync(follower, AskLimit, stop))?.Follows == follows,
+            async stop => (await control.FindPositionAsync(follower, RequestTimeout, stop))?.Follows == follows,
             Pause,
             limit,
             time,

@@ -13,7 +13,7 @@ internal sealed class StoreWatch : IDisposable
     private const long ReserveBytes = 1 << 20;
 
     /// <summary>The free space below which the run stops, early enough that no history line is truncated.</summary>
-    private const long LeastBytes = 512 << 10;
+    private const long MinFreeBytes = 512 << 10;
 
     /// <summary>
     /// The free space below which an out-of-space error is attributed to the store. A 64 MB allocation fails before the
@@ -34,7 +34,7 @@ internal sealed class StoreWatch : IDisposable
     internal StoreWatch(Func<long> freeBytes, IDisposable? reserve, Timeline timeline, Action stop)
     {
         (_freeBytes, _reserve, _timeline, _stop) = (freeBytes, reserve, timeline, stop);
-        timeline.Recorded += happened => _hasNodeComplained |= IsComplaint(happened);
+        timeline.Recorded += happened => _hasNodeComplained |= ReportsNoSpace(happened);
     }
 
     public bool IsFull => Volatile.Read(ref _isFull) != 0;
@@ -60,7 +60,7 @@ internal sealed class StoreWatch : IDisposable
             return true;
         var free = _freeBytes();
         var isSuspect = _hasNodeComplained || MentionsSpace(failure?.Message);
-        if (free >= (isSuspect ? ScarceBytes : LeastBytes))
+        if (free >= (isSuspect ? ScarceBytes : MinFreeBytes))
             return false;
         if (Interlocked.Exchange(ref _isFull, 1) == 0)
         {
@@ -81,7 +81,7 @@ internal sealed class StoreWatch : IDisposable
     public void Dispose() => _reserve?.Dispose();
 
     /// <summary>Checks whether a node reported a lack of disk space, ignoring exits expected from a fault.</summary>
-    private static bool IsComplaint(RunEvent happened) => happened.Data switch
+    private static bool ReportsNoSpace(RunEvent happened) => happened.Data switch
     {
         NodeExited exit => happened.Name != ExitReason.Excused && exit.Output.Append(exit.Message).Any(MentionsSpace),
         NodeStarted start => start.Output.Append(start.Message).Any(MentionsSpace),

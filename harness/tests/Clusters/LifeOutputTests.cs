@@ -10,19 +10,19 @@ public class LifeOutputTests
 
     [Test]
     public void Without_a_crash_the_last_lines_are_kept() =>
-        Assert.That(LifeOutput.Of(Logged), Is.EqualTo(Logged.TakeLast(LifeOutput.TailLines)));
+        Assert.That(ExitOutput.Of(Logged), Is.EqualTo(Logged.TakeLast(ExitOutput.TailLines)));
 
     [TestCase("panic: runtime error: makeslice: cap out of range")]
     [TestCase("fatal error: concurrent map writes")]
     [TestCase("flag provided but not defined: -nope")]
     public void A_long_report_is_kept_from_its_first_line(string first) =>
         Assert.That(
-            LifeOutput.Of([.. Logged, first, .. Stack]),
-            Is.EqualTo(Logged.TakeLast(LifeOutput.LinesBeforeReport).Append(first).Concat(Stack.Take(LifeOutput.ReportLines - 1))));
+            ExitOutput.Of([.. Logged, first, .. Stack]),
+            Is.EqualTo(Logged.TakeLast(ExitOutput.LinesBeforeReport).Append(first).Concat(Stack.Take(ExitOutput.ReportLines - 1))));
 
     [Test]
     public void A_recovered_panic_does_not_hide_the_last_log_lines() =>
-        Assert.That(LifeOutput.Of(["panic: recovered", .. Logged]), Is.EqualTo(Logged.TakeLast(LifeOutput.TailLines)));
+        Assert.That(ExitOutput.Of(["panic: recovered", .. Logged]), Is.EqualTo(Logged.TakeLast(ExitOutput.TailLines)));
 
     [TestCase("flag provided but not defined: -nope", true)]
     [TestCase("invalid value \"x\" for flag -tsoBatchSize: parse error", true)]
@@ -31,6 +31,6 @@ public class LifeOutputTests
     [TestCase("panic: tocommit(9) is out of range [lastIndex(0)]", false)]
     public void Rejected_flags_are_distinguished_from_other_startup_errors(string line, bool isRejection) =>
         Assert.That(
-            FlagRejection.Find("n1", new NodeExit(2, false, "usage") { Output = LifeOutput.Of([line, .. Stack.Take(5)]) })?.Reason,
+            FlagRejection.Find("n1", new NodeExit(2, false, "usage") { Output = ExitOutput.Of([line, .. Stack.Take(5)]) })?.Reason,
             Is.EqualTo(isRejection ? line : null));
 }

@@ -101,7 +101,7 @@ public sealed class NodeCommandLineTests
     [TestCase("", false)]
     public void A_newcomer_joins_as_a_learner_where_the_build_has_that_flag(string help, bool hasFlag)
     {
-        var start = new NodeCommandLine(help, resyncs: false).Start(Settings, new StartChange().After(new StartChange { Joins = true }));
+        var start = new NodeCommandLine(help, resyncs: false).Start(Settings, new StartChange().InheritFrom(new StartChange { Joins = true }));
 
         Assert.That(start, Does.Contain("--raftJoinMembers").And.Not.Contain("--raftBootstrap").And.Not.Contain("--raftBootstrapMembers"));
         Assert.That(start.Contains("--raftJoinAsLearner"), Is.EqualTo(hasFlag));

@@ -23,7 +23,7 @@ public class StartChangeTests
     [TestCase(KekFiles.Next, "next", null)]
     public void A_node_is_given_the_keks_that_the_change_names_and_keeps_them(KekFiles? keks, string first, string? second)
     {
-        var node = new StartChange { Joins = true }.After(new StartChange { Keks = keks }).Apply(NodeCommandLineTests.Settings with { KekFile = "kek", NextKekFile = "next" });
+        var node = new StartChange { Joins = true }.InheritFrom(new StartChange { Keks = keks }).Apply(NodeCommandLineTests.Settings with { KekFile = "kek", NextKekFile = "next" });
 
         Assert.That((node.KekFile, node.NextKekFile), Is.EqualTo((first, second)));
     }

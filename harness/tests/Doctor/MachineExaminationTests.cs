@@ -39,7 +39,7 @@ public sealed class MachineExaminationTests
     [TestCase(1L << 20, Grade.Missing)]
     public void A_resource_amount_gets_a_status_and_a_remedy_unless_it_is_sufficient(long bytes, Grade grade)
     {
-        var examination = MachineExamination.Amount("memory", bytes, 512 << 20, 2L << 30, "buy more");
+        var examination = MachineExamination.GradeBytes("memory", bytes, 512 << 20, 2L << 30, "buy more");
 
         Assert.That(examination.Grade, Is.EqualTo(grade));
         Assert.That(examination.Remedy is null, Is.EqualTo(grade == Grade.Good));

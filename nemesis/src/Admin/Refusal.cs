@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Nemesis.Admin;
 internal static class Refusal
 {
     /// <summary>Checks whether an error means that no reply arrived: a timeout or an unavailable server.</summary>
-    public static bool IsSilence(GrpcException? refusal) => refusal?.Status is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable;
+    public static bool IsUnanswered(GrpcException? refusal) => refusal?.Status is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable;
 
     /// <summary>Makes a call and returns its gRPC error, or null if it succeeded.</summary>
     public static async Task<GrpcException?> OfAsync(Func<CancellationToken, Task> call, CancellationToken cancellationToken)

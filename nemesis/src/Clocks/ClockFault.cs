@@ -16,7 +16,7 @@ public abstract record ClockFault : NodeFault
     /// <summary>
     /// The clock offsets to choose from, in seconds, both within and beyond the lease and clock ceiling tolerances.
     /// </summary>
-    private static readonly double[] Usual = [0.2, 2, 5, 60, 3600];
+    private static readonly double[] OffsetChoices = [0.2, 2, 5, 60, 3600];
 
     public sealed override string Group => "clock";
 
@@ -32,7 +32,7 @@ public abstract record ClockFault : NodeFault
     public override ImmutableArray<Witness> Witnesses() => [MachineWitness.ClockMoved];
 
     public sealed override Episode PlanEpisode(Chance chance) =>
-        Episode.Of(this with { Targets = [chance.AnyNode()], Seconds = chance.Random.Pick(Usual) * (chance.Random.NextBoolean() ? 1 : -1) }, chance.Seconds(2, 4));
+        Episode.Of(this with { Targets = [chance.AnyNode()], Seconds = chance.Random.Pick(OffsetChoices) * (chance.Random.NextBoolean() ? 1 : -1) }, chance.Seconds(2, 4));
 
     /// <summary>Resets the node's clock offset to zero.</summary>
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken)

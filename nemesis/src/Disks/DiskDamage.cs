@@ -33,10 +33,10 @@ internal static class DiskDamage
     /// <summary>
     /// Returns a corrupted copy of the image and the number of damaged spots. A truncated file counts as one.
     /// </summary>
-    public static (DiskImage Image, int Places) Do(DiskImage image, Place place, DamageKind kind)
+    public static (DiskImage Image, int Places) Apply(DiskImage image, Place place, DamageKind kind)
     {
         var places = 0;
-        image = FoldedJournals.Fold(image);
+        image = SqliteCheckpoints.Checkpoint(image);
         var files = image.Files.Select(file => Places.Of(file.Path) == place ? Damage(file) : file).ToList();
         return (image with { Files = [.. files] }, places);
 
@@ -48,8 +48,8 @@ internal static class DiskDamage
             {
                 _ when isPebble => [.. PebbleEnvelopes.TagOffsets(file)],
                 Place.RaftLog => MiddleOf(image, file, bytes),
-                Place.Sidecar => Behind(WrappedKey, WithinWrappedKey, bytes),
-                _ => Behind(SealedValue, Ciphertext, bytes),
+                Place.Sidecar => FindOffsetsAfter(WrappedKey, WithinWrappedKey, bytes),
+                _ => FindOffsetsAfter(SealedValue, Ciphertext, bytes),
             };
             if (offsets.Count == 0)
                 return file;
@@ -74,7 +74,7 @@ internal static class DiskDamage
     /// <summary>
     /// Returns the offsets that lie <c>distance</c> bytes after the end of each occurrence of a pattern.
     /// </summary>
-    private static List<int> Behind(ReadOnlySpan<byte> pattern, int distance, ReadOnlySpan<byte> bytes)
+    private static List<int> FindOffsetsAfter(ReadOnlySpan<byte> pattern, int distance, ReadOnlySpan<byte> bytes)
     {
         var offsets = new List<int>();
         for (var from = 0; bytes[from..].IndexOf(pattern) is >= 0 and var found;)

@@ -22,11 +22,11 @@ public sealed record AdminEarly : Fault
     private static readonly ImmutableArray<string> Ways = [Retirement, Rewrap];
 
     /// <summary>The call timeout. It is long because every node scans all its data before responding.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long to repeat the call, since a single rejection may have an unrelated cause.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryDuration = TimeSpan.FromSeconds(1);
 
     public override string Name => "admin-early";
 
@@ -58,24 +58,24 @@ public sealed record AdminEarly : Fault
         if (await SidecarKeys.ReadAsync(leader, cancellationToken) is not { Keys.Count: > 0 } sidecar)
             return "the cluster has no keys yet";
         var refusal = await Repeat.UntilAsync(
-            AskLeaderAsync, answer => answer is null, Pause, Patience, scene.Time, cancellationToken);
+            AskLeaderAsync, answer => answer is null, Pause, RetryDuration, scene.Time, cancellationToken);
         scene.Evidence.Forbidden(leader, Way, refusal);
         return null;
 
         async Task<GrpcException?> AskLeaderAsync(CancellationToken stop)
         {
             leader = await scene.Control.FindLeaderAsync(Timeout(scene), stop) ?? leader;
-            return await Refusal.OfAsync(call => AskAsync(scene, leader, sidecar.Keys.Keys.First(), call), stop);
+            return await Refusal.OfAsync(call => SendAsync(scene, leader, sidecar.Keys.Keys.First(), call), stop);
         }
     }
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
     /// <summary>Requests a rewrap, or the retirement of the oldest key, which encrypted the earliest values.</summary>
-    private Task AskAsync(FaultScene scene, INode leader, uint first, CancellationToken cancellationToken) =>
+    private Task SendAsync(FaultScene scene, INode leader, uint first, CancellationToken cancellationToken) =>
         Way == Rewrap
             ? scene.Control.RewrapAsync(leader, Timeout(scene), cancellationToken)
             : scene.Control.RetireAsync(leader, first, Timeout(scene), cancellationToken);
 
-    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(CallTimeout);
 }

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record AdminForged : Fault
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 
     public override string Name => "admin-forged";
 
@@ -63,5 +63,5 @@ public sealed record AdminForged : Fault
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(CallTimeout);
 }

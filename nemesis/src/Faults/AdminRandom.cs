@@ -17,8 +17,8 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record AdminRandom : Fault
 {
-    private const int Most = 100_000;
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private const int MaxCalls = 100_000;
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(3);
 
     public override string Name => "admin-random";
 
@@ -35,7 +35,7 @@ public sealed record AdminRandom : Fault
     public int Calls
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"calls must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= MaxCalls ? value : throw new PlanException($"calls must be from 1 to {MaxCalls}.");
     }
 
     /// <summary>The random seed for the calls' fields.</summary>
@@ -53,7 +53,7 @@ public sealed record AdminRandom : Fault
         var leader = scene.Node(Nodes[0]);
         var calls = new RandomCalls(scene.Control, leader, new SeededRandom(Seed), Timeout(scene));
         GrpcException? last = null;
-        for (var made = 0; made < Calls && !Refusal.IsSilence(last); made++)
+        for (var made = 0; made < Calls && !Refusal.IsUnanswered(last); made++)
         {
             var (what, send) = calls.Next();
             if (await Refusal.OfAsync(send, cancellationToken) is { } refusal)
@@ -69,5 +69,5 @@ public sealed record AdminRandom : Fault
 
     public override Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 
-    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(CallTimeout);
 }

@@ -32,7 +32,7 @@ public sealed record AdminTwice : AdminFault
         var refusals = await Task.WhenAll(
             AskAsync(call, leader, timeout, cancellationToken),
             AskAsync(other, leader, timeout, cancellationToken));
-        EffectWitness.Record(scene, this, leader.Id, Effect.CallAnswered, refusals.Count(refusal => !Refusal.IsSilence(refusal)));
+        EffectWitness.Record(scene, this, leader.Id, Effect.CallAnswered, refusals.Count(refusal => !Refusal.IsUnanswered(refusal)));
         if (call.BringsKeys)
             scene.Evidence.Forbidden(leader, $"{call.Action} twice at once, with different keys", refusals.FirstOrDefault(refusal => refusal is not null));
         return $"{string.Join("; ", refusals.Select(refusal => refusal is null ? "ok" : $"{refusal.Status}: {refusal.Message}"))}; again: {await SendAsync(call, leader, timeout, cancellationToken)}";

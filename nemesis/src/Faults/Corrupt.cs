@@ -19,7 +19,7 @@ public sealed record Corrupt : SpoiltDiskFault
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     /// <summary>The minimum time that the corrupted node serves clients as leader before it is replaced.</summary>
-    private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan ServeTime = TimeSpan.FromSeconds(1.5);
 
     private static readonly ImmutableSortedDictionary<string, Place> ByWay = new Dictionary<string, Place>
     {
@@ -63,15 +63,15 @@ public sealed record Corrupt : SpoiltDiskFault
         var victim = scene.Node(node);
         if (!CanSpare(scene, node))
             return null;
-        if (await SpoilAsync(scene, victim, cancellationToken) is not { } told)
+        if (await CorruptDiskAsync(scene, victim, cancellationToken) is not { } told)
             return null;
-        if (victim.State != NodeState.Running || !await Leadership.LeadAsync(scene, victim, cancellationToken))
+        if (victim.State != NodeState.Running || !await Leadership.MakeLeaderAsync(scene, victim, cancellationToken))
             return told;
-        await Task.Delay(Stay, scene.Time, cancellationToken);
+        await Task.Delay(ServeTime, scene.Time, cancellationToken);
         return $"{told}, and became leader";
     }
 
-    private string Done => Damage switch
+    private string DamageVerb => Damage switch
     {
         DamageKind.Flipped => "flipped",
         DamageKind.Zeroed => "zeroed",
@@ -82,7 +82,7 @@ public sealed record Corrupt : SpoiltDiskFault
     /// Stops the node, corrupts its disk and restarts it. Clients are paused, so that it does not fall behind and
     /// receive a snapshot that overwrites the damage.
     /// </summary>
-    private async Task<string?> SpoilAsync(FaultScene scene, INode victim, CancellationToken cancellationToken)
+    private async Task<string?> CorruptDiskAsync(FaultScene scene, INode victim, CancellationToken cancellationToken)
     {
         ImmutableArray<string> everybody = [.. scene.Cluster.Nodes.Select(node => node.Id)];
         scene.Clients.Hold(everybody);
@@ -90,10 +90,10 @@ public sealed record Corrupt : SpoiltDiskFault
         {
             await scene.Keeper.TakeDownAsync(victim, Grace, cancellationToken);
             var image = await victim.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", cancellationToken);
-            var (spoilt, places) = DiskDamage.Do(image, ByWay[Way], Damage);
+            var (spoilt, places) = DiskDamage.Apply(image, ByWay[Way], Damage);
             if (places > 0)
                 return await StartWithAsync(
-                    scene, victim, spoilt, $"bytes {Done} at {places} offsets {Way}", cancellationToken);
+                    scene, victim, spoilt, $"bytes {DamageVerb} at {places} offsets {Way}", cancellationToken);
             scene.Keeper.NothingToTamper(victim, Name, $"found nothing to corrupt {Way}");
             return null;
         }

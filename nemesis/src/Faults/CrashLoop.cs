@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record CrashLoop : NodeFault
 {
-    private const int Most = 50;
+    private const int MaxKills = 50;
 
     public override string Name => "crash-loop";
 
@@ -29,7 +29,7 @@ public sealed record CrashLoop : NodeFault
     public int Times
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"times must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= MaxKills ? value : throw new PlanException($"times must be from 1 to {MaxKills}.");
     }
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -15,10 +15,10 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 public sealed record DiskRollback : SpoiltDiskFault
 {
     /// <summary>How long the node runs as leader or on its rolled-back disk before the fault proceeds.</summary>
-    private static readonly TimeSpan Stay = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan ServeTime = TimeSpan.FromSeconds(1.5);
 
     /// <summary>The time allowed for a new leader to learn the node's log position before the rollback.</summary>
-    private static readonly TimeSpan Acquaintance = TimeSpan.FromSeconds(0.3);
+    private static readonly TimeSpan LeaderSyncTime = TimeSpan.FromSeconds(0.3);
 
     private readonly ConcurrentDictionary<string, DiskImage> _earlier = new(StringComparer.Ordinal);
 
@@ -38,7 +38,7 @@ public sealed record DiskRollback : SpoiltDiskFault
     /// </summary>
     public bool Leads { get; init; }
 
-    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Follower(1)] }, chance.Seconds(2, 4), Stay + RestartTime + RejoinTime);
+    public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Follower(1)] }, chance.Seconds(2, 4), ServeTime + RestartTime + RejoinTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {
@@ -51,7 +51,7 @@ public sealed record DiskRollback : SpoiltDiskFault
             return $"{node} is not running yet";
         if (!Leads || !await StayLeaderAsync(scene, victim, cancellationToken))
             return null;
-        return await Leadership.FollowAsync(scene, victim, cancellationToken)
+        return await Leadership.MakeFollowerAsync(scene, victim, cancellationToken)
             ? $"{node} was leader for a while"
             : $"{node} is still leader";
     }
@@ -61,18 +61,18 @@ public sealed record DiskRollback : SpoiltDiskFault
         if (!_earlier.TryRemove(node, out var earlier))
             return null;
         var victim = scene.Node(node);
-        if (!await Leadership.FollowAsync(scene, victim, cancellationToken))
+        if (!await Leadership.MakeFollowerAsync(scene, victim, cancellationToken))
         {
             scene.Keeper.NothingToTamper(
                 victim, Name, "it did not give up leadership, so its disk was not rolled back");
             return null;
         }
 
-        await Task.Delay(Acquaintance, scene.Time, cancellationToken);
+        await Task.Delay(LeaderSyncTime, scene.Time, cancellationToken);
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         var told = await StartWithAsync(scene, victim, earlier, "its rolled-back disk", cancellationToken);
         if (!Leads)
-            await Task.Delay(Stay, scene.Time, cancellationToken);
+            await Task.Delay(ServeTime, scene.Time, cancellationToken);
         else if (await StayLeaderAsync(scene, victim, cancellationToken))
             told += ", and became leader";
         return await base.RepairAsync(scene, node, cancellationToken) is { } trouble ? $"{told}; {trouble}" : told;
@@ -80,9 +80,9 @@ public sealed record DiskRollback : SpoiltDiskFault
 
     private static async Task<bool> StayLeaderAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
-        if (!await Leadership.LeadAsync(scene, node, cancellationToken))
+        if (!await Leadership.MakeLeaderAsync(scene, node, cancellationToken))
             return false;
-        await Task.Delay(Stay, scene.Time, cancellationToken);
+        await Task.Delay(ServeTime, scene.Time, cancellationToken);
         return true;
     }
 }

@@ -19,7 +19,7 @@ public sealed record DroppedFlags : MisstartFault
 
     private const string OnlyPath = "with only --encryptionSidecarPath", OnlyEnabled = "with only --encryption-enabled";
 
-    private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> Left = new Dictionary<string, ImmutableArray<string>>
+    private static readonly ImmutableSortedDictionary<string, ImmutableArray<string>> OmittedFlags = new Dictionary<string, ImmutableArray<string>>
     {
         ["without --encryption-enabled"] = [EncryptionFlags.Enabled],
         ["without --encryptionSidecarPath"] = [EncryptionFlags.Path],
@@ -40,11 +40,11 @@ public sealed record DroppedFlags : MisstartFault
     protected override ImmutableArray<string> Ways => Every;
 
     /// <summary>Every combination of flags that can be missing.</summary>
-    public static ImmutableArray<string> Every { get; } = [.. Left.Keys];
+    public static ImmutableArray<string> Every { get; } = [.. OmittedFlags.Keys];
 
     private protected override ImmutableArray<string> DrawnWays => Every.RemoveRange([OnlyPath, OnlyEnabled]);
 
     protected override string Reason => StartReason.DroppedFlags;
 
-    protected override StartChange ChangeOf(FaultScene scene) => new() { Without = Left[Way] };
+    protected override StartChange ChangeOf(FaultScene scene) => new() { Without = OmittedFlags[Way] };
 }

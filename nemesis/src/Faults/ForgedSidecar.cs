@@ -51,7 +51,7 @@ public sealed record ForgedSidecar : NodeFault, IHasWays
         var victim = scene.Node(node);
         var forgery = SidecarForgeries.Get(Way);
         var isSettled = await SettledSidecars.WaitForFirstAsync(scene, victim, cancellationToken)
-            && (!forgery.HasOnlyEarlierEpochs || await UsedEpochs.LeaveFirstAsync(scene, victim, cancellationToken));
+            && (!forgery.HasOnlyEarlierEpochs || await UsedEpochs.LeaveFirstEpochAsync(scene, victim, cancellationToken));
         await scene.Keeper.TakeDownAsync(victim, grace: null, cancellationToken);
         if (!isSettled || await victim.ReadSidecarAsync(cancellationToken) is not { } original)
         {

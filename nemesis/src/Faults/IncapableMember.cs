@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record IncapableMember : FlaglessFault
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(6);
 
     public override string Name => "incapable-member";
 
@@ -51,5 +51,5 @@ public sealed record IncapableMember : FlaglessFault
         }
     }
 
-    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(CallTimeout);
 }

@@ -21,7 +21,7 @@ public sealed record IncapableNewcomer : MembershipFault
     public const string Colliding = "with the nonces of another";
     public const string Silent = "that nobody reaches";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>The names of the defects that the joining member can have.</summary>
@@ -111,5 +111,5 @@ public sealed record IncapableNewcomer : MembershipFault
         return null;
     }
 
-    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(Limit);
+    private static TimeSpan Timeout(FaultScene scene) => scene.Profile.ScaleTimeout(CallTimeout);
 }

@@ -17,10 +17,10 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record KillAtStep : NodeFault
 {
-    private const int Most = 10_000;
+    private const int MaxStep = 10_000;
 
     /// <summary>The highest crash point chosen at random. It covers startup and the first few writes.</summary>
-    private const int Usual = 60;
+    private const int MaxRandomStep = 60;
 
     public override string Name => "kill-at-step";
 
@@ -40,15 +40,15 @@ public sealed record KillAtStep : NodeFault
     public int Step
     {
         get;
-        init => field = value is >= 1 and <= Most ? value : throw new PlanException($"step must be from 1 to {Most}.");
+        init => field = value is >= 1 and <= MaxStep ? value : throw new PlanException($"step must be from 1 to {MaxStep}.");
     }
 
     public override bool IsSporadic => true;
 
-    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended, ProcessWitness.EndedItself];
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Ended, ProcessWitness.ExitedAtCrashPoint];
 
     public override Episode PlanEpisode(Chance chance) =>
-        Episode.Of(this with { Targets = [chance.AnyNode()], Step = 1 + chance.Random.Next(Usual) }, chance.Seconds(1, 3), RestartTime);
+        Episode.Of(this with { Targets = [chance.AnyNode()], Step = 1 + chance.Random.Next(MaxRandomStep) }, chance.Seconds(1, 3), RestartTime);
 
     protected override async Task<string?> HurtAsync(FaultScene scene, string node, CancellationToken cancellationToken)
     {

@@ -23,7 +23,7 @@ internal sealed record KillCatchingUp : PartitionFault
     /// <summary>The store growth, in bytes, that shows that the backlog is being applied.</summary>
     private const long LeastGrowth = 8 << 10;
 
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(1);
 
@@ -56,7 +56,7 @@ internal sealed record KillCatchingUp : PartitionFault
     {
         var node = scene.Node(Nodes[0]);
         var positions = await Task.WhenAll(scene.Cluster.Nodes.Prepend(node)
-            .Select(each => scene.Control.FindPositionAsync(each, AskTimeout, cancellationToken)));
+            .Select(each => scene.Control.FindPositionAsync(each, StatusTimeout, cancellationToken)));
         var target = positions.Max(position => position?.Committed) ?? 0;
         var size = await MeasureStoreAsync(node, cancellationToken);
 
@@ -64,7 +64,7 @@ internal sealed record KillCatchingUp : PartitionFault
         foreach (var (inside, outside) in scene.Border(Nodes))
             await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
         var detail = await base.EndAsync(scene, cancellationToken);
-        if (positions[0] is not { } before || !await AimAsync(scene, node, before, size, target, cancellationToken))
+        if (positions[0] is not { } before || !await WaitUntilApplyingAsync(scene, node, before, size, target, cancellationToken))
             return detail;
 
         await node.KillAsync(cancellationToken);
@@ -78,7 +78,7 @@ internal sealed record KillCatchingUp : PartitionFault
     /// Waits until the node is applying its backlog; returns false if that moment is missed. Store growth also counts,
     /// since the status may update only afterwards.
     /// </summary>
-    private static async Task<bool> AimAsync(
+    private static async Task<bool> WaitUntilApplyingAsync(
         FaultScene scene, INode node, LogPosition before, long size, ulong target, CancellationToken cancellationToken)
     {
         var measuring = Task.FromResult(size);
@@ -95,7 +95,7 @@ internal sealed record KillCatchingUp : PartitionFault
                 measuring = MeasureStoreAsync(node, stop);
             }
 
-            if (await scene.Control.FindPositionAsync(node, AskTimeout, stop) is not { } now)
+            if (await scene.Control.FindPositionAsync(node, StatusTimeout, stop) is not { } now)
                 return null;
             if (now.Applied + LeastBacklog > target || now.Snapshot > before.Logged)
                 return false;

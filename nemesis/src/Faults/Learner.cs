@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 public sealed record Learner : MembershipFault
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
 
     public override string Name => "learner";
 
@@ -88,6 +88,6 @@ public sealed record Learner : MembershipFault
         async Task<bool> HasSnapshotAsync(CancellationToken stop) =>
             !ReferenceEquals(node.LastExit, earlierExit)
             && node.State == NodeState.Running
-            && await scene.Control.FindPositionAsync(node, AskTimeout, stop) is { Snapshot: > 0 };
+            && await scene.Control.FindPositionAsync(node, StatusTimeout, stop) is { Snapshot: > 0 };
     }
 }

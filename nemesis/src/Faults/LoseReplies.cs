@@ -19,7 +19,7 @@ internal sealed record LoseReplies : LinkFault
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(6);
 
     /// <summary>How long replies are dropped in each round: enough for requests to arrive and be answered.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan DropTime = TimeSpan.FromMilliseconds(50);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
 
@@ -62,7 +62,7 @@ internal sealed record LoseReplies : LinkFault
             var leader = others[round % others.Count].Id;
             await Task.Delay(Pause, scene.Time, cancellationToken);
             await network.CutAsync(leader, coordinator, cancellationToken);
-            await Task.Delay(Silence, scene.Time, cancellationToken);
+            await Task.Delay(DropTime, scene.Time, cancellationToken);
             await scene.Cluster.Network.ResetAsync(leader, coordinator, cancellationToken);
             await network.HealAsync(leader, coordinator, cancellationToken);
         }

@@ -21,7 +21,7 @@ public sealed record NewKek : NodeFault
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long a node may take to apply what its leader has acknowledged.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ApplyTimeout = TimeSpan.FromSeconds(10);
 
     public override string Name => "new-kek";
 
@@ -66,7 +66,7 @@ public sealed record NewKek : NodeFault
         if (!Alone)
             return await ChangedStart.RestartAsync(scene, victim, new StartChange { Keks = KekFiles.Both }, cancellationToken);
         var committed = await CommittedAsync(scene, cancellationToken);
-        if (!await Repeat.UntilAsync(stop => IsRewrappedAsync(scene, victim, stop), Pause, Patience, scene.Time, cancellationToken))
+        if (!await Repeat.UntilAsync(stop => IsRewrappedAsync(scene, victim, stop), Pause, ApplyTimeout, scene.Time, cancellationToken))
         {
             await RecordOldKeysAsync(scene, victim, committed, cancellationToken);
             scene.Keeper.NothingToTamper(victim, Name, "its keys are not wrapped under the new KEK");

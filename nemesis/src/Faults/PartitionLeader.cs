@@ -18,7 +18,7 @@ public sealed record PartitionLeader : PartitionFault
 
     public override bool IsDueAfterCutover => true;
 
-    public override ImmutableArray<Witness> Witnesses() => [RaftWitness.Outlasted, LinkWitness.Cut];
+    public override ImmutableArray<Witness> Witnesses() => [RaftWitness.OtherLeaderElected, LinkWitness.Cut];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(this with { Targets = [FaultTarget.Leader] }, chance.Seconds(4.8, 5.6));
 }

@@ -21,7 +21,7 @@ public sealed record Pause : NodeFault
 
     public override bool StopsNodes => true;
 
-    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Paused, RaftWitness.Outlasted];
+    public override ImmutableArray<Witness> Witnesses() => [ProcessWitness.Paused, RaftWitness.OtherLeaderElected];
 
     public override Episode PlanEpisode(Chance chance) => Episode.Of(OfLeader(), chance.Seconds(4.6, 5.4));
 

@@ -28,7 +28,7 @@ internal sealed record PauseInCommit : NodeFault
     public override bool RestartsNodes => false;
 
     public override ImmutableArray<Witness> Witnesses() =>
-        [EffectWitness.Of(Effect.PausedInCommit, "its disk showed no prepared transaction"), RaftWitness.Outlasted];
+        [EffectWitness.Of(Effect.PausedInCommit, "its disk showed no prepared transaction"), RaftWitness.OtherLeaderElected];
 
     public override Obstacle? ObstacleWith(PlanSettings settings) => SeveralGroups.Require(settings);
 

@@ -35,8 +35,8 @@ public sealed record RogueClient : NodeFault
         ("MULTI without EXEC", "MULTI", "*1\r\n$5\r\nMULTI\r\n"u8.ToArray()),
     ];
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan Stay = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan SendTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CloseDelay = TimeSpan.FromMilliseconds(50);
 
     public override string Name => "rogue-client";
 
@@ -68,7 +68,7 @@ public sealed record RogueClient : NodeFault
 
             // The subscriber goes first and alone: another command can hide a crash at its disconnect.
             await sending[^1];
-            await Task.Delay(Stay, scene.Time, cancellationToken);
+            await Task.Delay(CloseDelay, scene.Time, cancellationToken);
         }
 
         var sent = await Task.WhenAll(sending);
@@ -85,7 +85,7 @@ public sealed record RogueClient : NodeFault
     /// </summary>
     private static async Task<bool> AbuseAsync(IPEndPoint redis, byte[] bytes, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var timer = new CancellationTokenSource(Limit, time);
+        using var timer = new CancellationTokenSource(SendTimeout, time);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
         using var socket = new Socket(redis.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { LingerState = new LingerOption(true, 0) };
         try
@@ -93,7 +93,7 @@ public sealed record RogueClient : NodeFault
             await socket.ConnectAsync(redis, limit.Token);
             for (var sent = 0; sent < bytes.Length;)
                 sent += await socket.SendAsync(bytes.AsMemory(sent), limit.Token);
-            await Task.Delay(Stay, time, limit.Token);
+            await Task.Delay(CloseDelay, time, limit.Token);
             return true;
         }
         catch (Exception exception) when (exception is SocketException || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested))

@@ -87,7 +87,7 @@ public sealed record RotateOnStartup : NodeFault
         // A node that has just started may need several transfers, or lose the leadership before it has rotated.
         async Task<uint[]> LeadAndAskAsync(CancellationToken stop)
         {
-            await Leadership.LeadAsync(scene, victim, stop);
+            await Leadership.MakeLeaderAsync(scene, victim, stop);
             return await ActiveKeysAsync(scene, victim, stop);
         }
 

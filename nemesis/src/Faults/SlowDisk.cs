@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// </summary>
 public sealed record SlowDisk : DiskFault
 {
-    private const double Most = 10;
+    private const double MaxSeconds = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private Repetitions? _stalls;
     private int _stalled;
@@ -35,9 +35,9 @@ public sealed record SlowDisk : DiskFault
     {
         get;
         init =>
-            field = value is > 0 and <= Most
+            field = value is > 0 and <= MaxSeconds
                 ? value
-                : throw new PlanException($"seconds must be above 0 and at most {Most}.");
+                : throw new PlanException($"seconds must be above 0 and at most {MaxSeconds}.");
     }
 
     public override ImmutableArray<Witness> Witnesses() =>

@@ -19,13 +19,13 @@ public sealed record SnapshotLag : PartitionFault
     private const int SnapshotCount = 500;
 
     /// <summary>The number of log entries that nodes retain before a snapshot's index.</summary>
-    private const ulong Held = 100;
+    private const ulong RetainedEntries = 100;
 
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The timeout for taking a snapshot, and separately for installing it.</summary>
-    private static readonly TimeSpan SnapshotLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SnapshotTimeout = TimeSpan.FromSeconds(10);
 
     public override string Name => "snapshot-lag";
 
@@ -48,17 +48,17 @@ public sealed record SnapshotLag : PartitionFault
     public override Episode PlanEpisode(Chance chance)
     {
         var part = new EpisodePart(this with { Targets = [FaultTarget.Follower(1)] }, TimeSpan.Zero, chance.Seconds(4, 5));
-        return new([part with { Entries = (SnapshotCount / chance.Groups) + (2 * (int)Held) }], TimeSpan.FromSeconds(1));
+        return new([part with { Entries = (SnapshotCount / chance.Groups) + (2 * (int)RetainedEntries) }], TimeSpan.FromSeconds(1));
     }
 
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         var behind = scene.Node(Nodes[0]);
         var position = await Repeat.UntilAsync(
-            stop => PositionAsync(scene, behind, stop), answer => answer is not null, Pause, SnapshotLimit, scene.Time, cancellationToken);
+            stop => PositionAsync(scene, behind, stop), answer => answer is not null, Pause, SnapshotTimeout, scene.Time, cancellationToken);
         var logged = position?.Logged;
-        var needed = logged + Held + 1;
-        var isCompacted = logged is not null && await WaitAsync(async stop => await LeadersAsync(scene, stop) >= needed);
+        var needed = logged + RetainedEntries + 1;
+        var isCompacted = logged is not null && await WaitAsync(async stop => await ReadLeaderSnapshotIndexAsync(scene, stop) >= needed);
         foreach (var (inside, outside) in scene.Border(Nodes))
             await scene.Cluster.Network.ResetAsync(inside, outside, cancellationToken);
         var detail = await base.EndAsync(scene, cancellationToken);
@@ -77,15 +77,15 @@ public sealed record SnapshotLag : PartitionFault
                 Name,
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"no snapshot was installed within {SnapshotLimit.TotalSeconds:0} s"));
+                    $"no snapshot was installed within {SnapshotTimeout.TotalSeconds:0} s"));
         return detail;
 
-        Task<bool> WaitAsync(Func<CancellationToken, Task<bool>> ask) => Repeat.UntilAsync(ask, Pause, SnapshotLimit, scene.Time, cancellationToken);
+        Task<bool> WaitAsync(Func<CancellationToken, Task<bool>> ask) => Repeat.UntilAsync(ask, Pause, SnapshotTimeout, scene.Time, cancellationToken);
     }
 
     /// <summary>The last entry that the leader's newest snapshot covers.</summary>
-    private static async Task<ulong?> LeadersAsync(FaultScene scene, CancellationToken cancellationToken) =>
-        await scene.Control.FindLeaderAsync(AskLimit, cancellationToken) is { } leader ? (await PositionAsync(scene, leader, cancellationToken))?.Snapshot : null;
+    private static async Task<ulong?> ReadLeaderSnapshotIndexAsync(FaultScene scene, CancellationToken cancellationToken) =>
+        await scene.Control.FindLeaderAsync(StatusTimeout, cancellationToken) is { } leader ? (await PositionAsync(scene, leader, cancellationToken))?.Snapshot : null;
 
-    private static Task<LogPosition?> PositionAsync(FaultScene scene, INode node, CancellationToken cancellationToken) => scene.Control.FindPositionAsync(node, AskLimit, cancellationToken);
+    private static Task<LogPosition?> PositionAsync(FaultScene scene, INode node, CancellationToken cancellationToken) => scene.Control.FindPositionAsync(node, StatusTimeout, cancellationToken);
 }

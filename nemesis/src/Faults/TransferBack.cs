@@ -34,7 +34,7 @@ public sealed record TransferBack : NodeFault
     {
         var others = scene.Cluster.Nodes.SkipWhile(other => other.Id != node).Concat(scene.Cluster.Nodes).Where(other => other.Id != node);
         if (others.FirstOrDefault(other => other.State == NodeState.Running) is { } successor)
-            return await Leadership.LeadAsync(scene, successor, cancellationToken)
+            return await Leadership.MakeLeaderAsync(scene, successor, cancellationToken)
                 ? null
                 : $"{successor.Id} did not become leader";
         scene.Keeper.NothingToTamper(scene.Node(node), Name, "no other node is running");
@@ -42,7 +42,7 @@ public sealed record TransferBack : NodeFault
     }
 
     protected override async Task<string?> RepairAsync(FaultScene scene, string node, CancellationToken cancellationToken) =>
-        await Leadership.LeadAsync(scene, scene.Node(node), cancellationToken)
+        await Leadership.MakeLeaderAsync(scene, scene.Node(node), cancellationToken)
             ? null
             : $"{node} did not regain leadership";
 }

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Nemesis.Faults;
 /// <summary>Requests one leadership transfer from the current leader.</summary>
 public sealed record TransferLeader : NodeFault
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(2);
 
     public override string Name => "transfer-leader";
 
@@ -31,7 +31,7 @@ public sealed record TransferLeader : NodeFault
     {
         try
         {
-            await scene.Control.TransferLeadershipAsync(scene.Node(node), scene.Profile.ScaleTimeout(Limit), cancellationToken);
+            await scene.Control.TransferLeadershipAsync(scene.Node(node), scene.Profile.ScaleTimeout(CallTimeout), cancellationToken);
             EffectWitness.Record(scene, this, node, Effect.TransferAcknowledged);
             return null;
         }

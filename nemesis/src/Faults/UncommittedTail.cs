@@ -32,7 +32,7 @@ internal sealed record UncommittedTail : LinkFault
     public override ImmutableArray<Witness> Witnesses() =>
     [
         EffectWitness.Of(Effect.UncommittedTail, $"it had fewer than {LeastTail} uncommitted entries"),
-        RaftWitness.Outlasted,
+        RaftWitness.OtherLeaderElected,
         LinkWitness.Cut,
     ];
 

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Keys;
 /// </summary>
 internal static class SidecarForgeries
 {
-    private const UnixFileMode Everybody = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    private const UnixFileMode WorldReadable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
 
     private static readonly ImmutableSortedDictionary<string, SidecarForgery> ByName = new Dictionary<string, SidecarForgery>
     {
@@ -22,10 +22,10 @@ internal static class SidecarForgeries
         ["without its active storage key"] = Edited(sidecar => Keys(sidecar).Remove(Active(sidecar, "storage"))),
         ["with the keys of both purposes exchanged"] = Edited(Exchange),
         ["of another cluster"] = Edited(Rewrap),
-        ["of another node"] = Edited(StartedOnce) with { HasOnlyEarlierEpochs = true },
+        ["of another node"] = Edited(ResetEpochs) with { HasOnlyEarlierEpochs = true },
         ["with its index at 0"] = Edited(sidecar => sidecar["raft_applied_index"] = 0),
         ["with a purpose that there is not"] = Edited(sidecar => Keys(sidecar)[Active(sidecar, "raft")]!["purpose"] = "decoration"),
-        [NodeTampered.ReadableSidecar] = new(content => content) { Mode = Everybody },
+        [NodeTampered.ReadableSidecar] = new(content => content) { Mode = WorldReadable },
     }.ToImmutableSortedDictionary(StringComparer.Ordinal);
 
     /// <summary>The descriptive names of all invalid sidecar edits.</summary>
@@ -65,7 +65,7 @@ internal static class SidecarForgeries
     /// Resets all epochs to 0, imitating the sidecar of a node that never restarted (spec §4.2). Accepting it would
     /// reuse nonces.
     /// </summary>
-    private static void StartedOnce(JsonObject sidecar)
+    private static void ResetEpochs(JsonObject sidecar)
     {
         foreach (var (_, key) in Keys(sidecar))
             key!["local_epoch"] = 0;

@@ -11,17 +11,17 @@ namespace Elastickv.Jepsen.Nemesis.Keys;
 internal static class UsedEpochs
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The timeout for a writer registration, allowing for one retry after 5 s.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The time allowed for a node to persist an entry after reporting it as applied.</summary>
-    private static readonly TimeSpan Storing = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PersistDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Restarts the running node if it is still in its first epoch, and waits. Returns whether it must refuse the first epoch from now on.</summary>
-    public static async Task<bool> LeaveFirstAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
+    public static async Task<bool> LeaveFirstEpochAsync(FaultScene scene, INode node, CancellationToken cancellationToken)
     {
         if (!await HasLeftFirstAsync(node, cancellationToken))
         {
@@ -31,23 +31,23 @@ internal static class UsedEpochs
 
         return await HasLeftFirstAsync(node, cancellationToken)
             && await WaitForRegistrationAsync(scene, node, cancellationToken)
-            && await scene.Control.FindLeaderAsync(AskLimit, cancellationToken) is { } leader
-            && await scene.Control.FindPositionAsync(leader, AskLimit, cancellationToken) is { } registered
-            && await WaitAsync(async stop => await scene.Control.FindPositionAsync(node, AskLimit, stop) is { } own && own.Applied >= registered.Applied)
+            && await scene.Control.FindLeaderAsync(CallTimeout, cancellationToken) is { } leader
+            && await scene.Control.FindPositionAsync(leader, CallTimeout, cancellationToken) is { } registered
+            && await WaitAsync(async stop => await scene.Control.FindPositionAsync(node, CallTimeout, stop) is { } own && own.Applied >= registered.Applied)
             && await StoreAsync();
 
-        Task<bool> WaitAsync(Func<CancellationToken, Task<bool>> ask) => Repeat.UntilAsync(ask, Pause, Patience, scene.Time, cancellationToken);
+        Task<bool> WaitAsync(Func<CancellationToken, Task<bool>> ask) => Repeat.UntilAsync(ask, Pause, RegistrationTimeout, scene.Time, cancellationToken);
 
         async Task<bool> StoreAsync()
         {
-            await Task.Delay(Storing, scene.Time, cancellationToken);
+            await Task.Delay(PersistDelay, scene.Time, cancellationToken);
             return true;
         }
     }
 
     /// <summary>Waits until the leader lists the node as a writer in its present epoch. Returns whether it does.</summary>
     public static Task<bool> WaitForRegistrationAsync(FaultScene scene, INode node, CancellationToken cancellationToken) =>
-        Repeat.UntilAsync(stop => IsRegisteredAsync(scene, node, stop), Pause, Patience, scene.Time, cancellationToken);
+        Repeat.UntilAsync(stop => IsRegisteredAsync(scene, node, stop), Pause, RegistrationTimeout, scene.Time, cancellationToken);
 
     private static async Task<bool> HasLeftFirstAsync(INode node, CancellationToken cancellationToken) =>
         await SidecarKeys.ReadAsync(node, cancellationToken) is { } sidecar && sidecar.Keys.TryGetValue(sidecar.ActiveStorage, out var key) && key.LocalEpoch > 0;
@@ -56,7 +56,7 @@ internal static class UsedEpochs
     {
         try
         {
-            return await scene.Control.FindLeaderAsync(AskLimit, cancellationToken) is { } leader && await scene.Control.IsRegisteredAsync(leader, node, AskLimit, cancellationToken);
+            return await scene.Control.FindLeaderAsync(CallTimeout, cancellationToken) is { } leader && await scene.Control.IsRegisteredAsync(leader, node, CallTimeout, cancellationToken);
         }
         catch (GrpcException)
         {

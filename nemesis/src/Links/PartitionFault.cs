@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Nemesis.Links;
 /// </summary>
 public abstract record PartitionFault : LinkFault
 {
-    private HeldBack? _before;
+    private BlockedTraffic? _before;
 
     /// <summary>The direction of the dropped traffic relative to the targets, or null for both.</summary>
     protected virtual LinkDirection? Lost => null;
@@ -22,7 +22,7 @@ public abstract record PartitionFault : LinkFault
 
     public sealed override async Task<string?> BeginAsync(FaultScene scene, CancellationToken cancellationToken)
     {
-        _before = HeldBack.By(scene.Cluster.Network);
+        _before = BlockedTraffic.By(scene.Cluster.Network);
         await Task.WhenAll(Links(scene).Select(link => scene.NetworkOf(this).CutAsync(link.From, link.To, cancellationToken)));
         return Lost is { } direction
             ? $"{(direction == LinkDirection.Inbound ? "inbound" : "outbound")} traffic is dropped"
@@ -32,7 +32,7 @@ public abstract record PartitionFault : LinkFault
     public override async Task<string?> EndAsync(FaultScene scene, CancellationToken cancellationToken)
     {
         await Task.WhenAll(Links(scene).Select(link => scene.NetworkOf(this).HealAsync(link.From, link.To, cancellationToken)));
-        return _before is { } before ? HeldBack.By(scene.Cluster.Network).Since(before) : null;
+        return _before is { } before ? BlockedTraffic.By(scene.Cluster.Network).Since(before) : null;
     }
 
     private protected virtual IEnumerable<(string From, string To)> Links(FaultScene scene)

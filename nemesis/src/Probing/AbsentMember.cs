@@ -63,7 +63,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         {
             await scene.Keeper.TakeDownAsync(target, grace: null, stop);
             await (Way == Down
-                ? AskAsync(prober, Probes.StorageVoterDown, Probes.RaftVoterDown)
+                ? RequestCutoversAsync(prober, Probes.StorageVoterDown, Probes.RaftVoterDown)
                 : DropFlagsAsync(prober));
         }
     }
@@ -76,7 +76,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         try
         {
             await target.PauseAsync(stop);
-            await AskAsync(prober, Probes.StorageLearnerPaused, Probes.RaftLearnerPaused);
+            await RequestCutoversAsync(prober, Probes.StorageLearnerPaused, Probes.RaftLearnerPaused);
         }
         finally
         {
@@ -95,7 +95,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         {
             await target.ChangeStartAsync(new StartChange { Without = EncryptionFlags.All }, stop);
             await scene.Keeper.StartExcusedAsync(target, ExitReason.Excused, stop);
-            await AskAsync(prober, Probes.StorageFlagsLost, Probes.RaftFlagsLost);
+            await RequestCutoversAsync(prober, Probes.StorageFlagsLost, Probes.RaftFlagsLost);
         }
         finally
         {
@@ -104,7 +104,7 @@ internal sealed record AbsentMember : ProbeFault, IHasWays
         }
     }
 
-    private static Task AskAsync(Prober prober, Probe storage, Probe raft) => prober.WithoutClientsAsync(async () =>
+    private static Task RequestCutoversAsync(Prober prober, Probe storage, Probe raft) => prober.WithoutClientsAsync(async () =>
     {
         if (await prober.CallAsync(storage, node => SendAsync(prober, RolloutAction.EnableStorageEnvelope, node))
             != ProbeResult.Accepted && prober.Scene.Cluster.Groups == 1)

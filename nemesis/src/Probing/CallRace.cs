@@ -20,7 +20,7 @@ internal sealed class CallRace(Prober prober, INode leader)
         }
         catch (GrpcException error)
         {
-            var result = Refusal.IsSilence(error) ? ProbeResult.Inconclusive : ProbeResult.Refused;
+            var result = Refusal.IsUnanswered(error) ? ProbeResult.Inconclusive : ProbeResult.Refused;
             return (node, new ProbeAnswered(result, error.Message) { Probe = probe.Name });
         }
     });

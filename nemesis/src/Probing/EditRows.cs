@@ -86,7 +86,7 @@ internal sealed record EditRows : SpoiltDiskFault
         var (scene, _, target, stop) = prober;
         await WriteAsync(prober);
         await scene.Keeper.TakeDownAsync(target, grace: null, stop);
-        var image = FoldedJournals.Fold(await target.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", stop));
+        var image = SqliteCheckpoints.Checkpoint(await target.CaptureAsync($"{Name}-{scene.Time.GetTimestamp()}", stop));
         var edits = PlanEdits(image);
         if (edits.Count < RowEdit.All.Length)
             throw new TimeoutException($"the rows to edit were not found in the store of {target.Id}");
@@ -108,7 +108,7 @@ internal sealed record EditRows : SpoiltDiskFault
         finally
         {
             // As the leader, it could pass its rows on in a snapshot.
-            await Leadership.FollowAsync(scene, target, stop);
+            await Leadership.MakeFollowerAsync(scene, target, stop);
         }
     }
 }

@@ -47,7 +47,7 @@ internal sealed record HaltingCall : ProbeFault, IHasWays
     {
         var (scene, _, target, stop) = prober;
         var probe = Calls[Ways.IndexOf(Way)];
-        if (probe == Probes.StaleEpoch && !await UsedEpochs.LeaveFirstAsync(scene, target, stop))
+        if (probe == Probes.StaleEpoch && !await UsedEpochs.LeaveFirstEpochAsync(scene, target, stop))
             throw new TimeoutException($"{target.Id} did not register a new epoch");
         await prober.CatchUpAsync();
         var leader = await prober.FindLeaderAsync();

@@ -78,6 +78,6 @@ internal sealed record PartialFlags : FlaglessFault
         var report = await scene.Control.GetCapabilityAsync(target, prober.Timeout, stop);
         var claim = report.EncryptionCapable ? "capable" : "not capable";
         prober.Record(target, capability, new(ProbeResult.Accepted, claim) { Expected = "not capable" });
-        await Leadership.FollowAsync(scene, target, stop);
+        await Leadership.MakeFollowerAsync(scene, target, stop);
     }
 }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// <summary>Sends the probes of one fault, and records their answers.</summary>
 internal sealed record Prober(FaultScene Scene, string Fault, INode Target, CancellationToken Stop)
 {
-    private static readonly string[] Undecided = ["leader", "engine is stopped"];
+    private static readonly string[] InconclusiveErrors = ["leader", "engine is stopped"];
 
     public static Witness Witness { get; } = Witness.Of(WitnessMoment.Injected, trace =>
         trace.Events.Count(
@@ -40,8 +40,8 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
             new(ProbeResult.Accepted, error.Message),
         _ when error.Message.Contains("transfer was rejected", StringComparison.Ordinal) =>
             new(ProbeResult.Refused, error.Message),
-        _ when Refusal.IsSilence(error)
-            || Undecided.Any(word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)) =>
+        _ when Refusal.IsUnanswered(error)
+            || InconclusiveErrors.Any(word => error.Message.Contains(word, StringComparison.OrdinalIgnoreCase)) =>
             new(ProbeResult.Inconclusive, error.Message),
         _ => new(ProbeResult.Refused, error.Message),
     };
@@ -147,7 +147,7 @@ internal sealed record Prober(FaultScene Scene, string Fault, INode Target, Canc
 
         async Task<T?> TryAsync()
         {
-            if (!await Leadership.LeadAsync(Scene, Target, Stop)
+            if (!await Leadership.MakeLeaderAsync(Scene, Target, Stop)
                 || await Scene.ReadPositionAsync(Target, Stop) is not { Leads: true } before)
             {
                 return null;

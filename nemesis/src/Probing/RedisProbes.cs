@@ -23,10 +23,10 @@ internal static class RedisProbes
     };
 
     public static Task<ProbeAnswered> GetAsync(this Prober prober, INode node, string key) =>
-        DecideAsync(prober, node, ["GET", Prefix + key]);
+        SendUntilConclusiveAsync(prober, node, ["GET", Prefix + key]);
 
     public static Task<ProbeAnswered> TrySetAsync(this Prober prober, INode node, string key, string value) =>
-        DecideAsync(prober, node, ["SET", Prefix + key, value]);
+        SendUntilConclusiveAsync(prober, node, ["SET", Prefix + key, value]);
 
     public static async Task SetAsync(this Prober prober, INode node, string key, string value)
     {
@@ -34,7 +34,7 @@ internal static class RedisProbes
             throw new TimeoutException($"a write through {node.Id} failed: {failure.Answer}");
     }
 
-    private static Task<ProbeAnswered> DecideAsync(Prober prober, INode node, string[] words) => prober.RepeatAsync(
+    private static Task<ProbeAnswered> SendUntilConclusiveAsync(Prober prober, INode node, string[] words) => prober.RepeatAsync(
         () => SendAsync(prober, node, words),
         answer => answer.Result != ProbeResult.Inconclusive || node.State == NodeState.Stopped);
 

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Nemesis.Probing;
 /// </summary>
 internal static class UnsafePromotions
 {
-    private const string Stranger = "stranger";
+    private const string UnknownMemberId = "stranger";
 
     public static async Task SendAsync(Prober prober)
     {
@@ -22,9 +22,9 @@ internal static class UnsafePromotions
         var voter = members.First(member => !member.IsLearner);
 
         await TransferAsync(MembershipProbes.LearnerLeads, learner);
-        await TransferAsync(MembershipProbes.StrangerLeads, learner with { Id = Stranger });
+        await TransferAsync(MembershipProbes.StrangerLeads, learner with { Id = UnknownMemberId });
         await prober.CallAsync(
-            MembershipProbes.StrangerRemoved, node => scene.Control.RemoveMemberAsync(node, Stranger, timeout, stop));
+            MembershipProbes.StrangerRemoved, node => scene.Control.RemoveMemberAsync(node, UnknownMemberId, timeout, stop));
 
         (Probe, RaftAdminPromoteLearnerRequest)[] promotions =
         [

@@ -30,5 +30,5 @@ public sealed class LeaseOutslept : Scenario
 
     public override PlanSettings Settle(PlanSettings usual) => usual with { ElectionTimeout = TimeSpan.FromSeconds(0.6) };
 
-    public override void Write(Script script) => StaleLeader.SleepTwice(script);
+    public override void Write(Script script) => StaleLeader.PauseLeaderTwice(script);
 }

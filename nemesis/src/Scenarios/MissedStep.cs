@@ -14,7 +14,7 @@ internal static class MissedStep
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(0.2);
 
     /// <summary>The number of entries to wait for, more than a log retains under <see cref="WithSnapshots"/>.</summary>
-    private const int Compacted = 250;
+    private const int EntriesUntilCompacted = 250;
 
     /// <summary>
     /// Performs a step while a follower's link is delayed, and partitions it before the entry arrives. An earlier
@@ -30,7 +30,7 @@ internal static class MissedStep
         // can follow the kill, and if a known issue rules out that kill, one follows the next partition.
         if (action is RolloutAction.RotateRaft)
             script.Capture(cut, "before-snapshot");
-        var kill = script.Grow(Compacted).End(cut).End(late).Grow(60).Begin(new Kill(), FaultTarget.SameAs(late));
+        var kill = script.Grow(EntriesUntilCompacted).End(cut).End(late).Grow(60).Begin(new Kill(), FaultTarget.SameAs(late));
         if (action is RolloutAction.RotateStorage)
             script.Capture(kill, $"missed-{action}");
         return script.End(kill);

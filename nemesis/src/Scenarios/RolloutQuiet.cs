@@ -12,7 +12,7 @@ public sealed class RolloutQuiet : Scenario
     /// <summary>
     /// The number of log entries to wait for in each phase, so that slow nodes also get enough writes.
     /// </summary>
-    private const int EntriesOfAPhase = 60;
+    private const int EntriesPerPhase = 60;
 
     public override string Name => "rollout-quiet";
 
@@ -23,6 +23,6 @@ public sealed class RolloutQuiet : Scenario
     public override void Write(Script script)
     {
         foreach (var action in RolloutAction.InOrder)
-            script.RollOut(action).Grow(EntriesOfAPhase);
+            script.RollOut(action).Grow(EntriesPerPhase);
     }
 }

@@ -40,7 +40,7 @@ public sealed class StaleLeader : Scenario
 
     public override void Write(Script script)
     {
-        SleepTwice(script);
+        PauseLeaderTwice(script);
 
         // Requests from before the pause may rightly see old values. These are newer than the successor's writes, and
         // still wait for a quorum when the news of the new term arrives.
@@ -50,15 +50,15 @@ public sealed class StaleLeader : Scenario
         script.Elect().Grow(20).End(idle).End(pause, 0.2).End(cut, 0.1).Grow(30);
     }
 
-    internal static void SleepTwice(Script script)
+    internal static void PauseLeaderTwice(Script script)
     {
         script.RollOut(RolloutAction.EnableStorageEnvelope);
-        Sleep(script);
+        PauseLeader(script);
         script.RollOut();
-        Sleep(script);
+        PauseLeader(script);
     }
 
-    private static void Sleep(Script script)
+    private static void PauseLeader(Script script)
     {
         var pause = script.Begin(new Pause(), FaultTarget.Leader);
         var cut = script.Begin(new PartitionLeader(), FaultTarget.SameAs(pause));

@@ -28,7 +28,7 @@ internal static class ProcessWitness
             OnEveryNode(trace, node => node.State == NodeState.Paused, "the process was paused", "was not paused"));
 
     /// <summary>Confirms that each target exited at its crash point before the fault was healed.</summary>
-    public static Witness EndedItself { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
+    public static Witness ExitedAtCrashPoint { get; } = Witness.Of(WitnessMoment.Healed, trace => OnEveryNode(
         trace,
         node => trace.Events.Any(happened => happened.Nodes.Contains(node.Id) && happened is
         { Name: StartReason.KillSwitch, Data: NodeStarted { Result: StartResult.Refused } }

@@ -20,7 +20,7 @@ internal static class RaftWitness
     /// Confirms that a node other than the targets became leader, delaying the fault's healing until then or until a
     /// timeout.
     /// </summary>
-    public static Witness Outlasted { get; } = new(WitnessMoment.BeforeHealing, (trace, stop) =>
+    public static Witness OtherLeaderElected { get; } = new(WitnessMoment.BeforeHealing, (trace, stop) =>
         trace.Scene.Cluster.Nodes.Count < LeastToElect
             ? Task.FromResult(Observation.Seen("too few nodes remain to elect a leader"))
             : ObserveLeaderAsync(trace, isTarget: false, stop));

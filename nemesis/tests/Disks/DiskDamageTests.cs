@@ -22,7 +22,7 @@ public class DiskDamageTests
         byte[] store = [.. Clear, .. Sealed, .. Clear, .. Sealed];
         var image = new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", store), File("data/n1/other", store)]);
 
-        var (damaged, flipped) = DiskDamage.Do(image, Place.Store, DamageKind.Flipped);
+        var (damaged, flipped) = DiskDamage.Apply(image, Place.Store, DamageKind.Flipped);
 
         var after = Read(damaged.Files[0]);
         Assert.Multiple(() =>
@@ -44,7 +44,7 @@ public class DiskDamageTests
         var crc = ~typed.Aggregate(uint.MaxValue, BitOperations.Crc32C);
         byte[] log = [.. BitConverter.GetBytes(BitOperations.RotateRight(crc, 15) + 0xA282EAD8), (byte)batch.Length, 0, .. typed];
 
-        var (damaged, places) = DiskDamage.Do(new DiskImage("n1", "x", [File("data/n1/fsm.db/000002.log", log)]), Place.Store, kind);
+        var (damaged, places) = DiskDamage.Apply(new DiskImage("n1", "x", [File("data/n1/fsm.db/000002.log", log)]), Place.Store, kind);
 
         Assert.Multiple(() =>
         {
@@ -62,7 +62,7 @@ public class DiskDamageTests
         byte[] store = [.. Sealed, .. Clear, .. Sealed];
         var image = new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", store)]);
 
-        var (damaged, found) = DiskDamage.Do(image, Place.Store, kind);
+        var (damaged, found) = DiskDamage.Apply(image, Place.Store, kind);
 
         var after = Read(damaged.Files[0]);
         Assert.Multiple(() =>
@@ -81,7 +81,7 @@ public class DiskDamageTests
         var sidecar = Encoding.ASCII.GetBytes($$"""{ "keys": { "1": { "wrapped": "{{key}}" }, "2": { "wrapped":"{{key}}", "created": "" } } }""");
         var image = new DiskImage("n1", "x", [File("encryption/keys.json", sidecar)]);
 
-        var (damaged, changed) = DiskDamage.Do(image, Place.Sidecar, DamageKind.Flipped);
+        var (damaged, changed) = DiskDamage.Apply(image, Place.Sidecar, DamageKind.Flipped);
 
         var after = Read(damaged.Files[0]);
         Assert.Multiple(() =>
@@ -104,7 +104,7 @@ public class DiskDamageTests
         command.ExecuteNonQuery();
         var image = new DiskImage("n1", "x", [.. new[] { "", "-wal", "-shm" }.Select(suffix => File($"data/n1/fsm.db/rows{suffix}", System.IO.File.ReadAllBytes(path + suffix)))]);
 
-        var (damaged, flipped) = DiskDamage.Do(image, Place.Store, DamageKind.Flipped);
+        var (damaged, flipped) = DiskDamage.Apply(image, Place.Store, DamageKind.Flipped);
 
         connection.Close();
         folder.Delete(recursive: true);
@@ -114,7 +114,7 @@ public class DiskDamageTests
 
     [Test]
     public void A_cleartext_store_is_not_damaged() =>
-        Assert.That(DiskDamage.Do(new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", Clear)]), Place.Store, DamageKind.Flipped).Places, Is.Zero);
+        Assert.That(DiskDamage.Apply(new DiskImage("n1", "x", [File("data/n1/fsm.db/rows", Clear)]), Place.Store, DamageKind.Flipped).Places, Is.Zero);
 
     private static DiskFile File(string path, byte[] content) => new(path, content.Length, () => new MemoryStream(content));
 

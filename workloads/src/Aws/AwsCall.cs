@@ -14,7 +14,7 @@ internal static class AwsCall
     /// Runs a request with a timeout, converting SDK and network exceptions to a result through <c>failed</c>.
     /// </summary>
     /// <param name="cancellationToken">Stops waiting; the request may still take effect.</param>
-    public static async Task<TAnswer> AskAsync<TAnswer>(
+    public static async Task<TAnswer> SendAsync<TAnswer>(
         TimeSpan limit, Func<CancellationToken, Task<TAnswer>> ask, Func<Exception, TAnswer> failed, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Workloads.Aws;
 /// </summary>
 internal static class AwsClients
 {
-    private static readonly BasicAWSCredentials Anybody = new("none", "none");
+    private static readonly BasicAWSCredentials DummyCredentials = new("none", "none");
 
     static AwsClients() => RuntimePipelineCustomizerRegistry.Instance.Register(new SingleTry());
 
@@ -23,7 +23,7 @@ internal static class AwsClients
         config.Timeout = limit;
         config.HttpClientFactory = DirectHttp.Instance;
         IgnoreUserSettings(config);
-        return create(Anybody, config);
+        return create(DummyCredentials, config);
     }
 
     /// <summary>

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Workloads.Aws;
 /// </summary>
 internal static class JsonOutcome
 {
-    private static readonly ImmutableArray<string> Open = ["not leader", "leadership lost", "leadership transfer", "context deadline exceeded", "context canceled", "i/o timeout", "connection re"];
+    private static readonly ImmutableArray<string> IndeterminateMessages = ["not leader", "leadership lost", "leadership transfer", "context deadline exceeded", "context canceled", "i/o timeout", "connection re"];
 
     /// <param name="isRead">Whether the request is a read, for which every error response is <c>fail</c>.</param>
     public static OperationType Of(Exception error, bool isRead)
@@ -26,5 +26,5 @@ internal static class JsonOutcome
 
     private static bool IsRefusal(AmazonServiceException answered) =>
         answered.StatusCode is >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError
-        && (answered.Message.StartsWith("nothing was done", StringComparison.Ordinal) || !Open.Any(text => answered.Message.Contains(text, StringComparison.OrdinalIgnoreCase)));
+        && (answered.Message.StartsWith("nothing was done", StringComparison.Ordinal) || !IndeterminateMessages.Any(text => answered.Message.Contains(text, StringComparison.OrdinalIgnoreCase)));
 }

@@ -28,7 +28,7 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
 
     private const int Accounts = 6;
     private const int OpeningBalance = 100;
-    private const int MostMoved = 20;
+    private const int MaxAmount = 20;
 
     /// <summary>The Lua transfer script. Returns 0 without writing if funds are insufficient.</summary>
     private const string Transfer = """
@@ -60,7 +60,7 @@ public sealed class BankWorkload(WorkloadTools tools) : RedisWorkload
         return new Invocation(FunctionName.Transfer, _bank, OperationValue.Of(
             OperationValue.Of(tools.Keys.Name(from)),
             OperationValue.Of(tools.Keys.Name(to)),
-            OperationValue.Of(1 + tools.Random.Next(MostMoved)),
+            OperationValue.Of(1 + tools.Random.Next(MaxAmount)),
             OperationValue.Of(tools.Value(slot, from)),
             OperationValue.Of(tools.Value(slot, to))));
     }

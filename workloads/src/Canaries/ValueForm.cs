@@ -64,11 +64,11 @@ public sealed record ValueForm(int Size, ValueShape Shape)
         return value;
     }
 
-    private ValueLook LookOf(SeededRandom random) => Shape switch
+    private PaddingLayout LookOf(SeededRandom random) => Shape switch
     {
-        ValueShape.EnvelopeFirst => new ValueLook(EnvelopeVersion, Size, ValueShape.Random),
-        ValueShape.Odd => ValueLook.Odd(random),
-        _ => new ValueLook(null, Size, Shape),
+        ValueShape.EnvelopeFirst => new PaddingLayout(EnvelopeVersion, Size, ValueShape.Random),
+        ValueShape.Odd => PaddingLayout.Odd(random),
+        _ => new PaddingLayout(null, Size, Shape),
     };
 
     private static void FillWithBytes(Span<byte> rest, SeededRandom random)

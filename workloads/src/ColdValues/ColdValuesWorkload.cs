@@ -27,7 +27,7 @@ public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
     /// <summary>
     /// The number of keys beyond which new keys are created ever more rarely, to bound the final reads.
     /// </summary>
-    private const int Plenty = 100;
+    private const int SoftKeyLimit = 100;
 
     private int _newest;
 
@@ -45,7 +45,7 @@ public sealed class ColdValuesWorkload(WorkloadTools tools) : RedisWorkload
 
     public override void Invoked(Invocation invocation, OperationSlot slot)
     {
-        if (!OnlyReads(invocation) && tools.Random.Next(_newest + 1) < Plenty)
+        if (!OnlyReads(invocation) && tools.Random.Next(_newest + 1) < SoftKeyLimit)
             _newest++;
     }
 

@@ -35,7 +35,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     }
 
     private Task<ItemAnswer> CreateAsync(string table, CancellationToken cancellationToken) =>
-        AskAsync(isRead: false, async stop =>
+        SendAsync(isRead: false, async stop =>
     {
         try
         {
@@ -57,7 +57,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         return [];
     }, cancellationToken);
 
-    public Task<ItemAnswer> AppendAsync(ImmutableArray<KeyValuePair<string, string>> values, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
+    public Task<ItemAnswer> AppendAsync(ImmutableArray<KeyValuePair<string, string>> values, CancellationToken cancellationToken) => SendAsync(isRead: false, async stop =>
     {
         if (values is [var (key, value)])
             await _client.UpdateItemAsync(new UpdateItemRequest
@@ -72,7 +72,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
         return [];
     }, cancellationToken);
 
-    public Task<ItemAnswer> ReadAsync(ImmutableArray<string> keys, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
+    public Task<ItemAnswer> ReadAsync(ImmutableArray<string> keys, CancellationToken cancellationToken) => SendAsync(isRead: true, async stop =>
     {
         if (keys is [var key])
             return [ListIn((await _client.GetItemAsync(
@@ -109,7 +109,7 @@ public sealed class DynamoTable(IPEndPoint server, TimeSpan limit) : IItemTable
     private static ImmutableArray<string> ListIn(Dictionary<string, AttributeValue>? item) =>
         item is not null && item.TryGetValue(List, out var list) ? [.. list.L.Select(value => value.S)] : [];
 
-    private Task<ItemAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<ImmutableArray<ImmutableArray<string>>>> ask, CancellationToken cancellationToken) => AwsCall.AskAsync(
+    private Task<ItemAnswer> SendAsync(bool isRead, Func<CancellationToken, Task<ImmutableArray<ImmutableArray<string>>>> ask, CancellationToken cancellationToken) => AwsCall.SendAsync(
         limit,
         async stop => new ItemAnswer(OperationType.Ok, null, await ask(stop)),
         error => new ItemAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), [])

@@ -19,8 +19,8 @@ public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
     private const int NewKeys = 10;
     private const int OldKeys = 300;
 
-    private static readonly TimeSpan ShortestLife = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LongestLife = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan MinTtl = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxTtl = TimeSpan.FromSeconds(6);
 
     private int _keys = 1;
 
@@ -35,7 +35,7 @@ public sealed class ExpiryWorkload(WorkloadTools tools) : RedisWorkload
     public override Invocation Probe(OperationSlot slot)
     {
         var key = tools.Random.Next(4) == 0 ? Recent(NewKeys) : _keys++;
-        var life = (long)tools.Random.Between(ShortestLife, LongestLife).TotalMilliseconds;
+        var life = (long)tools.Random.Between(MinTtl, MaxTtl).TotalMilliseconds;
         return new Invocation(FunctionName.Write, tools.Keys.Name(key), OperationValue.Of(OperationValue.Of(tools.Value(slot, key)), OperationValue.Of(life)));
     }
 

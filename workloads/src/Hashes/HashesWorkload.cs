@@ -32,9 +32,9 @@ public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
 
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => [OnlyReads(invocation) ? "HMGET" : "HSET"];
 
-    public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Transaction(Some(_hashes.Next()).Select(Read));
+    public override Invocation Next(OperationSlot slot) => tools.Random.NextBoolean() ? Probe(slot) : Transaction(PickFields(_hashes.Next()).Select(Read));
 
-    public override Invocation Probe(OperationSlot slot) => Transaction(Some(_hashes.Next()).Select(field => Write(slot, field)));
+    public override Invocation Probe(OperationSlot slot) => Transaction(PickFields(_hashes.Next()).Select(field => Write(slot, field)));
 
     public override void Completed(Invocation invocation, Completion completion)
     {
@@ -80,7 +80,7 @@ public sealed class HashesWorkload(WorkloadTools tools) : RedisWorkload
     }
 
     /// <summary>Picks a random non-empty subset of a hash's fields.</summary>
-    private IEnumerable<int> Some(int hash)
+    private IEnumerable<int> PickFields(int hash)
     {
         var first = tools.Random.Next(Fields);
         return Enumerable.Range(0, 1 + tools.Random.Next(Fields)).Select(step => (hash * Fields) + ((first + step) % Fields));

@@ -20,7 +20,7 @@ internal sealed class LifeFindings(LifeBugs bugs, Func<TwinDifference, bool> fai
     private readonly ConcurrentDictionary<string, Life> _known = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Life> _unlisted = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, Life> _varying = new(StringComparer.Ordinal);
-    private readonly Turn _confirming = new();
+    private readonly AsyncLock _confirming = new();
     private LifeBugs _bugs = bugs;
 
     public IEnumerable<TwinDifference> Differences => _found.Values

@@ -29,9 +29,9 @@ public sealed class Mix : IWorkload
     /// The minimum client timeout. Timeouts are staggered, so that some client writes to a new leader before the old
     /// one notices that it was deposed.
     /// </summary>
-    private static readonly TimeSpan ShortestLimit = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LimitStep = TimeSpan.FromMilliseconds(90);
-    private const int LimitSteps = 12;
+    private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TimeoutStep = TimeSpan.FromMilliseconds(90);
+    private const int TimeoutSteps = 12;
 
     /// <summary>In a maximum-rate run, a client that may not write acts on only one turn in this many.</summary>
     private const int IdleTurns = 10;
@@ -64,7 +64,7 @@ public sealed class Mix : IWorkload
         ArgumentOutOfRangeException.ThrowIfZero(kinds.Length);
         _codec = new CanaryCodec(seed);
         _random = new SeededRandom(seed);
-        var endings = settings is null ? [] : Awkward.ListEndings(settings.Avoid.SelectMany(one => one.Names));
+        var endings = settings is null ? [] : EdgeCases.ListEndings(settings.Avoid.SelectMany(one => one.Names));
         _parts =
         [
             .. kinds.Select(kind => new MixPart(kind, kind.Create(new WorkloadTools(kind, _random.Fork(), _codec)
@@ -126,15 +126,15 @@ public sealed class Mix : IWorkload
     {
         var mayHunt = slot.IsCoolDown || slot.Lane % OperationChooser.Lanes == 0;
         if ((mayHunt ? _hunt.TryNext(slot, admits) : null) is { } witness)
-            return Announce(witness, slot);
+            return NotifyInvoked(witness, slot);
         if (_collider?.TryNext(_ready, slot, admits) is { } colliding)
             return colliding;
         if (_settings?.Dense != true)
-            return Announce(Draw(slot, admits), slot);
+            return NotifyInvoked(Draw(slot, admits), slot);
 
         // In a dense run, no client only reads. One that may not write would do so as fast as it can.
         return admits(OperationChooser.PlainWrite) || _random.Next(IdleTurns) == 0
-            ? Announce(Draw(slot with { Lane = 0 }, admits), slot)
+            ? NotifyInvoked(Draw(slot with { Lane = 0 }, admits), slot)
             : null;
     }
 
@@ -145,7 +145,7 @@ public sealed class Mix : IWorkload
         var candidates = (slot.WantsFreshKey ? _ready.Prepend(_spare) : _ready.Append(_spare))
             .Select(part => part.Workload.Probe(slot))
             .Append(SpareWorkload.FirstRead);
-        return Announce(candidates.FirstOrDefault(invocation => admits(KindOf(invocation))), slot);
+        return NotifyInvoked(candidates.FirstOrDefault(invocation => admits(KindOf(invocation))), slot);
     }
 
     public RequestKind KindOf(Invocation invocation) => WorkloadOf(invocation).KindOf(invocation) with
@@ -194,9 +194,9 @@ public sealed class Mix : IWorkload
 
     private MixClient CreateClient(IRedisClient connection, Func<SeparateWorkload, TimeSpan, IClient> open, double timeoutFactor)
     {
-        var limit = (ShortestLimit + (LimitStep * (Interlocked.Increment(ref _clients) % LimitSteps))) * timeoutFactor;
+        var limit = (MinTimeout + (TimeoutStep * (Interlocked.Increment(ref _clients) % TimeoutSteps))) * timeoutFactor;
         return new MixClient(
-            _form is null or { IsPlain: true } ? connection : new FormedClient(connection, _form),
+            _form is null or { IsPlain: true } ? connection : new PaddingClient(connection, _form),
             limit,
             WorkloadOf,
             open);
@@ -214,10 +214,10 @@ public sealed class Mix : IWorkload
         return share > 0 && _random.NextDouble() < share ? drawn with { Rival = CreateRival } : drawn;
 
         Invocation CreateRival(OperationSlot other) =>
-            Announce(drawn with { Value = RivalValues.Replace(_codec, drawn.Value, slot.Index, other) }, other)!;
+            NotifyInvoked(drawn with { Value = RivalValues.Replace(_codec, drawn.Value, slot.Index, other) }, other)!;
     }
 
-    private Invocation? Announce(Invocation? invocation, OperationSlot slot)
+    private Invocation? NotifyInvoked(Invocation? invocation, OperationSlot slot)
     {
         if (invocation is not null)
             WorkloadOf(invocation).Invoked(invocation, slot);

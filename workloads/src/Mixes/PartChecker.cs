@@ -31,8 +31,8 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
         {
             SetupStatus.Avoided => List(Skipped, UntestedReason.Avoided, Workload, reason),
             SetupStatus.Unsupported when !isRequested => List(Skipped, UntestedReason.Unsupported, Workload, reason),
-            SetupStatus.Unsupported => Doubt(Skipped, "unsupported", UntestedReason.Unsupported, $"it is unsupported: {reason}"),
-            SetupStatus.Failed => Doubt(Skipped, CoverageKinds.SetupFailed, UntestedReason.NotReached, $"its setup failed: {reason}"),
+            SetupStatus.Unsupported => MarkInconclusive(Skipped, "unsupported", UntestedReason.Unsupported, $"it is unsupported: {reason}"),
+            SetupStatus.Failed => MarkInconclusive(Skipped, CoverageKinds.SetupFailed, UntestedReason.NotReached, $"its setup failed: {reason}"),
             _ =>
                 CheckReady(
                     run,
@@ -77,7 +77,7 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
         var missing = FindMissing([.. expected], history);
         return missing.Count == 0
             ? result
-            : Doubt(result, CoverageKinds.NotReached, UntestedReason.NotReached, string.Join("; ", missing.Select(witness => witness.Absence)));
+            : MarkInconclusive(result, CoverageKinds.NotReached, UntestedReason.NotReached, string.Join("; ", missing.Select(witness => witness.Absence)));
     }
 
     private List<Witness> FindMissing(List<Witness> missing, History history)
@@ -105,7 +105,7 @@ internal sealed class PartChecker(MixPart part, IChecker checker, bool isRequest
     private static CheckResult List(CheckResult result, UntestedReason reason, string name, string why) =>
         result with { NotTested = result.NotTested.Add(new Untested(reason, name, why)) };
 
-    private CheckResult Doubt(CheckResult result, string kind, UntestedReason reason, string why)
+    private CheckResult MarkInconclusive(CheckResult result, string kind, UntestedReason reason, string why)
     {
         var finding = new Finding(kind, $"The workload {Workload} does not count as tested: {why}.")
         {

@@ -62,8 +62,8 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
     public override ImmutableArray<string> CommandsOf(Invocation invocation) => invocation.Function switch
     {
         _ when SortedQueue.Has(invocation) => [SortedQueue.CommandOf(invocation)],
-        FunctionName.Enqueue => [IsTurned(invocation) ? "RPUSH" : "LPUSH"],
-        FunctionName.Dequeue when IsTurned(invocation) => [_hasBlockingPop ? "BLPOP" : "LPOP"],
+        FunctionName.Enqueue => [PopsFromHead(invocation) ? "RPUSH" : "LPUSH"],
+        FunctionName.Dequeue when PopsFromHead(invocation) => [_hasBlockingPop ? "BLPOP" : "LPOP"],
         FunctionName.Dequeue => ["RPOP"],
         _ => DrainCommands,
     };
@@ -108,27 +108,27 @@ public sealed class QueuesWorkload(WorkloadTools tools) : RedisWorkload
         FunctionName.Enqueue => session.SendAsync(
             invocation,
             RedisAccess.Write,
-            RespCommand.Of(IsTurned(invocation) ? "RPUSH" : "LPUSH", invocation.Key!, invocation.Value.Text!),
+            RespCommand.Of(PopsFromHead(invocation) ? "RPUSH" : "LPUSH", invocation.Key!, invocation.Value.Text!),
             reply => reply.Kind == RespKind.Integer ? invocation.Value : null,
             cancellationToken),
-        FunctionName.Dequeue when IsTurned(invocation) && _hasBlockingPop =>
+        FunctionName.Dequeue when PopsFromHead(invocation) && _hasBlockingPop =>
             session.SendAsync(
                 invocation,
                 RedisAccess.Write,
                 RespCommand.Of("BLPOP", invocation.Key!, WaitSeconds),
                 Popped,
                 cancellationToken),
-        FunctionName.Dequeue when IsTurned(invocation) => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("LPOP", invocation.Key!), Replies.Text, cancellationToken),
+        FunctionName.Dequeue when PopsFromHead(invocation) => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("LPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Dequeue => session.SendAsync(invocation, RedisAccess.Write, RespCommand.Of("RPOP", invocation.Key!), Replies.Text, cancellationToken),
         FunctionName.Drain => session.TransactAsync(
-            invocation, RedisAccess.Write, [RespCommand.Of("LRANGE", invocation.Key!, "0", "-1"), RespCommand.Of("DEL", invocation.Key!)], replies => Drained(replies, IsTurned(invocation)), cancellationToken),
+            invocation, RedisAccess.Write, [RespCommand.Of("LRANGE", invocation.Key!, "0", "-1"), RespCommand.Of("DEL", invocation.Key!)], replies => Drained(replies, PopsFromHead(invocation)), cancellationToken),
         _ => throw Unknown(invocation),
     };
 
     /// <summary>
     /// Checks whether a queue is pushed at the tail and popped at the head, as odd-numbered ones are.
     /// </summary>
-    private static bool IsTurned(Invocation invocation) => KeySpace.Number(invocation.Key!) % 2 == 1;
+    private static bool PopsFromHead(Invocation invocation) => KeySpace.Number(invocation.Key!) % 2 == 1;
 
     private static OperationValue? Drained(RespReply replies, bool isTurned)
     {

@@ -53,7 +53,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         }
         catch (Exception e) when (IsNetwork(e))
         {
-            return new RespExchange.NoAnswer(Lose(Describe(e))) { Failure = Classify(e) };
+            return new RespExchange.NoAnswer(MarkLost(Describe(e))) { Failure = Classify(e) };
         }
     }
 
@@ -76,7 +76,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         }
         catch (Exception e) when (IsNetwork(e))
         {
-            return new RespExchange.NoAnswer(Lose(Describe(e)));
+            return new RespExchange.NoAnswer(MarkLost(Describe(e)));
         }
     }
 
@@ -121,14 +121,14 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         try
         {
             if (_socket!.Poll(0, SelectMode.SelectRead))
-                return new(Lose("connection closed by the server while idle")) { Failure = Failure.ClosedWhileIdle };
+                return new(MarkLost("connection closed by the server while idle")) { Failure = Failure.ClosedWhileIdle };
         }
         catch (SocketException e)
         {
-            return new(Lose(Describe(e)));
+            return new(MarkLost(Describe(e)));
         }
         sent = _socket.Send(_output.WrittenSpan, SocketFlags.None, out var error);
-        return error is SocketError.Success or SocketError.WouldBlock ? null : new(Lose($"{error}"));
+        return error is SocketError.Success or SocketError.WouldBlock ? null : new(MarkLost($"{error}"));
     }
 
     private async Task SendRestAsync(int sent, CancellationToken cancellationToken)
@@ -175,7 +175,7 @@ public sealed class RespClient(IPEndPoint server, TimeProvider time) : IRedisCli
         Array.Resize(ref _input, _input.Length * 2);
     }
 
-    private string Lose(string reason)
+    private string MarkLost(string reason)
     {
         IsLost = true;
         _socket?.Dispose();

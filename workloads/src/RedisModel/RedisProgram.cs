@@ -59,11 +59,11 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
                 Size = size,
                 Clock = 1 + _commands.Count + (IsPrivate ? 0 : slot.Index),
             };
-        Send([rule.Name, .. rule.Arguments(draw)]);
+        Append([rule.Name, .. rule.Arguments(draw)]);
 
         // Only a script on shared keys meets stored rows, which its own writes must hide.
         if (!IsPrivate && !rule.IsRead && function == RedisHistory.Script)
-            Send(RedisGrammar.ReadAll(key, rule.Type ?? type));
+            Append(RedisGrammar.ReadAll(key, rule.Type ?? type));
         if (!IsPrivate || rule.IsRead || function == RedisHistory.Multi)
             return;
         foreach (var used in draw.UsedKeys)
@@ -71,12 +71,12 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     }
 
     /// <summary>Gives the first key a TTL, which later writes must keep or clear as in Redis.</summary>
-    public void AddTtl() => Send(["PEXPIRE", Keys[0], "1000000"]);
+    public void AddTtl() => Append(["PEXPIRE", Keys[0], "1000000"]);
 
     public void AddMoveToString()
     {
-        Send(["SET", Keys[1], "a"]);
-        Send(["RPOPLPUSH", .. Keys]);
+        Append(["SET", Keys[1], "a"]);
+        Append(["RPOPLPUSH", .. Keys]);
         Inspect(Keys[0], RedisGrammar.List);
     }
 
@@ -84,7 +84,7 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     public void AddDrain(string type)
     {
         foreach (var words in RedisGrammar.Drain(Keys[0], type))
-            Send(words);
+            Append(words);
         Inspect(Keys[0], type);
     }
 
@@ -96,17 +96,17 @@ internal sealed class RedisProgram(WorkloadTools tools, OperationSlot slot, stri
     /// </summary>
     private void Inspect(string key, string type)
     {
-        Send(["TYPE", key]);
-        Send(["PTTL", key]);
-        Send(RedisGrammar.ReadLength(key, type));
-        Send(RedisGrammar.ReadAll(key, type));
+        Append(["TYPE", key]);
+        Append(["PTTL", key]);
+        Append(RedisGrammar.ReadLength(key, type));
+        Append(RedisGrammar.ReadAll(key, type));
     }
 
     /// <summary>
     /// Appends a command unless it is avoided. Also skips PTTL after a script renames a key to itself, since elastickv
     /// then deletes the key but keeps its TTL.
     /// </summary>
-    private void Send(string[] words)
+    private void Append(string[] words)
     {
         var seesOldTtl = function == RedisHistory.Script && words is ["PTTL", _]
             && _commands.Exists(earlier => earlier is ["RENAME", var from, var to] && from == to);

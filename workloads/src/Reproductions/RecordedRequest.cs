@@ -13,7 +13,7 @@ internal sealed record RecordedRequest(long Wave, Operation Operation, Operation
     /// Extracts the requests on a finding's key up to its last cited operation, excluding failed ones and grouping
     /// concurrent ones.
     /// </summary>
-    public static List<RecordedRequest> Cut(History history, Finding finding)
+    public static List<RecordedRequest> Extract(History history, Finding finding)
     {
         var (open, calls) = (new Dictionary<int, Operation>(), new List<(Operation Begin, Operation End)>());
         foreach (var operation in history)

@@ -54,8 +54,8 @@ internal static partial class Placeholders
         {
             ["ns"] => space,
             ["serial"] => (++serial).ToString(CultureInfo.InvariantCulture),
-            ["fill", var size] => Awkward.Fill(Parse(size), isCompressible: true),
-            ["noise", var size] => Awkward.Fill(Parse(size), isCompressible: false),
+            ["fill", var size] => EdgeCases.Fill(Parse(size), isCompressible: true),
+            ["noise", var size] => EdgeCases.Fill(Parse(size), isCompressible: false),
             ["count", var count] => string.Join(' ', Enumerable.Range(1, Parse(count))),
             ["reply", var member] => findField(member, 1),
             ["reply", var member, var age] => findField(member, Parse(age)),

@@ -31,7 +31,7 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     public bool IsServerError => IsError && $"{Raw![ReplyJson.Status]}" is ['5', _, _] and not "501";
 
     /// <summary>Whether the error is a transient rejection due to contention or overload.</summary>
-    public bool IsTurnedAway => IsError && TurnedAway.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
+    public bool IsTurnedAway => IsError && TransientErrors.IsMatch(ReplyJson.Format(Raw![ReplyJson.Error]));
 
     /// <summary>Whether the request was never sent, for example because the node is down.</summary>
     public bool IsUnsent => IsError && Raw![ReplyJson.Error] switch
@@ -50,12 +50,12 @@ internal sealed partial record Reply(Request Sent, JsonNode? Raw, JsonNode? Valu
     public string Text => IsLost ? $"no answer: {Loss}" : ReplyJson.Format(Value);
 
     [GeneratedRegex(@"\bBUSY\b|write conflict|txn locked|""SlowDown""", RegexOptions.None, 60_000)]
-    private static partial Regex TurnedAway { get; }
+    private static partial Regex TransientErrors { get; }
 
     [GeneratedRegex("deadline|timed? ?out|cancel|leader|exhausted|retry|dropped", RegexOptions.IgnoreCase, 60_000)]
     private static partial Regex Overload { get; }
 
-    public static Reply Lose(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };
+    public static Reply CreateLost(Request sent, string reason) => new(sent, Raw: null, Value: null) { Loss = reason };
 
     /// <summary>The outcome of a race, whichever side won. Of an error, only the status and the code count.</summary>
     public static Reply Join(List<Reply> rivals)

@@ -61,7 +61,7 @@ internal sealed record RequestRow(RequestTable Table, string Text, List<List<Req
     /// Checks a reply against the expected patterns. An unlisted error yields <c>Unknown</c>, since it may have any
     /// cause.
     /// </summary>
-    public Verdict Judge(JsonNode? reply, string space)
+    public Verdict Check(JsonNode? reply, string space)
     {
         if (Wrong is not null && Matches(Wrong))
             return Verdict.Invalid;

@@ -169,7 +169,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         if (exchange is not RespExchange.Answered { Reply: var whole } answered)
         {
             var reason = (exchange as RespExchange.NoAnswer)?.Reason ?? "no connection";
-            return side.ConvertAll(one => Reply.Lose(one, reason));
+            return side.ConvertAll(one => Reply.CreateLost(one, reason));
         }
 
         var parts = side[0].Inside is null ? answered.Replies : whole.Items;
@@ -186,7 +186,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         catch (GrpcException error)
         {
             return error.Status is GrpcStatus.DeadlineExceeded or GrpcStatus.Unavailable
-                ? Reply.Lose(request, $"{error.Status}")
+                ? Reply.CreateLost(request, $"{error.Status}")
                 : Answer(request, new JsonObject { [ReplyJson.Error] = $"{error.Status}: {error.Message}" });
         }
     }
@@ -208,7 +208,7 @@ internal sealed class RequestSender(Func<string, IPEndPoint> findPort, TimeProvi
         catch (Exception failure)
             when (failure is HttpRequestException or IOException or SocketException or OperationCanceledException)
         {
-            return Reply.Lose(request, deadline.IsCancellationRequested ? "timeout" : "the connection failed");
+            return Reply.CreateLost(request, deadline.IsCancellationRequested ? "timeout" : "the connection failed");
         }
 
         async Task<JsonObject> AskAsync(Request one)

@@ -34,7 +34,7 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
         {
             foreach (var section in table.Sections.Values.Where(isWanted ?? (_ => true)))
             {
-                var hands = Deal(table, section, random).Chunk(DrawnRows).Select(hand => hand.SelectMany(rows => rows));
+                var hands = ShuffleIntoBatches(table, section, random).Chunk(DrawnRows).Select(hand => hand.SelectMany(rows => rows));
                 foreach (var hand in hands.Concat(ListCases(section, drawsStates ? random : null)).DefaultIfEmpty([]))
                 {
                     var draw = new RequestDraw(table, random);
@@ -65,7 +65,7 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
         from state in random is null ? states : [random.Pick(states)]
         select state.SelectMany(row => row.Operation == Request.First ? section.First : [row]).Concat(rows);
 
-    private static List<Request[]> Deal(RequestTable table, RequestSection section, SeededRandom random)
+    private static List<Request[]> ShuffleIntoBatches(RequestTable table, RequestSection section, SeededRandom random)
     {
         var batches = section.Any.ConvertAll(row => new[] { row });
         foreach (var (keyword, inside) in new[] { ("multi", Request.Multi), ("script", Request.Script) })

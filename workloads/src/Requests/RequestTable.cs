@@ -21,12 +21,12 @@ internal sealed class RequestTable
         Protocol = protocol;
         Choices = new(StringComparer.Ordinal)
         {
-            ["prefixes"] = Escape(Awkward.Prefixes),
-            ["internal"] = Escape(Awkward.InternalPrefixes),
-            ["name"] = Escape(Awkward.Names),
-            ["value"] = Escape(Awkward.Values),
-            ["base64"] = [.. Awkward.Values.Select(bytes => Convert.ToBase64String(bytes))],
-            ["sized"] = [.. Awkward.Sizes.SelectMany(size => new[] { $"${{fill:{size}}}", $"${{noise:{size}}}" })],
+            ["prefixes"] = Escape(EdgeCases.Prefixes),
+            ["internal"] = Escape(EdgeCases.InternalPrefixes),
+            ["name"] = Escape(EdgeCases.Names),
+            ["value"] = Escape(EdgeCases.Values),
+            ["base64"] = [.. EdgeCases.Values.Select(bytes => Convert.ToBase64String(bytes))],
+            ["sized"] = [.. EdgeCases.Sizes.SelectMany(size => new[] { $"${{fill:{size}}}", $"${{noise:{size}}}" })],
         };
         if (protocol == Admin)
             Choices[Flag] = [.. NodeCommandLine.ListDispensableFlags()];
@@ -37,7 +37,7 @@ internal sealed class RequestTable
     public string Protocol { get; }
 
     /// <summary>Whether the <c>more/</c> and <c>nightly/</c> sections have been loaded.</summary>
-    public bool HasFurther { get; set; }
+    public bool HasExtendedSections { get; set; }
 
     public OrderedDictionary<string, RequestSection> Sections { get; } = new(StringComparer.Ordinal);
 

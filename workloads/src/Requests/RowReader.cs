@@ -154,7 +154,7 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
         }
 
         var sample = Placeholders.FillSample(new RequestDraw(table, new SeededRandom(0)).Fill(request));
-        CheckSigns(Placeholders.FillSample(request).Arguments, isReproduction);
+        CheckSeparators(Placeholders.FillSample(request).Arguments, isReproduction);
         if (table.Protocol == RequestTable.Admin)
             return AdminRow.Parse(table, request, sample.Arguments);
         if (table.Protocol == RequestTable.Redis)
@@ -167,11 +167,11 @@ internal sealed class RowReader(RequestTable table, Action<string> warn)
     /// <summary>
     /// Reports stray separators in arguments: as a warning for Redis, where they are data, and otherwise as an error.
     /// </summary>
-    private void CheckSigns(string arguments, bool isReproduction)
+    private void CheckSeparators(string arguments, bool isReproduction)
     {
         if (arguments.Contains("${", StringComparison.Ordinal))
             warn("${ is sent as it stands: an alternative may contain placeholders, but no other braces");
-        foreach (var sign in RowWriter.Signs.Where(sign => TableLines.Find($" {arguments}", sign).Any()))
+        foreach (var sign in RowWriter.Separators.Where(sign => TableLines.Find($" {arguments}", sign).Any()))
         {
             var remedy = sign switch
             {

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Workloads.Requests;
 internal static class RowWriter
 {
     /// <summary>The separator tokens of the request line syntax.</summary>
-    public static readonly string[] Signs = [";", "||", "=>", " #"];
+    public static readonly string[] Separators = [";", "||", "=>", " #"];
 
     /// <param name="sides">What each connection sends at the same moment.</param>
     public static string Format(string protocol, IEnumerable<List<Request>> sides) =>
@@ -30,7 +30,7 @@ internal static class RowWriter
         var text = $"{request.Operation}{port} {request.Arguments}".TrimEnd();
         if (protocol != RequestTable.Redis)
             return text;
-        var ends = Signs.Append("'")
+        var ends = Separators.Append("'")
             .SelectMany(sign => TableLines.Find(text, sign), (sign, at) => at + sign.Length - 1).ToHashSet();
         return string.Concat(text.Select((letter, at) => ends.Contains(at) ? $"\\x{(int)letter:x2}" : $"{letter}"));
     }

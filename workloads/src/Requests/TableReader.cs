@@ -53,13 +53,13 @@ internal sealed partial class TableReader
     /// Loads the built-in <c>more/</c> and <c>nightly/</c> sections once. This is deferred because parsing them takes a
     /// second.
     /// </summary>
-    public static TableReader AddFurther(IEnumerable<RequestTable> tables)
+    public static TableReader AddExtendedSections(IEnumerable<RequestTable> tables)
     {
         var reader = new TableReader();
-        reader.Tables.AddRange(tables.Where(table => !table.HasFurther));
+        reader.Tables.AddRange(tables.Where(table => !table.HasExtendedSections));
         foreach (var table in reader.Tables)
         {
-            table.HasFurther = true;
+            table.HasExtendedSections = true;
             reader.AddResource($"requests/{table.Protocol}-more.txt");
             reader.AddResource($"requests/{table.Protocol}-nightly.txt");
         }

@@ -26,7 +26,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     public bool IsUsable => true;
 
     /// <summary>Creates the bucket if it does not exist.</summary>
-    public Task<ObjectAnswer> CreateAsync(CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
+    public Task<ObjectAnswer> CreateAsync(CancellationToken cancellationToken) => SendAsync(isRead: false, async stop =>
     {
         using var answer = await DirectHttp.Client.PutAsync(new Uri($"http://{server}/{Bucket}"), content: null, stop);
         // An attempt whose answer was lost may have made it.
@@ -35,7 +35,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         return null;
     }, cancellationToken);
 
-    public Task<ObjectAnswer> PutAsync(string key, string body, CancellationToken cancellationToken) => AskAsync(isRead: false, async stop =>
+    public Task<ObjectAnswer> PutAsync(string key, string body, CancellationToken cancellationToken) => SendAsync(isRead: false, async stop =>
     {
         await _client.PutObjectAsync(new PutObjectRequest { BucketName = Bucket, Key = key, ContentBody = body, UseChunkEncoding = false }, stop);
         return null;
@@ -45,11 +45,11 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     {
         var complete = new CompleteMultipartUploadRequest { BucketName = Bucket, Key = key };
         // An incomplete upload is invisible, so any error here is a definite failure.
-        var sent = await AskAsync(isRead: true, stop => SendPartsAsync(complete, parts, stop), cancellationToken);
+        var sent = await SendAsync(isRead: true, stop => SendPartsAsync(complete, parts, stop), cancellationToken);
         if (sent.Type != OperationType.Ok)
             return sent with { Type = OperationType.Fail };
         var tries = 0;
-        var completed = await AskAsync(isRead: false, async stop =>
+        var completed = await SendAsync(isRead: false, async stop =>
         {
             await RetryOnConflictAsync(
                 () =>
@@ -67,7 +67,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         return completed.Type == OperationType.Fail && tries > 1 ? completed with { Type = OperationType.Info } : completed;
     }
 
-    public Task<ObjectAnswer> GetAsync(string key, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
+    public Task<ObjectAnswer> GetAsync(string key, CancellationToken cancellationToken) => SendAsync(isRead: true, async stop =>
     {
         try
         {
@@ -81,7 +81,7 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
         }
     }, cancellationToken);
 
-    public Task<ObjectAnswer> FindTagAsync(string key, CancellationToken cancellationToken) => AskAsync(isRead: true, async stop =>
+    public Task<ObjectAnswer> FindTagAsync(string key, CancellationToken cancellationToken) => SendAsync(isRead: true, async stop =>
     {
         var page = await _client.ListObjectsV2Async(new ListObjectsV2Request { BucketName = Bucket, Prefix = key, MaxKeys = 1 }, stop);
         // The key itself comes before all that begin with it.
@@ -141,13 +141,13 @@ public sealed class ObjectBucket(IPEndPoint server, TimeSpan limit) : IObjectSto
     /// </summary>
     private Task<ObjectAnswer[]> SendLateRequestsAsync(
         CompleteMultipartUploadRequest upload, CancellationToken cancellationToken) => Task.WhenAll(
-        AskAsync(isRead: false, async stop => (await SendPartAsync(upload, "late", 1, stop)).ETag, cancellationToken),
-        AskAsync(isRead: false, async stop =>
+        SendAsync(isRead: false, async stop => (await SendPartAsync(upload, "late", 1, stop)).ETag, cancellationToken),
+        SendAsync(isRead: false, async stop =>
         {
             await _client.AbortMultipartUploadAsync(Bucket, upload.Key, upload.UploadId, stop);
             return null;
         }, cancellationToken));
 
-    private Task<ObjectAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) =>
-        AwsCall.AskAsync(limit, async stop => new ObjectAnswer(OperationType.Ok, null, await ask(stop)), error => S3Outcome.Of(error, isRead), cancellationToken);
+    private Task<ObjectAnswer> SendAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) =>
+        AwsCall.SendAsync(limit, async stop => new ObjectAnswer(OperationType.Ok, null, await ask(stop)), error => S3Outcome.Of(error, isRead), cancellationToken);
 }

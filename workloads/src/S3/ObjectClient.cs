@@ -30,7 +30,7 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
             { } large when isWrite => await WriteLargeAsync(large, invocation.Value.Text!, cancellationToken),
             { } large => await ReadLargeAsync(large, cancellationToken),
             null when isWrite => await WriteAsync(key, invocation.Value.Text!, cancellationToken),
-            null when invocation.Value == Listing => Known(await store.FindTagAsync(key, cancellationToken)),
+            null when invocation.Value == Listing => ResolveTag(await store.FindTagAsync(key, cancellationToken)),
             null => await store.GetAsync(key, cancellationToken),
         };
         return isWrite || answer.Type != OperationType.Ok
@@ -66,7 +66,7 @@ internal sealed class ObjectClient(IObjectStore store, ConcurrentDictionary<stri
     }
 
     /// <summary>Replaces a listed ETag with the body that it identifies. An unknown ETag is a wrong reply.</summary>
-    private ObjectAnswer Known(ObjectAnswer listed)
+    private ObjectAnswer ResolveTag(ObjectAnswer listed)
     {
         if (listed.Text is not { } tag)
             return listed;

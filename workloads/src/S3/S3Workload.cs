@@ -28,7 +28,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
         Protocol = "s3",
     };
 
-    private const int MostParts = 4;
+    private const int MaxParts = 4;
 
     /// <summary>One in this many writes is a multipart upload.</summary>
     private const int WritesForOneUpload = 4;
@@ -44,7 +44,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     private readonly ImmutableArray<LargeObject> _large =
     [
         new(tools, FirstLargeKey, 5 * MiB, isMultipart: true),
-        new(tools, FirstLargeKey + MostParts, MiB + 4096, isMultipart: false),
+        new(tools, FirstLargeKey + MaxParts, MiB + 4096, isMultipart: false),
     ];
 
     private readonly HotKeys _objects = new(tools.Random.Fork());
@@ -113,7 +113,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
             {
                 Value = tools.Random.Next(ReadsForOneListing) == 0 ? ObjectClient.Listing : OperationValue.Nil
             };
-        return Write(slot, _takesSmallParts && tools.Random.Next(WritesForOneUpload) == 0 ? 2 + tools.Random.Next(MostParts - 1) : 1);
+        return Write(slot, _takesSmallParts && tools.Random.Next(WritesForOneUpload) == 0 ? 2 + tools.Random.Next(MaxParts - 1) : 1);
     }
 
     public override Invocation Probe(OperationSlot slot) => Write(slot, parts: 1);
@@ -121,7 +121,7 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     public override void Completed(Invocation invocation, Completion completion)
     {
         if (completion.Type == OperationType.Info && !OnlyReads(invocation))
-            _objects.AddUnknown(KeySpace.Number(invocation.Key!) / MostParts);
+            _objects.AddUnknown(KeySpace.Number(invocation.Key!) / MaxParts);
         FindLarge(invocation)?.Completed(invocation, completion);
         _takesSmallParts &= !IsTooSmall(completion.Error);
     }
@@ -159,8 +159,8 @@ public sealed class S3Workload(WorkloadTools tools) : SeparateWorkload
     private Invocation Write(OperationSlot slot, int parts)
     {
         var number = _objects.Next();
-        return new(FunctionName.Write, Name(number), OperationValue.Of(string.Concat(Enumerable.Range(number * MostParts, parts).Select(part => tools.Value(slot, part)))));
+        return new(FunctionName.Write, Name(number), OperationValue.Of(string.Concat(Enumerable.Range(number * MaxParts, parts).Select(part => tools.Value(slot, part)))));
     }
 
-    private string Name(int number) => tools.Keys.Name(number * MostParts);
+    private string Name(int number) => tools.Keys.Name(number * MaxParts);
 }

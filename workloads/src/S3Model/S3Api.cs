@@ -27,7 +27,7 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
     /// <summary>
     /// The error codes that the model checks, because they depend on the stored objects and not on cluster health.
     /// </summary>
-    private static readonly string[] Replies =
+    private static readonly string[] ModelErrorCodes =
         [NoSuchKey, "InvalidRange", "PreconditionFailed", "InvalidRequest", "BucketAlreadyOwnedByYou"];
 
     private static readonly Paging Pages = new("MaxKeys", Token, $"Next{Token}", "Contents");
@@ -37,11 +37,11 @@ internal sealed class S3Api(IPEndPoint server, TimeSpan limit) : IServiceApi
 
     private Task<ServiceAnswer> AskOnceAsync(
         string operation, JsonObject parameters, bool isRead, CancellationToken cancellationToken) =>
-        AwsCall.AskAsync(
+        AwsCall.SendAsync(
             ChunkedObject.IsUsedBy(parameters) ? limit * LargeTimeoutFactor : limit,
             async stop => ServiceAnswer.Ok(await SendAsync(operation, parameters, stop)),
             error => error is AmazonServiceException refusal
-                && (Replies.Contains(refusal.ErrorCode, StringComparer.Ordinal)
+                && (ModelErrorCodes.Contains(refusal.ErrorCode, StringComparer.Ordinal)
                     || (refusal.ErrorCode is "NoSuchBucket" or "BucketNotEmpty"
                         && CollisionSubject.IsLifecycle((string?)parameters["Bucket"])))
                 ? ServiceAnswer.Ok(ServiceHistory.Error(refusal.ErrorCode))

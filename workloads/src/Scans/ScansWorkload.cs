@@ -27,17 +27,17 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
     /// <summary>
     /// The number of history events per new key. This spreads new keys over the run and keeps scan results small.
     /// </summary>
-    private const int OperationsOfAKey = 25;
-    private const int MostKeys = 500;
+    private const int EventsPerNewKey = 25;
+    private const int MaxKeys = 500;
 
     /// <summary>
     /// One in this many keys is overwritten repeatedly to grow the log. The others are written once, so that their loss
     /// stays visible.
     /// </summary>
-    private const int WrittenOver = 4;
+    private const int OverwriteStride = 4;
 
     /// <summary>The number of SCAN calls after which an iteration is abandoned.</summary>
-    private const int MostSteps = 1_000;
+    private const int MaxScanCalls = 1_000;
 
     private readonly string _all = $"{Kind.Letter}";
     private readonly List<long> _keys = [];
@@ -61,8 +61,8 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
     /// </summary>
     public override Invocation Probe(OperationSlot slot)
     {
-        if (_keys.Count > Math.Min(MostKeys, slot.Index / OperationsOfAKey))
-            return Add(_keys[tools.Random.Next((_keys.Count + WrittenOver - 1) / WrittenOver) * WrittenOver]);
+        if (_keys.Count > Math.Min(MaxKeys, slot.Index / EventsPerNewKey))
+            return Add(_keys[tools.Random.Next((_keys.Count + OverwriteStride - 1) / OverwriteStride) * OverwriteStride]);
         _keys.Add((_keys.Count * RolloutPhase.InOrder.Length) + slot.Phase);
         return Add(_keys[^1]);
     }
@@ -88,7 +88,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
     {
         var found = new SortedSet<long>();
         var cursor = "0";
-        for (var step = 0; step < MostSteps; step++)
+        for (var step = 0; step < MaxScanCalls; step++)
         {
             var page = await session.SendAsync(invocation, RedisAccess.Read, Scan(cursor), Page, cancellationToken);
             if (page.Type != OperationType.Ok)
@@ -100,7 +100,7 @@ public sealed class ScansWorkload(WorkloadTools tools) : RedisWorkload
                 return page with { Value = OperationValue.Of([.. found.Select(key => OperationValue.Of(key))]) };
         }
 
-        return Completion.Unknown(Failure.GivenUp, invocation.Value, $"SCAN did not finish in {MostSteps} calls");
+        return Completion.Unknown(Failure.GivenUp, invocation.Value, $"SCAN did not finish in {MaxScanCalls} calls");
     }
 
     /// <summary>Parses a SCAN reply into the next cursor and the keys. Returns null if it is malformed.</summary>

@@ -24,7 +24,7 @@ internal sealed class JsonEndpoint(IPEndPoint server, string protocol, TimeSpan 
         Request request,
         bool isRead,
         Predicate<AmazonServiceException> isReply,
-        CancellationToken cancellationToken) => AwsCall.AskAsync(
+        CancellationToken cancellationToken) => AwsCall.SendAsync(
         limit,
         async stop => ServiceAnswer.Ok(await PostAsync(request, stop)),
         error => error is AmazonServiceException refusal

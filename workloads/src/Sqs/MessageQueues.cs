@@ -45,9 +45,9 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
         return addresses[queue] = (await _client.CreateQueueAsync(new CreateQueueRequest { QueueName = $"{queue}.fifo", Attributes = attributes }, stop)).QueueUrl;
     }, cancellationToken);
 
-    public Task<MessageAnswer> SendAsync(string queue, string group, string body, CancellationToken cancellationToken) => AtAsync(queue, isRead: false, async (address, stop) =>
+    public Task<MessageAnswer> SendAsync(string queue, string group, string body, CancellationToken cancellationToken) => CallQueueAsync(queue, isRead: false, async (address, stop) =>
     {
-        await _client.SendMessageAsync(new SendMessageRequest { QueueUrl = address, MessageBody = body, MessageGroupId = group, MessageDeduplicationId = IdOf(body) }, stop);
+        await _client.SendMessageAsync(new SendMessageRequest { QueueUrl = address, MessageBody = body, MessageGroupId = group, MessageDeduplicationId = ComputeDeduplicationId(body) }, stop);
         return null;
     }, cancellationToken);
 
@@ -55,7 +55,7 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     {
         Message? message = null;
         // A receive counts as a read: a message is redelivered if the response is lost.
-        var answer = await AtAsync(queue, isRead: true, async (address, stop) =>
+        var answer = await CallQueueAsync(queue, isRead: true, async (address, stop) =>
         {
             var received = await _client.ReceiveMessageAsync(new ReceiveMessageRequest { QueueUrl = address, MaxNumberOfMessages = 1, VisibilityTimeout = (int)MessageVisibility.Promised.TotalSeconds }, stop);
             message = received.Messages?.FirstOrDefault();
@@ -64,13 +64,13 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
         return answer.IsOk ? answer with { Receipt = message?.ReceiptHandle } : answer with { Type = OperationType.Fail };
     }
 
-    public Task<MessageAnswer> DeleteAsync(string queue, string receipt, CancellationToken cancellationToken) => AtAsync(queue, isRead: false, async (address, stop) =>
+    public Task<MessageAnswer> DeleteAsync(string queue, string receipt, CancellationToken cancellationToken) => CallQueueAsync(queue, isRead: false, async (address, stop) =>
     {
         await _client.DeleteMessageAsync(address, receipt, stop);
         return null;
     }, cancellationToken);
 
-    public Task<MessageAnswer> CountAsync(string queue, CancellationToken cancellationToken) => AtAsync(queue, isRead: true, async (address, stop) =>
+    public Task<MessageAnswer> CountAsync(string queue, CancellationToken cancellationToken) => CallQueueAsync(queue, isRead: true, async (address, stop) =>
     {
         var found = await _client.GetQueueAttributesAsync(new GetQueueAttributesRequest { QueueUrl = address, AttributeNames = [QueueAttributeName.All] }, stop);
         var count = found.ApproximateNumberOfMessages + found.ApproximateNumberOfMessagesNotVisible
@@ -88,17 +88,17 @@ public sealed class MessageQueues(IPEndPoint server, TimeSpan limit, ConcurrentD
     /// Hashes a body into a deduplication ID, as SQS's content-based deduplication does. The ID is stored in an
     /// unencrypted key, so it must not contain the body.
     /// </summary>
-    private static string IdOf(string body) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(body)));
+    private static string ComputeDeduplicationId(string body) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(body)));
 
     /// <summary>Sends a request to a queue, first creating the queue if necessary.</summary>
-    private async Task<MessageAnswer> AtAsync(string queue, bool isRead, Func<string, CancellationToken, Task<string?>> ask, CancellationToken cancellationToken)
+    private async Task<MessageAnswer> CallQueueAsync(string queue, bool isRead, Func<string, CancellationToken, Task<string?>> ask, CancellationToken cancellationToken)
     {
         if (!addresses.ContainsKey(queue) && await CreateAsync(queue, cancellationToken) is { Type: not OperationType.Ok } failed)
             return failed with { Type = OperationType.Fail };
         return await AskAsync(isRead, stop => ask(addresses[queue], stop), cancellationToken);
     }
 
-    private Task<MessageAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) => AwsCall.AskAsync(
+    private Task<MessageAnswer> AskAsync(bool isRead, Func<CancellationToken, Task<string?>> ask, CancellationToken cancellationToken) => AwsCall.SendAsync(
         limit,
         async stop => new MessageAnswer(OperationType.Ok, null, await ask(stop)),
         error => new MessageAnswer(JsonOutcome.Of(error, isRead), AwsCall.Describe(error), null)

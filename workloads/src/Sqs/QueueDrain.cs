@@ -14,7 +14,7 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The maximum number of polls, which together last more than twice the visibility timeout.</summary>
-    private const int MostPauses = 50;
+    private const int MaxPolls = 50;
 
     /// <summary>
     /// The number of consecutive empty receives that end the drain of a partitioned queue. A busy node ends a receive
@@ -36,7 +36,7 @@ internal sealed class QueueDrain(QueueReceipts receipts) : IDisposable
             return Completion.Failed(Failure.GivenUp, OperationValue.Nil, "another process is draining the queue");
         try
         {
-            for (var pause = 0; pause < MostPauses; pause++)
+            for (var pause = 0; pause < MaxPolls; pause++)
             {
                 while (await receipts.ReceiveAsync(queues, cancellationToken) is { IsOk: true, Text: { } message, Receipt: not null })
                     await TakeAsync(queues, message, cancellationToken);

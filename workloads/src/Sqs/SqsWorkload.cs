@@ -47,7 +47,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
     private const int UsesOfQueue = 200;
 
     /// <summary>One in this many received messages is not deleted.</summary>
-    private const int ReceivedForOneForgotten = 20;
+    private const int ReceivesPerSkippedDelete = 20;
 
     private readonly HotKeys _queues = new(tools.Random.Fork()) { MaxUses = UsesOfQueue };
     private readonly SharedQueues _shared = new();
@@ -107,7 +107,7 @@ public sealed class SqsWorkload(WorkloadTools tools) : SeparateWorkload, IDispos
             _queues.AddUnknown(KeySpace.Number(invocation.Key!));
         if (invocation.Function == FunctionName.Delete)
             _deletions.Remove(invocation);
-        if (invocation.Function == FunctionName.Receive && completion is { Type: OperationType.Ok, Value.IsNil: false } && tools.Random.Next(ReceivedForOneForgotten) > 0)
+        if (invocation.Function == FunctionName.Receive && completion is { Type: OperationType.Ok, Value.IsNil: false } && tools.Random.Next(ReceivesPerSkippedDelete) > 0)
             _deletions.Add(invocation with { Function = FunctionName.Delete, Value = completion.Value });
     }
 

@@ -52,16 +52,16 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     /// </summary>
     private readonly Dictionary<string, OperationValue> _firstSend = new(StringComparer.Ordinal);
 
-    /// <summary>The queue of the latest send, until <c>Approach</c> uses it.</summary>
-    private string? _filled;
+    /// <summary>The queue of the latest send, until <c>NextReceiptStep</c> uses it.</summary>
+    private string? _lastSendQueue;
     private (string Queue, string Receipt)? _held;
 
     public override ImmutableArray<Witness> Witnesses =>
     [
         Witness.Succeeded(Send),
         Replied(Receive, "ReceiptHandle", "no message was received"),
-        Replied(Delete, "{}", "no message was deleted") with { Generate = slot => Approach(slot, Delete) },
-        Replied(Change, "{}", "no visibility timeout was changed") with { Generate = slot => Approach(slot, Change) },
+        Replied(Delete, "{}", "no message was deleted") with { Generate = slot => NextReceiptStep(slot, Delete) },
+        Replied(Change, "{}", "no visibility timeout was changed") with { Generate = slot => NextReceiptStep(slot, Change) },
         Witness.Succeeded(Count),
         Witness.Optional(Send + Batch),
         Witness.Optional(Delete + Batch),
@@ -88,7 +88,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
             < 40 => InBatch(Send, queue, Enumerable.Range(0, 2 + tools.Random.Next(2)).Select(i => Message(slot, i))),
             < 64 => Single(Receive, queue, Take(1 + tools.Random.Next(2), tools.Random.Pick(Timeouts))),
             // With many clients, most queues retire before they have a receipt.
-            _ when receipts.Length == 0 => Approach(slot, Delete),
+            _ when receipts.Length == 0 => NextReceiptStep(slot, Delete),
             < 78 => Single(Delete, queue, Use(Recent(receipts), Delete)),
             < 84 => InBatch(Delete, queue, receipts.TakeLast(2).Select(receipt => Use(receipt, Delete))),
             < 95 => Single(Change, queue, Use(Recent(receipts), Change)),
@@ -102,7 +102,7 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     {
         base.Invoked(invocation, slot);
         if (invocation.Value[0][0].Text is Send or Send + Batch)
-            _lastSend[_filled = invocation.Key!] = invocation.Value;
+            _lastSend[_lastSendQueue = invocation.Key!] = invocation.Value;
     }
 
     public override void Completed(Invocation invocation, Completion completion)
@@ -211,10 +211,10 @@ internal sealed class SqsModelWorkload(WorkloadTools tools) : ServiceWorkload(
     /// Generates the next step (send, receive, then <c>operation</c>) towards using a valid receipt. Randomly chosen
     /// receipts are seldom valid.
     /// </summary>
-    private Invocation Approach(OperationSlot slot, string operation)
+    private Invocation NextReceiptStep(OperationSlot slot, string operation)
     {
-        var (held, filled) = (_held, _filled);
-        (_held, _filled) = (null, null);
+        var (held, filled) = (_held, _lastSendQueue);
+        (_held, _lastSendQueue) = (null, null);
         return held is var (queue, receipt) ? Single(operation, queue, Use(receipt, operation))
             : filled is not null ? Single(Receive, filled, Take(1, Timeouts[^1]))
             : Probe(slot);

@@ -68,8 +68,8 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             NotCompared = [.. _ledger.Omissions],
             Notes = [.. ListOddLines(minClusters: 2)],
         };
-        var stored = $"admin: the base's answers were stored for {pair.Recalled} of {done} clusters";
-        return Judge.AddExits(pair.Recalled > 0 ? report with { Notes = report.Notes.Add(stored) } : report, pair);
+        var stored = $"admin: the base's answers were stored for {pair.CacheHits} of {done} clusters";
+        return Judge.AddExits(pair.CacheHits > 0 ? report with { Notes = report.Notes.Add(stored) } : report, pair);
     }
 
     private static bool ChangesState(Reply reply) =>
@@ -83,14 +83,14 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
 
     private static bool Repeats(Suspect suspect, Trial trial, int at) => (trial.Differs(at) || trial.EndsBoth(at))
         && trial.Baseline[at].Matches(suspect.Expected) && trial.NameSymptom(at) == suspect.Symptom
-        && SuspectList.ShowFields([new(trial, at)], suspect);
+        && SuspectList.CoverAllFields([new(trial, at)], suspect);
 
     /// <summary>
     /// Checks whether reported differences of the same kind already cover every field that this one changes.
     /// </summary>
     private bool IsFound(Suspect suspect) =>
         _found.Select(one => one.Suspect).Where(one => one.Kind == suspect.Kind).ToList() is [_, ..] same
-        && (suspect.Expected.IsSuccess != suspect.Actual.IsSuccess || SuspectList.ShowFields(same, suspect));
+        && (suspect.Expected.IsSuccess != suspect.Actual.IsSuccess || SuspectList.CoverAllFields(same, suspect));
 
     private IEnumerable<string> ListOddLines(int minClusters) =>
         Logs.Baseline.Except(Logs.Candidate, minClusters).Select(kind => $"Only the base logs: {kind}").Concat(
@@ -182,7 +182,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
         foreach (var suspect in suspects.Where(one => !IsFound(one)))
         {
             var at = places[suspect.At];
-            var judged = suspect with { Opinion = await Judge.AskAsync(suspect, stop) };
+            var judged = suspect with { Opinion = await Judge.AssessAsync(suspect, stop) };
             var shrunk = await ShrinkAsync(new(trial with { Sequence = trial.Sequence.Take(at + 1) }, at), stop);
 
             // Shrinking is time-limited, so the approval line comes from the unshrunk lifecycle to stay stable.
@@ -223,7 +223,7 @@ internal sealed class AdminComparison(TwinPair pair, RequestTable table, TimePro
             var fewer = suspect.Sequence with { Requests = [rows[0], .. kept, Pause, rows[^1]] };
             var found = new Suspect(await pair.SendAsync(fewer, stop), kept.Count + 2);
             if (found.Trial.Findings.Contains(found.At) && found.Kind == original.Kind)
-                suspect = SuspectList.ShowFields([found], original) ? found : suspect;
+                suspect = SuspectList.CoverAllFields([found], original) ? found : suspect;
         }
     }
 }

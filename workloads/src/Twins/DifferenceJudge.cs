@@ -47,7 +47,7 @@ internal sealed class DifferenceJudge
 
     /// <summary>Returns the ID of the first issue that matches a node's exit, or null.</summary>
     public static string? FindIssue(NodeError? exit, IEnumerable<KnownIssue> issues) =>
-        exit is null ? null : issues.FirstOrDefault(issue => Lists(issue, exit))?.Id;
+        exit is null ? null : issues.FirstOrDefault(issue => MatchesExit(issue, exit))?.Id;
 
     /// <param name="again">
     /// The candidate's reply in another trial. If it differs, the approval line records the reply as varying.
@@ -112,13 +112,13 @@ internal sealed class DifferenceJudge
     /// <summary>
     /// Determines which build's reply is correct, using the protocol's model and then a real Redis server.
     /// </summary>
-    public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
+    public async Task<Opinion> AssessAsync(Suspect suspect, CancellationToken stop)
     {
         if (suspect.Actual is { IsLost: true, Exit: var exit })
             return new() { Wrong = exit is null ? NoAnswer : "no request may end a node" };
         if (suspect.Actual.IsServerError && !suspect.Expected.IsServerError)
             return new() { Wrong = "a healthy node reports an error of its own" };
-        var model = ModelOpinion.Ask(suspect, Known, Listed);
+        var model = ModelOpinion.Assess(suspect, Known, Listed);
         if (model.Wrong is not null || suspect.Sequence.Table.Protocol != RequestTable.Redis
             || suspect.Sequence.Requests.Any(row => RawKvCall.Find(row) is not null))
             return model;
@@ -146,7 +146,7 @@ internal sealed class DifferenceJudge
     }
 
     private string? FindOpenBug(NodeError exit) =>
-        Known.FirstOrDefault(issue => Lists(issue, exit) || Resembles(issue, exit))?.Id;
+        Known.FirstOrDefault(issue => MatchesExit(issue, exit) || Resembles(issue, exit))?.Id;
 
     private static TwinDifference DescribeHang(Suspect hang, string side) => new(
         $"{hang.Sequence.Table.Protocol}: only the {side} node stopped answering{hang.Sequence.Route.Description}",
@@ -164,7 +164,7 @@ internal sealed class DifferenceJudge
     /// Checks whether an exit matches an issue. Patterns that require on-disk evidence are skipped, because alone they
     /// match too much.
     /// </summary>
-    private static bool Lists(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
+    private static bool MatchesExit(KnownIssue issue, NodeError exit) => issue.Signature.Contains(FormatSignature(exit))
         || issue.Explanations.OfType<NodeDownExplanation>().Any(down => down.Lists(FormatSignature(exit))
             || (down is { Proof: StopProof.None, Error: { } error } && KnownIssue.Pattern(error).IsMatch(exit.Text)));
 

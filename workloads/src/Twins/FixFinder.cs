@@ -18,7 +18,7 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     public async Task<Opinion> AskAsync(Suspect suspect, CancellationToken stop)
     {
         suspect = isReversed ? suspect with { Trial = suspect.Trial.Swap() } : suspect;
-        var opinion = await judge.AskAsync(suspect, stop);
+        var opinion = await judge.AssessAsync(suspect, stop);
         return opinion is { IsRejected: false, Fixes: null }
             ? opinion with { Fixes = await FindAsync(suspect with { Opinion = opinion }, stop) }
             : opinion;
@@ -27,9 +27,9 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
     /// <summary>No referee judges some refusals. One is a bug's own if its file names that very error.</summary>
     private static bool NamesRefusal(RequestRow row, Suspect suspect) =>
         suspect.Expected.IsError && Names(row, suspect.Actual.Sent.Operation) && row.Wrong is not null
-        && row.Judge(suspect.Expected.Raw, Placeholders.ShownNamespace) == Verdict.Invalid
+        && row.Check(suspect.Expected.Raw, Placeholders.ShownNamespace) == Verdict.Invalid
         && ((suspect.Opinion.IsPlausible && suspect.Actual.IsSuccess)
-            || row.Judge(suspect.Actual.Raw, Placeholders.ShownNamespace) == Verdict.Valid);
+            || row.Check(suspect.Actual.Raw, Placeholders.ShownNamespace) == Verdict.Valid);
 
     private static bool Names(RequestRow? row, string? operation) =>
         row?.Text.Split(' ', '\'').Contains(operation, StringComparer.Ordinal) == true;
@@ -95,7 +95,7 @@ internal sealed class FixFinder(TwinPair pair, DifferenceJudge judge, bool isRev
         {
             [.., { Exit: not null }] => Verdict.Invalid,
             [] or [.., { IsLost: true }] => Verdict.Unknown,
-            var replies => row.Judge(new RowReply(row, [replies]).Json, pair.LastNamespace),
+            var replies => row.Check(new RowReply(row, [replies]).Json, pair.LastNamespace),
         };
     }
 }

@@ -28,7 +28,7 @@ internal static class ModelOpinion
 
     /// <param name="open">The bugs that the candidate may still have.</param>
     /// <param name="listed">The bugs that it may have fixed.</param>
-    public static Opinion Ask(Suspect suspect, IEnumerable<KnownIssue> open, IEnumerable<KnownIssue> listed)
+    public static Opinion Assess(Suspect suspect, IEnumerable<KnownIssue> open, IEnumerable<KnownIssue> listed)
     {
         var (protocol, count) = (suspect.Sequence.Table.Protocol, suspect.Sequence.Requests.Length);
         List<Reply> before = [.. suspect.Trial.Baseline.Take(count)], after = [.. suspect.Trial.Candidate.Take(count)];

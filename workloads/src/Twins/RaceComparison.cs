@@ -39,7 +39,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
     public async Task CompareAsync(List<RequestSequence> races, CancellationToken stop)
     {
         List<RequestSequence> all = [.. races.SelectMany(race => Enumerable.Repeat(race, Rounds))];
-        var trials = (await pair.SendTogetherAsync(all, usesStore: false, stop)).Where(IsWhole);
+        var trials = (await pair.SendTogetherAsync(all, usesStore: false, stop)).Where(IsComplete);
         foreach (var same in trials.GroupBy(trial => trial.Sequence))
         {
             var seen = same.Select(trial => $"{trial.Baseline[^1].Value}");
@@ -55,7 +55,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
             ? fields.Select(one => one.Key)
             : row.Arguments.Split(' ').Where(word => word.Length > 1 && word.All(char.IsAsciiLetterUpper)).Take(1));
 
-    private static bool IsWhole(Trial trial) => !trial.HasLoss && trial.Comparable == trial.Sequence.Requests.Length;
+    private static bool IsComplete(Trial trial) => !trial.HasLoss && trial.Comparable == trial.Sequence.Requests.Length;
 
     private async Task ExamineAsync(RequestSequence race, string outcome, CancellationToken stop)
     {
@@ -97,7 +97,7 @@ internal sealed class RaceComparison(TwinPair pair, Action<string> progress)
         for (var count = 0; hits < Hits && count < (hits + 2) * MaxReplays / Hits; count++)
         {
             var trial = await pair.SendAsync(race, stop);
-            if (!IsWhole(trial) || $"{trial.Baseline[^1].Value}" == outcome)
+            if (!IsComplete(trial) || $"{trial.Baseline[^1].Value}" == outcome)
                 return null;
             usual.Add($"{trial.Baseline[^1].Value}");
             hits += $"{trial.Candidate[^1].Value}" == outcome ? 1 : 0;

@@ -22,19 +22,19 @@ internal sealed class RoundModel(string space, IReadOnlySet<string> otherBugs)
     private readonly List<Operation> _history = [];
     private readonly List<(RequestRow Row, int End)> _rows = [];
     private string? _protocol;
-    private bool _isCut;
+    private bool _isTruncated;
 
     /// <summary>Adds a row, with the times at which it was sent and answered.</summary>
     public void Add(RowReply sent, TimeSpan began, TimeSpan ended)
     {
         _protocol ??= sent.Row.Protocol;
-        if (_isCut || sent.Sides is [[{ Sent.Operation: Request.Sleep or "CreateBucket" }]])
+        if (_isTruncated || sent.Sides is [[{ Sent.Operation: Request.Sleep or "CreateBucket" }]])
             return;
         var sides = sent.Sides.Select(side => _protocol == sent.Row.Protocol ? ListCalls(side) : [null]).ToList();
 
         // Of several calls on one side of a race, it is not known which overlapped the other side.
-        _isCut = sides.Exists(calls => calls.Contains(null) || (sides.Count > 1 && calls.Count > 1));
-        if (_isCut)
+        _isTruncated = sides.Exists(calls => calls.Contains(null) || (sides.Count > 1 && calls.Count > 1));
+        if (_isTruncated)
             return;
         var waves = sides.SelectMany(calls => calls.OfType<Exchange>()).Chunk(sides.Count).ToList();
         foreach (var (at, wave) in waves.Index())

@@ -33,14 +33,14 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     /// <summary>
     /// The first difference of each cause, the reported differences, and the shrunk differences, respectively.
     /// </summary>
-    private readonly List<Suspect> _leaders = [], _reported = [], _shrunk = [];
+    private readonly List<Suspect> _firstExamples = [], _reported = [], _shrunk = [];
 
     private int _failures;
 
-    public bool IsWriter(Request request) => _leaders.Exists(one => one.Writer == request.Operation);
+    public bool IsWriter(Request request) => _firstExamples.Exists(one => one.Writer == request.Operation);
 
     public bool EndsCandidate(Request request) =>
-        _leaders.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
+        _firstExamples.Exists(one => one.Actual.IsLost && !one.EndsBoth && one.Actual.Sent.Name == request.Name);
 
     public async Task<ReplayResult> ExamineAsync(Suspect suspect, CancellationToken stop)
     {
@@ -52,13 +52,13 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             return ReplayResult.Repeated;
         }
 
-        if (FindLeader(suspect) is null)
+        if (FindFirstExample(suspect) is null)
         {
             if (await ReplayAsync(suspect, stop) is not ReplayResult.Repeated and var result)
                 return result;
             progress($"Shrinking: {suspect.Symptom}");
-            _leaders.Add(await ShrinkAsync(suspect, stop));
-            await ReportAsync(_leaders[^1], stop);
+            _firstExamples.Add(await ShrinkAsync(suspect, stop));
+            await ReportAsync(_firstExamples[^1], stop);
         }
 
         if (suspect.Actual.IsLost || _failures >= MaxFailures || IsGrouped(suspect) || IsRecurrence(suspect))
@@ -68,7 +68,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             return ReplayResult.Repeated;
         var replay = await ReplayAsync(shrunk, stop);
         if (replay == ReplayResult.Repeated)
-            await ReportAsync(shrunk with { Like = FindLeader(shrunk)?.Cause }, stop);
+            await ReportAsync(shrunk with { Like = FindFirstExample(shrunk)?.Cause }, stop);
         else
             _shrunk.Remove(shrunk);
         return replay;
@@ -110,7 +110,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     }
 
     /// <summary>Whether some examples show every field that a difference changes.</summary>
-    public static bool ShowFields(IEnumerable<Suspect> examples, Suspect suspect) =>
+    public static bool CoverAllFields(IEnumerable<Suspect> examples, Suspect suspect) =>
         !suspect.Changes.Select(change => change.Field)
             .Except(examples.SelectMany(one => one.Changes, (_, change) => change.Field), StringComparer.Ordinal).Any();
 
@@ -132,7 +132,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         var confirmed = _shrunk.FindAll(one => one.Opinion.ConfirmedBy is not null && one.SharesTrigger(suspect));
         var changes = similar.FindAll(one => one.Opinion.Fixes is null);
         return confirmed.Exists(one => one.Opinion.Fixes is not null)
-            || (changes.Count > 0 && (confirmed.Count > 0 || ShowFields(changes, suspect)));
+            || (changes.Count > 0 && (confirmed.Count > 0 || CoverAllFields(changes, suspect)));
     }
 
     /// <summary>
@@ -141,11 +141,11 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     private bool IsRecurrence(Suspect suspect)
     {
         if (suspect.Symptom == Trial.Reworded)
-            return ShowFields(_reported.Where(one => one.Kind == suspect.Kind), suspect);
+            return CoverAllFields(_reported.Where(one => one.Kind == suspect.Kind), suspect);
         var earlier = _shrunk.FindAll(one => one.RecursIn(suspect));
         return earlier.Count > 0 && (earlier.Exists(one => one.Opinion.IsRejected)
             || suspect.Trial.Findings.First() < suspect.At
-            || !ModelOpinion.Ask(suspect, judge.Known, judge.Listed).IsRejected);
+            || !ModelOpinion.Assess(suspect, judge.Known, judge.Listed).IsRejected);
     }
 
     /// <summary>Whether it is a further effect of a fixed bug that is already reported as back.</summary>
@@ -161,7 +161,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
         one.ErrorChange == change && one.Opinion.Fixes is null
         && ((one.Opinion.Wrong is not null && judge.Fails(judge.Describe(one, again: null)))
             || (suspect.Expected.IsError && one.Actual.IsServerError == suspect.Actual.IsServerError
-                && ShowFields([one], suspect) && ModelOpinion.Ask(suspect, judge.Known, judge.Listed).Wrong is null)));
+                && CoverAllFields([one], suspect) && ModelOpinion.Assess(suspect, judge.Known, judge.Listed).Wrong is null)));
 
     private ImmutableArray<string> ListGrouped(Suspect example) =>
     [
@@ -169,8 +169,8 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             .Select(one => one.Operation).Order(StringComparer.Ordinal),
     ];
 
-    private Suspect? FindLeader(Suspect suspect) => _leaders.Find(one => one.Explains(suspect))
-        ?? _leaders.Where(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
+    private Suspect? FindFirstExample(Suspect suspect) => _firstExamples.Find(one => one.Explains(suspect))
+        ?? _firstExamples.Where(one => one.Sequence.Table == suspect.Sequence.Table && one.Kind == suspect.Kind)
             .ElementAtOrDefault(MaxCausesPerSymptom - 1);
 
     private async Task ReportAsync(Suspect suspect, CancellationToken stop)
@@ -198,7 +198,7 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
     {
         var shrunk = await pair.ShrinkAsync(suspect, stop);
         if (!shrunk.Actual.IsLost)
-            shrunk = shrunk with { Writer = await pair.FindWriterAsync(shrunk, _leaders, stop) };
+            shrunk = shrunk with { Writer = await pair.FindWriterAsync(shrunk, _firstExamples, stop) };
         var opinion = await _fixes.AskAsync(shrunk, stop);
         if (opinion is { ConfirmedBy: null, Fixes: null } && !shrunk.Actual.IsLost && judge.FixedIds.Any()
             && (await _returns.AskAsync(shrunk, stop)).Fixes is { } id

@@ -94,7 +94,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
         var unconfirmed = _ledger.ListUnconfirmed().ToList();
         if (_ledger.IsCandidateErratic)
             unconfirmed.Add($"the {report.Candidate} node often gave other answers that replays did not repeat");
-        var stored = pair.Recalled > 0 ? $"; the base's answers to {pair.Recalled} sequences were stored" : "";
+        var stored = pair.CacheHits > 0 ? $"; the base's answers to {pair.CacheHits} sequences were stored" : "";
         report = report with
         {
             Protocols = [.. _ledger.ListProtocols()],
@@ -103,7 +103,7 @@ internal sealed class TwinComparison(TwinPair pair, IReadOnlyList<RequestTable> 
             HasUnconfirmed = unconfirmed.Count > 0,
             ErrorShares = [.. _errors.List()],
             NotCompared = [.. _ledger.Omissions, .. _errors.ListRefusingRoutes()],
-            Notes = _derived + pair.Recalled > 0 ? [$"{_derived} derived sequences were compared{stored}"] : [],
+            Notes = _derived + pair.CacheHits > 0 ? [$"{_derived} derived sequences were compared{stored}"] : [],
         };
         return Judge.AddExits(report, pair);
     }

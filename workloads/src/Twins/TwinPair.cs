@@ -22,7 +22,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
     public StoredAnswers? Stored { get; init; }
 
     /// <summary>The number of sequences that matched cached baseline replies.</summary>
-    public int Recalled { get; private set; }
+    public int CacheHits { get; private set; }
 
     /// <summary>The first request at which only the candidate stopped answering, without an exit.</summary>
     public Suspect? Hang { get; private set; }
@@ -61,7 +61,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         var isStored = Stored.Matches(id, now, logs.Candidate.Latest);
         if (isStored)
             logs.Baseline.AddLatestOf(logs.Candidate);
-        Recalled += isStored ? 1 : 0;
+        CacheHits += isStored ? 1 : 0;
         var trial = new Trial(sequence, isStored ? now : await baseline.SendAsync(sequence, space, stop), now);
         RecordExits(trial);
         return Keep(trial);
@@ -95,7 +95,7 @@ internal sealed class TwinPair(ITwin baseline, ITwin candidate, TimeProvider tim
         foreach (var (at, now) in replies[1].Index())
         {
             var old = store?.Has(ids[at]) != true ? replies[0][next++] : store.Matches(ids[at], now) ? now : [];
-            Recalled += old == now ? 1 : 0;
+            CacheHits += old == now ? 1 : 0;
             trials.Add(new(sequences[at], old, now));
         }
 

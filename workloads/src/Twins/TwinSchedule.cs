@@ -78,7 +78,7 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
         [
             Route.Follower,
             Route.OwnKeys,
-            .. Enumerable.Range(0, borders).Select(_ => InternalNames.DrawBorders(random)),
+            .. Enumerable.Range(0, borders).Select(_ => InternalNames.CreateRandomRanges(random)),
             .. settings.Select(row =>
                 Route.Direct with { Setting = row, Description = $" with the setting {row.Name}" }),
         ];
@@ -90,19 +90,19 @@ internal sealed partial class TwinSchedule(IReadOnlyList<RequestTable> tables, u
     public List<RequestSequence> DrawOriginals()
     {
         _derivations = [.. tables.SelectMany(table => Derivation.Begin(table, _randoms[table]))];
-        return Mix(_derivations.SelectMany(section => section.ListOriginals()));
+        return Interleave(_derivations.SelectMany(section => section.ListOriginals()));
     }
 
     /// <summary>Returns the sequences derived from the last result of <c>DrawOriginals</c>.</summary>
     /// <param name="isAccepted">Whether an original request succeeded on the baseline.</param>
-    public List<RequestSequence> Derive(Predicate<Request> isAccepted) => Mix(_derivations.GroupBy(one => one.Table)
+    public List<RequestSequence> Derive(Predicate<Request> isAccepted) => Interleave(_derivations.GroupBy(one => one.Table)
         .SelectMany(same => Derivation.List(same, isAccepted, _randoms[same.Key])));
 
     /// <summary>
     /// Interleaves the protocols' sequences by weight. Redis gets a triple share, because it has more operations than
     /// the others combined.
     /// </summary>
-    private List<RequestSequence> Mix(IEnumerable<RequestSequence> sequences)
+    private List<RequestSequence> Interleave(IEnumerable<RequestSequence> sequences)
     {
         var spent = tables.ToDictionary(table => table, _ => 0.0);
         var timed = sequences.Select(one => (Sequence: one, At: spent[one.Table] += Weigh(one))).ToList();

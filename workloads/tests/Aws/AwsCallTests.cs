@@ -10,7 +10,7 @@ public sealed class AwsCallTests
     [TestCase(typeof(TaskCanceledException))]
     public async Task Every_kind_of_timeout_is_indeterminate(Type error)
     {
-        var outcome = await AwsCall.AskAsync<OperationType>(
+        var outcome = await AwsCall.SendAsync<OperationType>(
             TimeSpan.FromMinutes(1), _ => throw (Exception)Activator.CreateInstance(error)!, trouble => JsonOutcome.Of(trouble, isRead: false), CancellationToken.None);
 
         Assert.That(outcome, Is.EqualTo(OperationType.Info));

@@ -75,8 +75,8 @@ internal sealed class LifeComparisonTests
         var found = report.Differences.Single();
         Assert.That((report.Verdict, found.Approval, found.Requests.Length), Is.EqualTo((Verdict.Invalid, (string?)null, 3)));
         var row = RequestFile.Parse(found.Reproduction!, "life.txt").Rows[^1];
-        Assert.That(row.Judge(new LifeOutcome().ToJson(), ""), Is.EqualTo(Verdict.Valid));
-        Assert.That(row.Judge(once(Life.Parse("lone, rotate-raft"), 0, new()).ToJson(), ""), Is.EqualTo(Verdict.Invalid));
+        Assert.That(row.Check(new LifeOutcome().ToJson(), ""), Is.EqualTo(Verdict.Valid));
+        Assert.That(row.Check(once(Life.Parse("lone, rotate-raft"), 0, new()).ToJson(), ""), Is.EqualTo(Verdict.Invalid));
     }
 
     [Test]

@@ -13,7 +13,7 @@ public sealed class KeyEndingTests
     [Test]
     public void A_key_is_recognized_whatever_its_ending()
     {
-        var keys = new KeySpace('q') { Endings = Awkward.ListEndings([]) };
+        var keys = new KeySpace('q') { Endings = EdgeCases.ListEndings([]) };
         var numbers = Enumerable.Range(0, 100).ToList();
 
         Assert.That(numbers.Select(keys.Name), Does.Contain("q9.d|1").And.Contain("q10"));

@@ -61,7 +61,7 @@ public sealed class RequestShrinkerTests
             new Request("DeleteMessage", new JsonObject { ["QueueUrl"] = "u3", ["ReceiptHandle"] = "old" }));
 
         var lines = Format(
-            "sqs", SqsModelWorkload.Kind, RecordedRequest.Cut(Record([[delete]]), Sought with { Key = "u3" }));
+            "sqs", SqsModelWorkload.Kind, RecordedRequest.Extract(Record([[delete]]), Sought with { Key = "u3" }));
 
         Assert.That(lines[0], Does.Contain("sqs create-queue").And.Contain("u3.fifo"));
         Assert.That(lines[1], Does.Contain("sqs delete-message").And.Contain("PASTE-ReceiptHandle-HERE"));
@@ -73,7 +73,7 @@ public sealed class RequestShrinkerTests
             .Select(words => RedisProgram.Of(RedisHistory.Command, words[1].Split('.')[0], [words])).ToArray()));
         var shrinker = new RequestShrinker("redis", Sought, _ => Start(createNode()), TimeProvider.System);
 
-        var found = await shrinker.RunAsync(RecordedRequest.Cut(history, Sought), TimeSpan.MaxValue, default);
+        var found = await shrinker.RunAsync(RecordedRequest.Extract(history, Sought), TimeSpan.MaxValue, default);
         return found is var (requests, _) ? Format("redis", RedisModelWorkload.Kind, requests) : null;
 
         static Task<Func<IClient>> Start(IClient node) => Task.FromResult<Func<IClient>>(() => node);

@@ -34,7 +34,7 @@ internal sealed class RightRepliesTests
     private static async Task<string?> AddAsync(string text, Func<JsonNode?> correct, Func<JsonNode?> tested)
     {
         var rows = RequestFile.Parse($"{text} => {{}}", "file").Rows;
-        return (await RightReplies.AddAsync(rows, Send(correct), Send(tested)))?.Single();
+        return (await ExpectedReplies.AddAsync(rows, Send(correct), Send(tested)))?.Single();
 
         static Func<RequestRow, string, Task<RowReply>> Send(Func<JsonNode?> node) => (row, _) => Task.FromResult(
             new RowReply(row, row.Sides.ConvertAll(side => side.ConvertAll(one => new Reply(one, node(), null)))));

@@ -63,7 +63,7 @@ internal sealed class RequestLanguageTests
     {
         var core = TableReader.ReadShipped();
 
-        Assert.That(core.Warnings.Concat(TableReader.AddFurther(core.Tables).Warnings), Is.Empty);
+        Assert.That(core.Warnings.Concat(TableReader.AddExtendedSections(core.Tables).Warnings), Is.Empty);
         Assert.That(core.Tables[0].Sections.Values.DistinctBy(section => section.Tier), Has.Exactly(3).Items);
     }
 
@@ -81,7 +81,7 @@ internal sealed class RequestLanguageTests
     [TestCase("pin v = \"\\xff \"\nGET k => \"${v}\"", "\"ÿ \"", ExpectedResult = Verdict.Valid)]
     [TestCase("""GET k => exactly {"a":1}""", """{"a":1,"b":2}""", ExpectedResult = Verdict.Invalid)]
     public Verdict A_reply_gets_the_verdict_that_its_row_specifies(string text, string reply) =>
-        ReadFile(text).DrawRound(1)[0].Judge(JsonNode.Parse(reply), "x");
+        ReadFile(text).DrawRound(1)[0].Check(JsonNode.Parse(reply), "x");
 
     [Test]
     public void A_section_takes_the_routes_that_it_names() => Assert.That(

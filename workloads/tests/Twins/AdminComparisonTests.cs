@@ -192,7 +192,7 @@ internal sealed class AdminComparisonTests
                     _ => RequestTable.Marker,
                 };
                 replies.Add(request.Operation == HangsOn
-                    ? Reply.Lose(request, "timeout") with { Exit = Exit }
+                    ? Reply.CreateLost(request, "timeout") with { Exit = Exit }
                     : new(request, reply, reply));
             }
 

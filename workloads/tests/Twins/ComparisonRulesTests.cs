@@ -226,8 +226,8 @@ internal sealed class ComparisonRulesTests
 
         var row = RequestFile.Parse(report.Differences[0].Reproduction!, "file").Rows.Single();
 
-        Assert.That(row.Judge(JsonNode.Parse(reply), "x"), Is.EqualTo(Verdict.Invalid));
-        Assert.That(row.Judge("", "x"), Is.EqualTo(Verdict.Valid));
+        Assert.That(row.Check(JsonNode.Parse(reply), "x"), Is.EqualTo(Verdict.Invalid));
+        Assert.That(row.Check("", "x"), Is.EqualTo(Verdict.Valid));
     }
 
     private static SetStore CountTwice(long count) => new() { RepeatCounts = count };

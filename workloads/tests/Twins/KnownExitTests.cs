@@ -55,7 +55,7 @@ internal sealed class KnownExitTests
     private static string? Find(int code, params string[] output)
     {
         var request = new Request("X", "");
-        var reply = Reply.Lose(request, "") with { Exit = NodeStops.ReadError(code, [.. output], output[^1]) };
+        var reply = Reply.CreateLost(request, "") with { Exit = NodeStops.ReadError(code, [.. output], output[^1]) };
         return Judge.FindKnownExit(new(new Trial(new(new RequestTable("admin"), [request]), [reply], [reply]), 0));
     }
 }

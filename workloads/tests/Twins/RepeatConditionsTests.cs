@@ -66,7 +66,7 @@ internal sealed class RepeatConditionsTests
     {
         var candidate = new Node
         {
-            Info = (node, row) => node.IsFirst && (node.IsCrowded || !recovers) ? Reply.Lose(row, "timeout") : null,
+            Info = (node, row) => node.IsFirst && (node.IsCrowded || !recovers) ? Reply.CreateLost(row, "timeout") : null,
         };
 
         return (await CompareAsync(new Node(), candidate)).Verdict;

@@ -42,7 +42,7 @@ internal sealed class SetStore : ITwin
         {
             Received.Add(request);
             if (request.Operation == CrashesOn || Received.Count == CrashesAt)
-                return Task.FromResult<List<Reply>>([.. replies, Reply.Lose(request, "lost") with { Exit = Exit }]);
+                return Task.FromResult<List<Reply>>([.. replies, Reply.CreateLost(request, "lost") with { Exit = Exit }]);
             var member = RedisWords.List(request)[^1];
             var count = RedisWords.List(request).Count > 3 ? RepeatCounts : 1L;
             JsonNode reply = request.Operation switch

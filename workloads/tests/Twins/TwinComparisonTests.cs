@@ -202,7 +202,7 @@ internal sealed class TwinComparisonTests
         Request[] rows = [new("SET", $"k 5 PX {lifetime}"), new("SLEEP", "50"), new("INCR", "k")];
         var trial = new Trial(new(new RequestTable(RequestTable.Redis), [.. rows]), Answer(1), Answer(6));
 
-        return ModelOpinion.Ask(new Suspect(trial, 2), [], []).Wrong is not null;
+        return ModelOpinion.Assess(new Suspect(trial, 2), [], []).Wrong is not null;
 
         List<Reply> Answer(long count) =>
             [new(rows[0], "OK", "OK"), new(rows[1], null, null), new(rows[2], count, count)];

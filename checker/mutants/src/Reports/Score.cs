@@ -27,7 +27,7 @@ internal sealed record Score(int Noticed, int Tried, int Population)
     /// <summary>
     /// Checks whether the upper confidence bound reaches <c>bar</c>, so that sampling error alone does not fail a run.
     /// </summary>
-    public bool Keeps(double bar) => Interval.High >= bar;
+    public bool Meets(double bar) => Interval.High >= bar;
 
     public override string ToString() =>
         FormattableString.Invariant($"{Share * 100:0.0} %") + (Tried < Population ? FormattableString.Invariant($" ({Interval.Low * 100:0.0} to {Interval.High * 100:0.0})") : "");

@@ -12,7 +12,7 @@ internal sealed class Trial(TestOrder order, double patience)
     /// <summary>
     /// The multiple of a test's normal steps or time after which, plus a fixed margin, it counts as an infinite loop.
     /// </summary>
-    private const int Endless = 20;
+    private const int TimeoutFactor = 20;
 
     private const long SpareSteps = 20_000_000;
     private const double SpareSeconds = 5;
@@ -29,11 +29,11 @@ internal sealed class Trial(TestOrder order, double patience)
                 fate = Fate.Survived;
                 var share = test.Name.FullName == lastBy ? 1 : patience / 4 / test.Seconds;
                 var isPart = share < 1 || test.IsCutOff;
-                var steps = isPart ? (long)(test.Steps * Math.Min(share, 1)) : (test.Steps * Endless) + SpareSteps;
-                var request = new Request(test.Name, mutant.Number, steps) { FromLoad = fromLoad, Seconds = (test.Seconds * Endless) + SpareSeconds };
+                var steps = isPart ? (long)(test.Steps * Math.Min(share, 1)) : (test.Steps * TimeoutFactor) + SpareSteps;
+                var request = new Request(test.Name, mutant.Number, steps) { FromLoad = fromLoad, Seconds = (test.Seconds * TimeoutFactor) + SpareSeconds };
                 var reply = worker.Ask(request);
                 spent += reply.Seconds;
-                if (reply.Ending == Ending.Passed || (reply.Ending == Ending.CutOff && isPart) || !IsTheMutantsDoing(worker, request, reply))
+                if (reply.Ending == Ending.Passed || (reply.Ending == Ending.CutOff && isPart) || !IsCausedByMutant(worker, request, reply))
                     continue;
                 order.Learn(mutant, test.Name.FullName);
                 return new Outcome(mutant.Id, reply.Ending == Ending.Failed ? Fate.Killed : Fate.Timeout, test.Name.FullName);
@@ -48,9 +48,9 @@ internal sealed class Trial(TestOrder order, double patience)
     /// again with it. If the control run fails too, both are repeated in fresh processes. A crashed process reports
     /// zero steps.
     /// </summary>
-    private static bool IsTheMutantsDoing(IWorker worker, Request request, Reply reply)
+    private static bool IsCausedByMutant(IWorker worker, Request request, Reply reply)
     {
-        var control = request with { Mutant = MutantSwitch.None, FromLoad = false, Steps = reply.Steps == 0 ? request.Steps : (2 * reply.Steps) + (SpareSteps / Endless) };
+        var control = request with { Mutant = MutantSwitch.None, FromLoad = false, Steps = reply.Steps == 0 ? request.Steps : (2 * reply.Steps) + (SpareSteps / TimeoutFactor) };
         if (Holds(worker.Ask(control)))
             return reply.Ending == Ending.CutOff || worker.Ask(request).Ending == reply.Ending;
         worker.Reset();

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Mutants.Workers;
 /// <summary>A pool of workers that share a job queue. Prints progress every 30 seconds.</summary>
 internal sealed class Crew(IReadOnlyList<IWorker> workers, TextWriter progress)
 {
-    private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(30);
 
     public IWorker First => workers[0];
 
@@ -16,7 +16,7 @@ internal sealed class Crew(IReadOnlyList<IWorker> workers, TextWriter progress)
     {
         var waiting = new ConcurrentQueue<TJob>(jobs);
         var clock = Stopwatch.StartNew();
-        using var timer = new Timer(_ => progress.WriteLine($"{jobs.Count - waiting.Count} of {jobs.Count} {what} after {clock.Elapsed.TotalSeconds:0} s"), state: null, TellEvery, TellEvery);
+        using var timer = new Timer(_ => progress.WriteLine($"{jobs.Count - waiting.Count} of {jobs.Count} {what} after {clock.Elapsed.TotalSeconds:0} s"), state: null, ProgressInterval, ProgressInterval);
         Task.WhenAll(workers.Select(worker => Task.Factory.StartNew(() => Drain(worker), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default))).GetAwaiter().GetResult();
 
         void Drain(IWorker worker)

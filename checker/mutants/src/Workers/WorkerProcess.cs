@@ -10,10 +10,10 @@ namespace Elastickv.Jepsen.Mutants.Workers;
 internal sealed class WorkerProcess(string[] tests, string mutated, CancellationToken stop) : IWorker, IDisposable
 {
     private const int MostCopies = 150;
-    private const int LookEveryMilliseconds = 250;
+    private const int PollMilliseconds = 250;
 
     /// <summary>The wall-clock limit as a multiple of the CPU time limit, for tests that block.</summary>
-    private const int Waiting = 10;
+    private const int WallClockFactor = 10;
 
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("jepsen-mutants-");
     private readonly HashSet<int> _copies = [];
@@ -28,7 +28,7 @@ internal sealed class WorkerProcess(string[] tests, string mutated, Cancellation
         {
             process.StandardInput.WriteLine(JsonSerializer.Serialize(request));
             var answer = process.StandardOutput.ReadLineAsync(stop).AsTask();
-            if (!Comes(answer, process, TimeSpan.FromSeconds(request.Seconds)))
+            if (!WaitForReply(answer, process, TimeSpan.FromSeconds(request.Seconds)))
                 return Lost(Ending.Hung);
             return answer.Result is { } line ? JsonSerializer.Deserialize<Reply>(line)! : Lost(Ending.Failed);
         }
@@ -53,14 +53,14 @@ internal sealed class WorkerProcess(string[] tests, string mutated, Cancellation
         _scratch.Delete(recursive: true);
     }
 
-    private bool Comes(Task answer, Process process, TimeSpan limit)
+    private bool WaitForReply(Task answer, Process process, TimeSpan limit)
     {
-        if (answer.Wait(LookEveryMilliseconds, stop))
+        if (answer.Wait(PollMilliseconds, stop))
             return true;
         var (used, began) = (process.TotalProcessorTime, Stopwatch.GetTimestamp());
-        while (!answer.Wait(LookEveryMilliseconds, stop))
+        while (!answer.Wait(PollMilliseconds, stop))
         {
-            if (process.TotalProcessorTime - used > limit || Stopwatch.GetElapsedTime(began) > limit * Waiting)
+            if (process.TotalProcessorTime - used > limit || Stopwatch.GetElapsedTime(began) > limit * WallClockFactor)
                 return false;
         }
 

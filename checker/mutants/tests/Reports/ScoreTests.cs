@@ -13,7 +13,7 @@ public sealed class ScoreTests
     {
         var score = new Score(noticed, tried, population);
 
-        Assert.That((score.ToString(), score.Keeps(0.85)), Is.EqualTo((told, keeps)));
+        Assert.That((score.ToString(), score.Meets(0.85)), Is.EqualTo((told, keeps)));
     }
 
     [Test]

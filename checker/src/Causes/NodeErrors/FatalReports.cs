@@ -13,7 +13,7 @@ internal static partial class FatalReports
     /// The minimum number of words for a panic message to identify a bug. Shorter messages and runtime errors get the
     /// function name in their signature.
     /// </summary>
-    private const int TellingWords = 4;
+    private const int MinDistinctiveWords = 4;
 
     public static IEnumerable<NodeError> Parse(IEnumerable<string> lines)
     {
@@ -67,7 +67,7 @@ internal static partial class FatalReports
         var words = Summarize(message);
         var needsPlace = !head.Value.Contains("panic", StringComparison.Ordinal)
             || message.StartsWith("runtime error", StringComparison.Ordinal)
-            || words.Split(' ').Length < TellingWords;
+            || words.Split(' ').Length < MinDistinctiveWords;
         var place = needsPlace ? FormatPlace(frames) : "";
         return new NodeError(lines[0], $"{head.Groups["kind"].Value.ToLowerInvariant()}: {words}".TrimEnd(' ', ':') + place)
         {

@@ -34,10 +34,10 @@ internal sealed class Bank : IInvariant
         observations.Count("total", total);
         var usual = statements.Find(statement => statement.Total == total && string.Equals(statement.Accounts, accounts, StringComparison.Ordinal)) ?? statements[0];
         foreach (var statement in statements)
-            Judge(statement, table[statement.Call], usual, table[usual.Call], observations);
+            Check(statement, table[statement.Call], usual, table[usual.Call], observations);
     }
 
-    private static void Judge(BankStatement statement, in Call call, BankStatement usual, in Call usualCall, Observations observations)
+    private static void Check(BankStatement statement, in Call call, BankStatement usual, in Call usualCall, Observations observations)
     {
         if (!string.Equals(statement.Accounts, usual.Accounts, StringComparison.Ordinal))
             observations.Violation(HistoryKinds.WrongAccounts,

@@ -25,7 +25,7 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
         }
 
         foreach (var read in Reads(table))
-            Judge(read, table, observations);
+            Check(read, table, observations);
     }
 
     /// <summary>
@@ -58,7 +58,7 @@ internal sealed class BankBalances(long? opening = null) : IInvariant
         return true;
     }
 
-    private void Judge(int number, CallTable table, Observations observations)
+    private void Check(int number, CallTable table, Observations observations)
     {
         var read = table[number];
         for (var i = 0; i < read.Value.Count; i++)

@@ -24,7 +24,7 @@ internal sealed class CausalPasts
         _clocks = new int[calls.Length][];
         var before = PlaceAll(numberOfProcess.Count);
         for (var call = 0; call < calls.Length && Cycle is null; call++)
-            Follow(call, before, sources, numberOfProcess.Count);
+            ComputeClocks(call, before, sources, numberOfProcess.Count);
     }
 
     /// <summary>A read and its source write, if that write causally depends on the read; otherwise null.</summary>
@@ -70,7 +70,7 @@ internal sealed class CausalPasts
     /// <summary>
     /// Computes the vector clocks of a call and its causal predecessors, depth first. Stops at a cycle.
     /// </summary>
-    private void Follow(int root, int[] before, int[] sources, int processes)
+    private void ComputeClocks(int root, int[] before, int[] sources, int processes)
     {
         var (open, entered) = (new Stack<int>([root]), new HashSet<int>());
         while (Cycle is null && open.TryPeek(out var call))

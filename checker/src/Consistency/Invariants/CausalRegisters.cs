@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 internal sealed class CausalRegisters : IInvariant
 {
     /// <summary>The maximum number of vector clock entries (calls times processes).</summary>
-    private const long MostClocks = 1L << 28;
+    private const long MaxClockEntries = 1L << 28;
 
     private readonly Dictionary<(string Key, OperationValue Value), int> _writers = [];
     private readonly Dictionary<int, int> _numberOfProcess = [];
@@ -36,7 +36,7 @@ internal sealed class CausalRegisters : IInvariant
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (IsRead(calls[read]))
-                Judge(calls, read, pasts, observations);
+                Check(calls, read, pasts, observations);
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class CausalRegisters : IInvariant
         {
             if (call.Function is FunctionName.Write && !_writers.TryAdd((call.Key ?? "", call.Value), calls.Count))
             {
-                observations.Doubt(HistoryKinds.WrittenTwice,
+                observations.Inconclusive(HistoryKinds.WrittenTwice,
                     $"{CallText.Of(call)} writes a value that was written before, so reads cannot be traced to one "
                         + "write.");
                 return null;
@@ -59,15 +59,15 @@ internal sealed class CausalRegisters : IInvariant
             calls.Add(call);
         }
 
-        if ((long)calls.Count * _numberOfProcess.Count <= MostClocks)
+        if ((long)calls.Count * _numberOfProcess.Count <= MaxClockEntries)
             return [.. calls];
-        observations.Doubt(EvidenceKinds.MemoryLimit,
+        observations.Inconclusive(EvidenceKinds.MemoryLimit,
             $"{calls.Count} operations of {_numberOfProcess.Count} processes are too many to check: check fewer keys "
                 + "or a shorter period.");
         return null;
     }
 
-    private void Judge(Call[] calls, int read, CausalPasts pasts, Observations observations)
+    private void Check(Call[] calls, int read, CausalPasts pasts, Observations observations)
     {
         var source = SourceOf(calls[read]);
         if (source is null && !IsInitial(calls[read].Value))

@@ -27,14 +27,14 @@ internal sealed class CounterInvariant(long initial = 0) : IInvariant
         foreach (var call in table)
         {
             if (call.IsOk && Model.Accepts(call) && Model.IsObservation(call))
-                Judge(call, BoundsOf(bounds, call), table, observations);
+                Check(call, BoundsOf(bounds, call), table, observations);
         }
     }
 
-    private static void Judge(in Call call, CounterBounds bounds, CallTable table, Observations observations)
+    private static void Check(in Call call, CounterBounds bounds, CallTable table, Observations observations)
     {
         observations.Reads++;
-        if (bounds.Explain(call))
+        if (bounds.CanExplain(call))
             return;
         var (least, most) = bounds.Of(call);
         observations.Violation(HistoryKinds.OutOfBounds, $"{CallText.Of(call)} saw an impossible count: the counter can only have been between {least} and {most}.", observations.HasViolations ? [call] : Proof(table, call, least, most));

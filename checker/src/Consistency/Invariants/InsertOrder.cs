@@ -26,10 +26,10 @@ internal sealed class InsertOrder : IInvariant
         observations.Reads = reads.Count;
         var ofKey = all.ToLookup(write => write.Key, StringComparer.Ordinal);
         foreach (var same in reads.GroupBy(read => read.Key, StringComparer.Ordinal))
-            Judge(same, same.Key is null || ofKey.Contains(null) ? all : [.. ofKey[same.Key]], observations, cancellationToken);
+            Check(same, same.Key is null || ofKey.Contains(null) ? all : [.. ofKey[same.Key]], observations, cancellationToken);
     }
 
-    private static void Judge(IEnumerable<Call> reads, List<Call> all, Observations observations, CancellationToken cancellationToken)
+    private static void Check(IEnumerable<Call> reads, List<Call> all, Observations observations, CancellationToken cancellationToken)
     {
         // A value written several times is attributed to its first write.
         var writes = all.Where(write => write.Outcome != OperationType.Fail).DistinctBy(write => write.Value).ToDictionary(write => write.Value);
@@ -37,11 +37,11 @@ internal sealed class InsertOrder : IInvariant
         foreach (var read in reads)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            Judge(read, writes, acknowledged, observations);
+            Check(read, writes, acknowledged, observations);
         }
     }
 
-    private static void Judge(in Call read, Dictionary<OperationValue, Call> writes, Call[] acknowledged, Observations observations)
+    private static void Check(in Call read, Dictionary<OperationValue, Call> writes, Call[] acknowledged, Observations observations)
     {
         var seen = new HashSet<OperationValue>();
         Call? latest = null;

@@ -38,6 +38,6 @@ internal sealed class MonotonicReads : IInvariant
     private static void Foreign(Observations observations, in Call call)
     {
         if (!call.Value.IsNil)
-            observations.Doubt(HistoryKinds.NotInModel, $"{CallText.Of(call)} is not a read of a number.");
+            observations.Inconclusive(HistoryKinds.NotInModel, $"{CallText.Of(call)} is not a read of a number.");
     }
 }

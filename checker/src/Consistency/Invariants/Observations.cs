@@ -13,7 +13,7 @@ internal sealed class Observations
     private readonly ImmutableArray<Finding>.Builder _violations = ImmutableArray.CreateBuilder<Finding>();
     private readonly SortedDictionary<string, long> _counts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _lastOfKind = new(StringComparer.Ordinal);
-    private Finding? _doubt;
+    private Finding? _inconclusive;
     private Call[] _proof = [];
 
     /// <summary>The number of observations checked. With none, the history cannot be called valid.</summary>
@@ -53,7 +53,7 @@ internal sealed class Observations
     }
 
     /// <summary>Records an inconclusive finding, which prevents a valid verdict. Only the first is kept.</summary>
-    public void Doubt(string kind, string message) => _doubt ??= new Finding(kind, message) { IsDoubt = true };
+    public void Inconclusive(string kind, string message) => _inconclusive ??= new Finding(kind, message) { IsDoubt = true };
 
     /// <summary>
     /// Records an unsupported operation as inconclusive. Unless it failed, violations on its key become unprovable.
@@ -61,7 +61,7 @@ internal sealed class Observations
     public void NotInModel(in Call call, string message)
     {
         if (call.Outcome == OperationType.Fail)
-            Doubt(HistoryKinds.NotInModel, message);
+            Inconclusive(HistoryKinds.NotInModel, message);
         else
             Unprovable(call.Key, HistoryKinds.NotInModel, message);
     }
@@ -69,18 +69,18 @@ internal sealed class Observations
     /// <summary>Records an inconclusive finding that makes a key neither valid nor invalid.</summary>
     public void Unprovable(string? key, string kind, string message)
     {
-        Doubt(kind, message);
+        Inconclusive(kind, message);
         Unknown.Add(key, new Finding(kind, message) { IsDoubt = true });
     }
 
     public CheckResult ToResult(string name, long operations)
     {
         if (Reads == 0)
-            Doubt(CoverageKinds.NoReads, "No read completed, so there is nothing to check.");
-        var verdict = _violations.Count > 0 ? Verdict.Invalid : _doubt is null ? Verdict.Valid : Verdict.Unknown;
+            Inconclusive(CoverageKinds.NoReads, "No read completed, so there is nothing to check.");
+        var verdict = _violations.Count > 0 ? Verdict.Invalid : _inconclusive is null ? Verdict.Valid : Verdict.Unknown;
         _counts["operations"] = operations;
         _counts["reads"] = Reads;
-        ImmutableArray<Finding> doubts = _doubt is null ? [] : [_doubt];
+        ImmutableArray<Finding> doubts = _inconclusive is null ? [] : [_inconclusive];
         return new CheckResult(name, verdict, [.. _violations, .. doubts], _counts.ToImmutableSortedDictionary(StringComparer.Ordinal))
         {
             Explanation = _proof.Length == 0 ? null : ViolationExplanation.Of(_violations[0], _proof),

@@ -29,6 +29,6 @@ internal sealed class SetFull(bool? allowStale) : IInvariant
         var isBroadcast = allowStale is null && table.Functions.Contains(FunctionName.Broadcast);
         observations.Consistency = isBroadcast ? "eventual" : null;
         foreach (var set in sets.Values)
-            set.Judge(table, allowStale ?? isBroadcast, observations, cancellationToken);
+            set.Check(table, allowStale ?? isBroadcast, observations, cancellationToken);
     }
 }

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Invariants;
 /// <summary>The adds and reads of one set. Calls must be added in invocation order.</summary>
 internal sealed class SetHistory
 {
-    private readonly Dictionary<OperationValue, ElementStory> _elements = [];
+    private readonly Dictionary<OperationValue, ElementHistory> _elements = [];
     private readonly List<Call> _reads = [];
 
     /// <summary>Adds a call. Returns false if it is not a set operation.</summary>
@@ -22,7 +22,7 @@ internal sealed class SetHistory
         return true;
     }
 
-    public void Judge(CallTable table, bool allowStale, Observations observations, CancellationToken cancellationToken)
+    public void Check(CallTable table, bool allowStale, Observations observations, CancellationToken cancellationToken)
     {
         observations.Reads += _reads.Count;
         for (var read = 0; read < _reads.Count; read++)
@@ -32,13 +32,13 @@ internal sealed class SetHistory
         }
 
         foreach (var (element, story) in _elements)
-            Judge(element, story, table, allowStale, observations);
+            Check(element, story, table, allowStale, observations);
     }
 
     private void AddElement(int number, in Call add)
     {
         if (!_elements.TryGetValue(add.Value, out var story))
-            _elements.Add(add.Value, story = new ElementStory { Add = number, FirstAdd = number, PossibleFrom = add.Start });
+            _elements.Add(add.Value, story = new ElementHistory { Add = number, FirstAdd = number, PossibleFrom = add.Start });
         if (!add.IsOk || add.End >= story.KnownFrom)
             return;
         story.Add = number;
@@ -82,7 +82,7 @@ internal sealed class SetHistory
         }
     }
 
-    private void Judge(OperationValue element, ElementStory story, CallTable table, bool allowStale, Observations observations)
+    private void Check(OperationValue element, ElementHistory story, CallTable table, bool allowStale, Observations observations)
     {
         if (!story.IsKnown)
             return;
@@ -98,7 +98,7 @@ internal sealed class SetHistory
     }
 
     /// <summary>Returns the last read that missed the element despite starting after it was confirmed, or -1.</summary>
-    private int LastMissing(ElementStory story)
+    private int LastMissing(ElementHistory story)
     {
         var seen = story.SeenBy.Count - 1;
         for (var read = _reads.Count - 1; read >= 0 && _reads[read].Start > story.KnownFrom; read--)
@@ -112,7 +112,7 @@ internal sealed class SetHistory
         return -1;
     }
 
-    private void Lost(OperationValue element, ElementStory story, CallTable table, int missing, Observations observations)
+    private void Lost(OperationValue element, ElementHistory story, CallTable table, int missing, Observations observations)
     {
         var add = table[story.Add];
         var last = story.SeenBy.Count == 0 ? "no read ever saw it" : $"the last read to see it was {CallText.Of(_reads[story.SeenBy[^1]])}, which began at {At(_reads[story.SeenBy[^1]])}";
@@ -124,7 +124,7 @@ internal sealed class SetHistory
             Proof(story, table, missing));
     }
 
-    private void Stale(OperationValue element, ElementStory story, CallTable table, int missing, bool allowStale, Observations observations)
+    private void Stale(OperationValue element, ElementHistory story, CallTable table, int missing, bool allowStale, Observations observations)
     {
         var add = table[story.Add];
         observations.Count("stable");
@@ -137,7 +137,7 @@ internal sealed class SetHistory
     }
 
     /// <summary>Returns the calls that confirm the element, followed by the read that missed it.</summary>
-    private Call[] Proof(ElementStory story, CallTable table, int missing) => table[story.Add].Precedes(_reads[missing])
+    private Call[] Proof(ElementHistory story, CallTable table, int missing) => table[story.Add].Precedes(_reads[missing])
         ? [table[story.Add], _reads[missing]]
         : [table[story.FirstAdd], _reads[story.KnownBy], _reads[missing]];
 

@@ -22,21 +22,21 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         foreach (var calls in Enumerable.Range(0, table.Count).GroupBy(number => hasKeys ? table[number].Key : null, StringComparer.Ordinal))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            new TotalQueue(inOrder).JudgeKey(calls, table, observations);
+            new TotalQueue(inOrder).CheckKey(calls, table, observations);
         }
     }
 
-    private void JudgeKey(IEnumerable<int> calls, CallTable table, Observations observations)
+    private void CheckKey(IEnumerable<int> calls, CallTable table, Observations observations)
     {
         foreach (var number in calls)
             Add(number, table[number], observations);
         foreach (var (value, element) in _elements)
-            JudgeTakes(value, element, table, observations);
-        JudgeLosses(table, observations);
+            CheckDequeues(value, element, table, observations);
+        CheckLosses(table, observations);
         if (inOrder)
         {
-            JudgeOrder(table, observations);
-            JudgeDrains(calls, table, observations);
+            CheckFifoOrder(table, observations);
+            CheckDrains(calls, table, observations);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         return element;
     }
 
-    private static void JudgeTakes(OperationValue value, QueuedElement element, CallTable table, Observations observations)
+    private static void CheckDequeues(OperationValue value, QueuedElement element, CallTable table, Observations observations)
     {
         if (element.TakenBy.Count > 0 && element.Attempts == 0)
             observations.Violation(
@@ -134,12 +134,12 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     /// Reports elements that were acknowledged before the queue was last found empty but never dequeued, unless
     /// indeterminate dequeues can account for them.
     /// </summary>
-    private void JudgeLosses(CallTable table, Observations observations)
+    private void CheckLosses(CallTable table, Observations observations)
     {
         var missing = _elements.Where(entry => entry.Value.Acknowledged.Count > entry.Value.TakenBy.Count).ToList();
         if (missing.Count > 0 && _lastEmpty < 0)
         {
-            observations.Doubt(HistoryKinds.NotDrained,
+            observations.Inconclusive(HistoryKinds.NotDrained,
                 $"{missing.Count} elements were not dequeued, but the queue was never seen empty: drain it at the end "
                     + "of the test.");
             return;
@@ -174,7 +174,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
     }
 
     /// <summary>Checks that each drain returns its elements in enqueue order.</summary>
-    private void JudgeDrains(IEnumerable<int> calls, CallTable table, Observations observations)
+    private void CheckDrains(IEnumerable<int> calls, CallTable table, Observations observations)
     {
         foreach (var drain in calls.Select(number => table[number]).Where(call => call.IsOk && call.Function is FunctionName.Drain))
         {
@@ -199,7 +199,7 @@ internal sealed class TotalQueue(bool inOrder) : IInvariant
         }
     }
 
-    private void JudgeOrder(CallTable table, Observations observations)
+    private void CheckFifoOrder(CallTable table, Observations observations)
     {
         var elements = new List<QueueElement>();
         foreach (var element in _elements.Values)

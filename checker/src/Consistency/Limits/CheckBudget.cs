@@ -6,11 +6,11 @@ namespace Elastickv.Jepsen.Checker.Consistency.Limits;
 internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, CancellationToken cancellationToken)
 {
     /// <summary>The number of loop steps between two time checks.</summary>
-    private const int StepsBetweenLooks = 1 << 16;
+    private const int StepsBetweenTimeChecks = 1 << 16;
 
     private readonly long _started = clock.GetTimestamp();
     private long _usedBytes;
-    private int _stepsLeft = StepsBetweenLooks;
+    private int _stepsLeft = StepsBetweenTimeChecks;
 
     public bool TimeIsUp => clock.GetElapsedTime(_started) >= limits.Time;
 
@@ -39,7 +39,7 @@ internal sealed class CheckBudget(SearchLimits limits, TimeProvider clock, Cance
         _stepsLeft -= steps;
         if (_stepsLeft > 0)
             return;
-        _stepsLeft = StepsBetweenLooks;
+        _stepsLeft = StepsBetweenTimeChecks;
         CheckTime();
     }
 

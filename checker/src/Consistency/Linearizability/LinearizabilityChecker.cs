@@ -25,7 +25,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
 
     /// <summary>The shorter explanation time limit for large partitions, where more time rarely helps.</summary>
     private static readonly TimeSpan TimeToExplainMany = TimeSpan.FromSeconds(1);
-    private const int Many = 500;
+    private const int LargePartitionCalls = 500;
 
     private readonly LinearizableModel _model = model ?? LinearizableModel.Register();
 
@@ -59,7 +59,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
         var budget = StartBudget(cancellationToken);
         var (result, wrong) = Decide(table, budget);
         decided?.Invoke(result);
-        return wrong is null ? result : Explain(result, wrong.Value, budget.ShortenTo(wrong.Value.Partition.Count < Many ? TimeToExplain : TimeToExplainMany));
+        return wrong is null ? result : Explain(result, wrong.Value, budget.ShortenTo(wrong.Value.Partition.Count < LargePartitionCalls ? TimeToExplain : TimeToExplainMany));
     }
 
     /// <summary>Replaces the partition's finding with a minimized proof, and attaches its text and picture.</summary>
@@ -82,7 +82,7 @@ public sealed class LinearizabilityChecker(LinearizableModel? model = null, Sear
     private (CheckResult Result, (Partition Partition, Finding? Finding)? Wrong) Decide(CallTable table, SearchBudget budget)
     {
         var partitions = Split(table);
-        using var judge = new PartitionJudge(_model, budget, StopsAtProof);
+        using var judge = new PartitionScheduler(_model, budget, StopsAtProof);
         var outcomes = judge.Decide(partitions);
         var result = Summarise(table, partitions, [.. outcomes.OfType<PartitionOutcome>()]);
         var wrong = Enumerable.Range(0, partitions.Length).Where(i => outcomes[i]?.Verdict == Verdict.Invalid).ToArray();

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 /// <param name="limits">The total time and the process memory allowed.</param>
 public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeProvider clock)
 {
-    private const int EventsBetweenLooks = 1 << 12;
+    private const int EventsBetweenCancellationChecks = 1 << 12;
 
     /// <summary>The extra time that a model gets before it is cancelled, and again before it is abandoned.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(200);
@@ -36,7 +36,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var token = stop.Token;
-        var progress = new JudgeProgress(clock);
+        var progress = new HistoryCheckProgress(clock);
         var work = Task.Run(() => Judge(input, request, progress, token), CancellationToken.None);
         await Task.WhenAny(work, Task.Delay(limits.Time + Grace, clock, token));
         await stop.CancelAsync();
@@ -56,7 +56,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
         }
     }
 
-    private Judgement Judge(HistoryInput input, CheckRequest request, JudgeProgress progress, CancellationToken stop)
+    private Judgement Judge(HistoryInput input, CheckRequest request, HistoryCheckProgress progress, CancellationToken stop)
     {
         var check = model.Begin(request with { Clock = clock, NilIsUnknown = input.NilIsUnknown });
         progress.Check = check;
@@ -82,7 +82,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
         return new Judgement(report, progress.Events, progress.ParseTime, progress.CheckTime);
     }
 
-    private static void Read(HistoryInput input, IHistoryCheck check, JudgeProgress progress, CancellationToken stop)
+    private static void Read(HistoryInput input, IHistoryCheck check, HistoryCheckProgress progress, CancellationToken stop)
     {
         if (check is IFileHistoryCheck itself)
         {
@@ -97,7 +97,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
         var events = 0L;
         foreach (var operation in input.ReadAll())
         {
-            if (events++ % EventsBetweenLooks == 0)
+            if (events++ % EventsBetweenCancellationChecks == 0)
             {
                 stop.ThrowIfCancellationRequested();
                 progress.Read(events);
@@ -109,7 +109,7 @@ public sealed class HistoryJudge(IHistoryModel model, SearchLimits limits, TimeP
         progress.Read(events);
     }
 
-    private Judgement GaveUp(JudgeProgress progress, string limit)
+    private Judgement GaveUp(HistoryCheckProgress progress, string limit)
     {
         if (progress.Check?.Found is { Result.Verdict: Verdict.Invalid } proven)
             return new Judgement(proven, progress.Events, progress.ParseTime, progress.CheckTime);

@@ -51,7 +51,7 @@ public static class HistoryModelCatalogue
             "txn [[append k v] [r k [v …]]]; each v is unique within its key"),
         new TransactionHistoryModel(TransactionModel.RwRegister,
             "txn [[w k v] [r k v]]; each v is unique within its key"),
-        new TransactionHistoryModel(TransactionModel.RwRegister, "rw-register under prefix consistency: readers agree on which write came first") { Name = "long-fork", Usual = "prefix" },
+        new TransactionHistoryModel(TransactionModel.RwRegister, "rw-register under prefix consistency: readers agree on which write came first") { Name = "long-fork", DefaultConsistency = "prefix" },
         new InvariantModel(
             "set-full",
             "add v (or broadcast v) and read: finds lost, stale and never-read elements",
@@ -94,7 +94,7 @@ public static class HistoryModelCatalogue
             "kafka",
             "txn, send, poll [[send k v] [poll]], assign, subscribe: logs with offsets",
             _ => new PerKey(() => new KafkaLogs()))
-            { Needs = HistoryNeeds.All, Lasting = KafkaLogs.Lasting },
+            { Needs = HistoryNeeds.All, MinimizableKinds = KafkaLogs.MinimizableKinds },
         new InvariantModel("stats",
             "any operations: counts outcomes; each function must succeed at least "
                 + "once", _ => new OperationStatistics())

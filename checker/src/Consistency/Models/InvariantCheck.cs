@@ -19,7 +19,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Models;
 internal sealed class InvariantCheck(string name, Func<IInvariant> create, HistoryNeeds needs, CheckRequest request, IReadOnlyCollection<string> lasting) : IFileHistoryCheck
 {
     /// <summary>The time limit for minimizing violations.</summary>
-    private static readonly TimeSpan TimeToProve = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinimizationTimeout = TimeSpan.FromSeconds(1);
 
     private readonly CallTable _table = new(needs);
 
@@ -37,7 +37,7 @@ internal sealed class InvariantCheck(string name, Func<IInvariant> create, Histo
         if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
             result = seen.Unknown.Complete(Judge(seen.Unknown.Unaffected(_table)), _table.Count);
         if (lasting.Count > 0 && result.Verdict == Verdict.Invalid && request.Explains)
-            result = new SmallestViolations(_table, lasting, needs, Judge, new CheckBudget(limits with { Time = TimeToProve }, request.Clock, cancellationToken)).Of(result);
+            result = new SmallestViolations(_table, lasting, needs, Judge, new CheckBudget(limits with { Time = MinimizationTimeout }, request.Clock, cancellationToken)).Of(result);
         return new CheckReport(result, result.Explanation) { Consistency = seen.Consistency };
 
         CheckResult Judge(CallTable table) => Observe(table).ToResult(name, table.Count);

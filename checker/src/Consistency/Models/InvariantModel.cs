@@ -18,7 +18,7 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
     /// <summary>
     /// The violation kinds whose proofs can be minimized, because other calls cannot explain them away.
     /// </summary>
-    public IReadOnlyCollection<string> Lasting { get; init; } = [];
+    public IReadOnlyCollection<string> MinimizableKinds { get; init; } = [];
 
     public bool HasInitial { get; init; }
 
@@ -28,5 +28,5 @@ internal sealed class InvariantModel(string name, string summary, Func<CheckRequ
     public bool NeedsValues { get; init; } = true;
 
     public IHistoryCheck Begin(CheckRequest request) =>
-        new InvariantCheck(name, () => create(request), Needs, request, Lasting) { NeedsValues = NeedsValues };
+        new InvariantCheck(name, () => create(request), Needs, request, MinimizableKinds) { NeedsValues = NeedsValues };
 }

@@ -23,17 +23,17 @@ internal sealed class MessageQueueCheck(CheckRequest request) : IFileHistoryChec
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
         var seen = new Observations();
-        var result = Judge(_calls, seen, limits, cancellationToken);
+        var result = Check(_calls, seen, limits, cancellationToken);
         if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
         {
-            var rest = Judge(seen.Unknown.Unaffected(_calls), new Observations(), limits, cancellationToken);
+            var rest = Check(seen.Unknown.Unaffected(_calls), new Observations(), limits, cancellationToken);
             result = seen.Unknown.Complete(rest, _calls.Count);
         }
 
         return new CheckReport(result, result.Explanation);
     }
 
-    private CheckResult Judge(
+    private CheckResult Check(
         CallTable calls, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
     {
         var groups = new MessageGroups(calls, observations).Split();

@@ -25,10 +25,10 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
     public CheckReport Decide(SearchLimits limits, CancellationToken cancellationToken)
     {
         var seen = new Observations();
-        var result = Judge(_events, seen, limits, cancellationToken);
+        var result = Check(_events, seen, limits, cancellationToken);
         if (result.Verdict == Verdict.Invalid && !seen.Unknown.IsEmpty)
         {
-            var rest = Judge(Unaffected(seen.Unknown), new Observations(), limits, cancellationToken);
+            var rest = Check(Unaffected(seen.Unknown), new Observations(), limits, cancellationToken);
             result = seen.Unknown.Complete(rest, result.Looked["operations"]);
         }
 
@@ -49,7 +49,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
             : open.Remove(operation.Process);
     }
 
-    private CheckResult Judge(
+    private CheckResult Check(
         IEnumerable<Operation> events, Observations observations, SearchLimits limits, CancellationToken cancellationToken)
     {
         var names = new MemberNames();
@@ -66,8 +66,8 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
         var whole = observations.ToResult(SortedSetModel.ModelName, events.Count(operation => operation.Type == OperationType.Invoke));
         ImmutableArray<CheckResult> scores =
         [
-            .. Judge(members.Registers, LinearizableModel.Register(), limits, cancellationToken),
-            .. Judge(members.Counters, LinearizableModel.Counter(), limits, cancellationToken),
+            .. Check(members.Registers, LinearizableModel.Register(), limits, cancellationToken),
+            .. Check(members.Counters, LinearizableModel.Counter(), limits, cancellationToken),
         ];
         return whole with
         {
@@ -78,7 +78,7 @@ internal sealed class SortedSetCheck(CheckRequest request) : IFileHistoryCheck
         };
     }
 
-    private IEnumerable<CheckResult> Judge(CallTable calls, LinearizableModel model, SearchLimits limits, CancellationToken cancellationToken)
+    private IEnumerable<CheckResult> Check(CallTable calls, LinearizableModel model, SearchLimits limits, CancellationToken cancellationToken)
     {
         if (calls.Count > 0)
             yield return new LinearizabilityChecker(model, limits, request.Clock) { StopsAtProof = !request.All }.CheckAndExplain(calls, cancellationToken);

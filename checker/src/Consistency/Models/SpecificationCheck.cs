@@ -139,7 +139,7 @@ internal abstract class SpecificationCheck<T>(string name, string store, T empty
             [
                 .. linearizability?.Findings.Where(IsProof) ?? [],
                 .. _differences.Where(finding => !finding.IsDeviation),
-                .. _uncovered.Where(finding => finding.Subject == DeviationSearch<T>.SeveralMoments),
+                .. _uncovered.Where(finding => finding.Subject == DeviationSearch<T>.NonSnapshotRead),
             ],
         };
         return new CheckReport(result, result.Explanation);

@@ -53,7 +53,7 @@ internal sealed class TransactionHistoryCheck : IFileHistoryCheck
         {
             var left = limits with { Time = limits.Time - _request.Clock.GetElapsedTime(started) };
             var report = CheckerOf(left, _request.Explains && Found is null).Check(table, cancellationToken);
-            results.Add(Name(key, report.Result));
+            results.Add(PrefixWithKey(key, report.Result));
             if (report.Result.Verdict != Verdict.Invalid)
                 continue;
             Found ??= new CheckReport(results[^1], report.Explanation);
@@ -64,7 +64,7 @@ internal sealed class TransactionHistoryCheck : IFileHistoryCheck
         return new CheckReport(Merge(results), Found?.Explanation);
     }
 
-    private static CheckResult Name(string? key, CheckResult result)
+    private static CheckResult PrefixWithKey(string? key, CheckResult result)
     {
         var prefix = key is null ? "" : $"key {PrintableText.Of(key)}: ";
         return result with { Findings = [.. result.Findings.Select(one => one with { Message = prefix + one.Message })] };

@@ -9,15 +9,15 @@ internal sealed class TransactionHistoryModel(TransactionModel model, string sum
     public string Name { get; init; } = model.Name();
 
     /// <summary>The default consistency model.</summary>
-    public string Usual { get; init; } = TransactionChecker.UsualConsistency;
+    public string DefaultConsistency { get; init; } = TransactionChecker.UsualConsistency;
 
     public string Summary => summary;
 
-    public IReadOnlyList<string> Consistencies => [Usual, .. ConsistencyModels.AllNames.Where(name => name != Usual)];
+    public IReadOnlyList<string> Consistencies => [DefaultConsistency, .. ConsistencyModels.AllNames.Where(name => name != DefaultConsistency)];
 
     public bool HasTransactions => true;
 
     public bool HasInitial => model == TransactionModel.RwRegister;
 
-    public IHistoryCheck Begin(CheckRequest request) => new TransactionHistoryCheck(model, request with { Consistency = request.Consistency ?? Usual });
+    public IHistoryCheck Begin(CheckRequest request) => new TransactionHistoryCheck(model, request with { Consistency = request.Consistency ?? DefaultConsistency });
 }

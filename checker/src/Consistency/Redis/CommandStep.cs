@@ -23,7 +23,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
     /// Limits on the keys and outcomes for which deviations are enumerated, since combinations grow exponentially.
     /// Beyond them, differences get generic names.
     /// </summary>
-    private const int MaxKeys = 4, MaxEnds = 64;
+    private const int MaxKeys = 4, MaxOutcomes = 64;
 
     /// <summary>
     /// Whether the command's keys are used concurrently. If so, an emptied collection that still exists is not
@@ -162,7 +162,7 @@ internal sealed class CommandStep(RedisCall call, int position) : ISpecifiedStep
                 ends.AddRange(Restore(key, lost));
             else if (ScriptTypes.FindSurvivor(after, key) is { } survivor)
                 ends.AddRange(Restore(key, survivor));
-            else if (after[key] is null && after.GetAside(Original, key) is { } set && ends.Count < MaxEnds)
+            else if (after[key] is null && after.GetAside(Original, key) is { } set && ends.Count < MaxOutcomes)
                 ends.AddRange(Restore(key, set).Concat(Restore(key, set with { Expiry = null })).Select(Survives));
         }
 

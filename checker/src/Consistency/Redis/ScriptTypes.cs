@@ -33,7 +33,7 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
     public IEnumerable<Outcome> Run(Keyspace before, string key, Func<Keyspace, IEnumerable<Outcome>> run)
     {
         var outcomes = run(before).ToList();
-        var usual = outcomes.Select(outcome => outcome with { Keyspace = Settle(outcome, key) });
+        var usual = outcomes.Select(outcome => outcome with { Keyspace = UpdateHiddenValues(outcome, key) });
         if (!outcomes[0].Reply.IsTypeError || command.Name == "SET" || command.Type is not { } type
             || before[key] is not { } other || other.Type == type || !WasUsed(key, type))
             return usual;
@@ -69,7 +69,7 @@ internal sealed class ScriptTypes(RedisCommand command, IEnumerable<RedisCommand
     /// Updates a key's hidden values of other types after a command: emptying exposes the next one, and deleting or
     /// overwriting drops them all.
     /// </summary>
-    private Keyspace Settle(Outcome outcome, string key)
+    private Keyspace UpdateHiddenValues(Outcome outcome, string key)
     {
         var after = outcome.Keyspace;
         if (outcome.Emptied?.Key == key)

@@ -26,7 +26,7 @@ internal sealed class StepContext(TimeRange now, bool isAnswered, params IReadOn
     /// Checks whether a deviation is enabled, and otherwise records it to be tried later. Call it only where the
     /// deviation applies.
     /// </summary>
-    public bool Follows(Deviation deviation)
+    public bool IsEnabled(Deviation deviation)
     {
         if (chosen.Contains(deviation))
             return true;

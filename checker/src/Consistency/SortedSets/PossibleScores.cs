@@ -22,7 +22,7 @@ internal sealed class PossibleScores
     private readonly SortedSet<long?> _unanswered = [];
 
     /// <summary>The pending range reads whose range has contained the member ever since they began.</summary>
-    private readonly Dictionary<int, ScoreRange> _owed = [];
+    private readonly Dictionary<int, ScoreRange> _coveringReads = [];
     private int _newest;
     private long _fewestIncrements;
     private long _mostIncrements;
@@ -37,17 +37,17 @@ internal sealed class PossibleScores
         else if (call.Function is FunctionName.Incr)
             _mostIncrements++;
         else if (range is not null)
-            _owed[number] = range.Value;
-        foreach (var read in _owed.Where(read => !AreAllIn(read.Value)))
-            _owed.Remove(read.Key);
+            _coveringReads[number] = range.Value;
+        foreach (var read in _coveringReads.Where(read => !AreAllIn(read.Value)))
+            _coveringReads.Remove(read.Key);
     }
 
     /// <summary>Checks whether a pending range read must return the member.</summary>
-    public bool IsOwedTo(int number) => _owed.ContainsKey(number);
+    public bool IsOwedTo(int number) => _coveringReads.ContainsKey(number);
 
     public void Complete(int number, MemberCall call, OperationType outcome)
     {
-        _owed.Remove(number);
+        _coveringReads.Remove(number);
         switch (call.Function, outcome)
         {
             case (FunctionName.Incr, OperationType.Ok):

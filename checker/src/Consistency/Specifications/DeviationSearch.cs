@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Specifications;
 internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budget)
     where T : IEquatable<T>
 {
-    public const string SeveralMoments = "a read of several moments";
+    public const string NonSnapshotRead = "a read of several moments";
 
     /// <summary>
     /// Returns findings for the deviations that explain the whole group, or null if none are found to.
@@ -28,7 +28,7 @@ internal sealed class DeviationSearch<T>(T empty, string kind, SearchBudget budg
         {
             Key = calls[0].Call.Key,
             IsDoubt = true,
-            Subject = SeveralMoments,
+            Subject = NonSnapshotRead,
         };
         return [.. others, doubt];
     }

@@ -20,7 +20,7 @@ internal sealed class SmallestProofs(
     KeyIndex index, Func<string, ForbiddenAnomalies> contradictedBy, Func<TransactionTable, ForbiddenAnomalies, CheckBudget, Analysis> analyse, CheckBudget budget)
 {
     /// <summary>The maximum number of nearby transactions searched for evidence of the version order.</summary>
-    private const int MostWitnesses = 1000;
+    private const int MaxWitnesses = 1000;
 
     private readonly Excerpts _excerpts = new(index);
 
@@ -52,7 +52,7 @@ internal sealed class SmallestProofs(
 
     private Proof? Shrink(Proof proof, ForbiddenAnomalies forbidden, Func<List<int>, bool> isEnough)
     {
-        if (Enough(proof.Needed, isEnough) is not { } enough)
+        if (ExtendUntilProven(proof.Needed, isEnough) is not { } enough)
             return null;
         var needed = Minimiser.Minimise(enough, isEnough, () => budget.TimeIsUp);
 
@@ -80,7 +80,7 @@ internal sealed class SmallestProofs(
     /// Extends the named transactions with the writers they read from, then with nearby transactions, until they prove
     /// the anomaly. Returns null if they never do.
     /// </summary>
-    private List<int>? Enough(List<int> named, Func<List<int>, bool> isEnough)
+    private List<int>? ExtendUntilProven(List<int> named, Func<List<int>, bool> isEnough)
     {
         if (isEnough(named))
             return named;
@@ -96,7 +96,7 @@ internal sealed class SmallestProofs(
     {
         var keys = named.SelectMany(transaction => index.Table.StepsOf(transaction).ToArray()).Select(step => step.Key).Distinct();
         return keys.SelectMany(key => index.StepsOf(key).ToArray()).Select(step => index.TransactionOf[step]).Distinct()
-            .OrderBy(transaction => named.Min(one => Math.Abs(one - transaction))).Take(MostWitnesses);
+            .OrderBy(transaction => named.Min(one => Math.Abs(one - transaction))).Take(MaxWitnesses);
     }
 
     /// <summary>Analyzes a subset of the transactions in isolation, and returns its anomalies.</summary>

@@ -28,7 +28,7 @@ public sealed class TransactionChecker(
     private static readonly TimeSpan TimeToFindWeaker = TimeSpan.FromSeconds(3);
 
     /// <summary>The time limit for minimizing anomalies.</summary>
-    private static readonly TimeSpan TimeToProve = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MinimizationTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConsistencyModel _model =
         ConsistencyModels.Find(consistency) ?? throw new ArgumentException(
@@ -46,7 +46,7 @@ public sealed class TransactionChecker(
     public HistoryNeeds Needs => _forbidden.Needs;
 
     /// <summary>The requested consistency model or anomaly list, for messages.</summary>
-    private string Asked => options is { IsOnlyAnomalies: true } ? string.Join(", ", options.Anomalies) : consistency;
+    private string RequestedModel => options is { IsOnlyAnomalies: true } ? string.Join(", ", options.Anomalies) : consistency;
 
     /// <summary>Checks a run's transactions, ignoring its other operations.</summary>
     public CheckResult Check(RunRecord run, CancellationToken cancellationToken)
@@ -101,7 +101,7 @@ public sealed class TransactionChecker(
         var anomalies = log.Kept.OrderByDescending(anomaly => ConsistencyModels.ViolatedBy([anomaly.Name]).Length).ToImmutableArray();
         if (anomalies.IsEmpty || !Explains)
             return anomalies;
-        var budget = new CheckBudget((limits ?? SearchLimits.Default) with { Time = TimeToProve }, clock ?? TimeProvider.System, cancellationToken);
+        var budget = new CheckBudget((limits ?? SearchLimits.Default) with { Time = MinimizationTimeout }, clock ?? TimeProvider.System, cancellationToken);
         return new SmallestProofs(new KeyIndex(table), ContradictedBy, Analyse, budget).Of(anomalies, _forbidden);
     }
 
@@ -119,8 +119,8 @@ public sealed class TransactionChecker(
         var log = new AnomalyLog();
         var news = ConsistencyModels.Telling([.. weaker.SelectMany(one => one.Counts.Keys).Where(_forbidden.Contains).Distinct(StringComparer.Ordinal)]);
         foreach (var one in weaker)
-            log.TakeOthers(one, news.Contains);
-        log.TakeOthers(analysis.Log, _forbidden.Contains);
+            log.MergeNewTypes(one, news.Contains);
+        log.MergeNewTypes(analysis.Log, _forbidden.Contains);
         var names = log.Counts.Keys.ToImmutableArray();
         var violated = ConsistencyModels.ViolatedBy(names);
         var weakest = ConsistencyModels.Weakest(violated);
@@ -140,11 +140,11 @@ public sealed class TransactionChecker(
                     + "strict-serializable, or check a linearizable model."));
         if (analysis.IsPartlyDecided)
             findings.Add(new Finding(HistoryKinds.PartlyDecided,
-                $"No anomaly that {Asked} forbids was found, but the search for this model is incomplete; "
+                $"No anomaly that {RequestedModel} forbids was found, but the search for this model is incomplete; "
                     + "snapshot-isolation is checked completely."));
         var isUndecided = gap is not null || reads == 0 || _forbidden.IsEmpty;
         var verdict = !names.IsEmpty ? Verdict.Invalid : isUndecided ? Verdict.Unknown : Verdict.Valid;
-        var result = new CheckResult(Name, verdict, findings.ToImmutable(), Looked(table, analysis, reads));
+        var result = new CheckResult(Name, verdict, findings.ToImmutable(), BuildCounts(table, analysis, reads));
         return new TransactionReport(result, anomalies, weakest, violated.RemoveRange(weakest));
     }
 
@@ -155,7 +155,7 @@ public sealed class TransactionChecker(
             $"The history is not {string.Join(", not ", weakest)}, nor anything stronger: {string.Join(", ", found)}.");
     }
 
-    private ImmutableSortedDictionary<string, long> Looked(TransactionTable table, Analysis analysis, long reads) =>
+    private ImmutableSortedDictionary<string, long> BuildCounts(TransactionTable table, Analysis analysis, long reads) =>
         ImmutableSortedDictionary<string, long>.Empty
             .Add("transactions", table.Count)
             .Add("keys", table.Keys.Count)

@@ -64,7 +64,7 @@ public sealed class AccountChecker : IConcurrentChecker
         var account = FileAccounts.Of(image, file);
         var known = new ByteRanges();
         known.Add(account.Parsed);
-        known.Add(account.LeftBehind);
+        known.Add(account.Residue);
         var parsed = account.Parsed.LengthIn(file.Length);
         notes.Count("files");
         notes.Count("parsed", parsed);

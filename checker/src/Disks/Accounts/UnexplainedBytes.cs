@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Accounts;
 /// <summary>Statistics about a range of a file that belongs to no known format.</summary>
 internal sealed class UnexplainedBytes
 {
-    private const int Window = 2 * RandomLook.Shortest;
+    private const int Window = 2 * RandomnessHeuristic.Shortest;
     private const int Piece = 1 << 16;
 
     private readonly long[] _counts = new long[256];
@@ -64,6 +64,6 @@ internal sealed class UnexplainedBytes
             _counts[value] += value == 0 ? 0 : 1;
         Length = _counts.Sum();
         for (var at = first; at < bytes.Length && !LooksRandom; at += Window / 2)
-            LooksRandom = RandomLook.Has(bytes[at..Math.Min(bytes.Length, at + Window)]);
+            LooksRandom = RandomnessHeuristic.LooksRandom(bytes[at..Math.Min(bytes.Length, at + Window)]);
     }
 }

@@ -14,7 +14,7 @@ public static class RestoredClusters
     /// <summary>For each disk, the index of the snapshot that its cluster was restored from, or 0.</summary>
     public static IReadOnlyList<ulong> FindIndexes(IReadOnlyList<DiskImage> disks)
     {
-        var indexes = disks.Select(ReadFoundingIndex).ToArray();
+        var indexes = disks.Select(ReadRestoreIndex).ToArray();
         var others = disks.Where((_, i) => indexes[i] == 0).ToList();
 
         // A member that joined by snapshot just before an election begins in the same way, but its log does not fork.
@@ -27,7 +27,7 @@ public static class RestoredClusters
     /// Returns the index of the snapshot that the node was restored from, or 0. A restored log begins with a snapshot
     /// and no vote, and its first entry has a higher term.
     /// </summary>
-    private static ulong ReadFoundingIndex(DiskImage image)
+    private static ulong ReadRestoreIndex(DiskImage image)
     {
         WalState? first = null;
         var log = new WalLog(image) { OnState = state => first ??= state };

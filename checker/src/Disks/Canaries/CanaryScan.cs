@@ -32,7 +32,7 @@ internal sealed class CanaryScan
         var visible = VisibleText.Find(_index, Markers.Markers.Length, run).Or(shared.Ambiguous);
         Tally = new ScanTally(Markers.Markers, shared.Ranks, Rules, Rewritten, new LeftBehind(run), visible)
         {
-            Named = run.ListsAllFindings ? AuditNotes.MostFindings : ScanTally.NamedInAFile,
+            ListedPerFile = run.ListsAllFindings ? AuditNotes.MostFindings : ScanTally.DefaultListedPerFile,
         };
     }
 
@@ -45,11 +45,11 @@ internal sealed class CanaryScan
     public ScanTally Tally { get; }
 
     /// <summary>The number of markers that are also searched for partial matches.</summary>
-    public int InParts => _parts.Count;
+    public int PartSearchCount => _parts.Count;
 
     /// <summary>Files that could not be read to their end, and why.</summary>
     public IEnumerable<(DiskImage Image, string File, string Reason)> Unreadable =>
-        _unreadable.Concat(_budget.Left.Select(left => (left.Origin.Image, left.Origin.File.Path,
+        _unreadable.Concat(_budget.Skipped.Select(left => (left.Origin.Image, left.Origin.File.Path,
             $"the compressed data at offset {left.Origin.Offset} {left.Reason}")));
 
     /// <summary>Scans all images with all processors.</summary>

@@ -37,14 +37,14 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         scan.Run([.. run.Disks, .. run.Exports, .. run.Outputs], cancellationToken);
         var writers = WrittenValues.In(run);
         // Sort, because the parallel scan finds leaks in no fixed order.
-        var files = LastingLeaks.Once(scan.Tally.Leaks, run.Disks)
+        var files = LastingLeaks.Deduplicate(scan.Tally.Leaks, run.Disks)
             .OrderByDescending(file => file.Count).ThenBy(file => run.Disks.IndexOf(file.Image)).ThenBy(file => file.Path, StringComparer.Ordinal)
             .ToList();
         var leaks = files.SelectMany(file => Leaks(file, scan, writers)).Concat(MarkerSet.FindGuessableKeys(run)).ToList();
-        var doubts = Doubts(run, scan, writers).Concat(OpaqueExports.Find(run, leaks, cancellationToken))
+        var doubts = FindInconclusive(run, scan, writers).Concat(OpaqueExports.Find(run, leaks, cancellationToken))
             .Select(doubt => doubt with { IsDoubt = true }).ToList();
         var verdict = leaks.Count > 0 ? Verdict.Invalid : doubts.Count > 0 ? Verdict.Unknown : Verdict.Valid;
-        return new CheckResult(Name, verdict, [.. leaks, .. doubts], Looked(run, scan))
+        return new CheckResult(Name, verdict, [.. leaks, .. doubts], BuildStatistics(run, scan))
         {
             Unlisted = [.. files.SelectMany(file => CountUnlisted(file, scan))],
         };
@@ -125,7 +125,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
         ? "although every old value was rewritten and compacted away"
         : $"which must be encrypted since {PlacementRules.SealingPhase(origin.Place)}";
 
-    private static IEnumerable<Finding> Doubts(RunRecord run, CanaryScan scan, WrittenValues writers)
+    private static IEnumerable<Finding> FindInconclusive(RunRecord run, CanaryScan scan, WrittenValues writers)
     {
         if (run.Disks.IsEmpty)
             yield return new Finding(EvidenceKinds.NoDisk, "no disk was captured");
@@ -146,7 +146,7 @@ public sealed class CanaryScanChecker : IConcurrentChecker
                 yield return new Finding(EvidenceKinds.UnknownPhase, $"values were written in phase {phase}, which the run never reached");
         }
 
-        foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.NamedInAFile))
+        foreach (var sighting in scan.Tally.Unclear.Take(ScanTally.DefaultListedPerFile))
             yield return Leak(sighting, scan, writers) with
             {
                 Kind = EvidenceKinds.CanaryVisible,
@@ -192,12 +192,12 @@ public sealed class CanaryScanChecker : IConcurrentChecker
     /// <summary>
     /// Builds the scan statistics, including the number of distinct values found per phase and location.
     /// </summary>
-    private static ImmutableSortedDictionary<string, long> Looked(RunRecord run, CanaryScan scan)
+    private static ImmutableSortedDictionary<string, long> BuildStatistics(RunRecord run, CanaryScan scan)
     {
         var looked = ImmutableSortedDictionary.CreateBuilder<string, long>(StringComparer.Ordinal);
         looked["bytes"] = scan.Tally.Bytes;
         looked["canaries"] = run.Canaries.Length - scan.Markers.TooShort;
-        looked["searched-in-parts"] = scan.InParts;
+        looked["searched-in-parts"] = scan.PartSearchCount;
         looked["files"] = run.Disks.Sum(image => image.Files.Length);
         looked["nodes"] = run.Disks.Select(image => image.Node).Distinct(StringComparer.Ordinal).Count();
         looked["secrets"] = scan.Markers.Markers.Count(marker => marker.Secret is not null);

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 internal static class LastingLeaks
 {
     /// <summary>The leaks of all images, in the order of captures, without those that a later image of the same node shows in the same file.</summary>
-    public static IEnumerable<FileLeaks> Once(IReadOnlyCollection<FileLeaks> leaks, ImmutableArray<DiskImage> images)
+    public static IEnumerable<FileLeaks> Deduplicate(IReadOnlyCollection<FileLeaks> leaks, ImmutableArray<DiskImage> images)
     {
         foreach (var file in leaks.GroupBy(leak => (leak.Image.QualifiedNode, leak.Path)))
         {

@@ -31,7 +31,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         var tooPlain = 0;
         foreach (var canary in values)
         {
-            if (TellingValue.Is(canary.Value.Span))
+            if (DistinctiveValue.Is(canary.Value.Span))
                 markers.Add(new Marker(canary.Value, canary, Secret: null));
             else if (!rules.AllowsEverywhere(rules.Rank(canary.Phase)))
                 tooPlain++;
@@ -96,7 +96,7 @@ internal sealed record MarkerSet(ImmutableArray<Marker> Markers, int TooShort, i
         var keks = new[] { (run.Kek, "the KEK"), (run.NextKek, "the next KEK") }.Where(kek => kek.Item1.Length == KeyWrap.KeySize).Select(kek => new Marker(kek.Item1, Canary: null, kek.Item2));
 
         // A dummy KEK, such as zeros, occurs on any disk.
-        return keks.Where(kek => TellingValue.Is(kek.Value.Span)).Concat(keys).Concat(controls);
+        return keks.Where(kek => DistinctiveValue.Is(kek.Value.Span)).Concat(keys).Concat(controls);
     }
 
     /// <summary>Lists the node's sidecar and every other file with the default sidecar name.</summary>

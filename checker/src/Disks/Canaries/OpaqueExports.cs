@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 /// </summary>
 internal static class OpaqueExports
 {
-    private const int Window = 2 * RandomLook.Shortest;
+    private const int Window = 2 * RandomnessHeuristic.Shortest;
 
     /// <summary>The random text that one export may have: room for a few checksums and ids.</summary>
     private const int MaxRandomText = 512;
@@ -102,7 +102,7 @@ internal static class OpaqueExports
             var window = buffer[..stream.ReadAtLeast(buffer[..wanted], wanted, throwOnEndOfStream: false)];
             if (window.IsEmpty)
                 break;
-            if (RandomLook.Has(window) && (window.ContainsAny(Binary) || (allowance -= window.Length) < 0))
+            if (RandomnessHeuristic.LooksRandom(window) && (window.ContainsAny(Binary) || (allowance -= window.Length) < 0))
                 return false;
         }
 

@@ -17,7 +17,7 @@ internal sealed class ScanTally(
     /// <summary>
     /// The default number of leaks per file that are reported individually. The rest are only counted.
     /// </summary>
-    public const int NamedInAFile = 20;
+    public const int DefaultListedPerFile = 20;
 
     /// <summary>The maximum number of files whose leaks are reported individually.</summary>
     private const int MaximumFiles = 1_000;
@@ -29,7 +29,7 @@ internal sealed class ScanTally(
     private long _bytes;
 
     /// <summary>The number of leaks per file that are reported individually.</summary>
-    public int Named { get; init; } = NamedInAFile;
+    public int ListedPerFile { get; init; } = DefaultListedPerFile;
 
     public long Bytes => Interlocked.Read(ref _bytes);
 
@@ -89,7 +89,7 @@ internal sealed class ScanTally(
     private FileLeaks LeaksOf(Origin origin)
     {
         if (!_leaks.TryGetValue(origin.File, out var leaks))
-            _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? Named : 0);
+            _leaks[origin.File] = leaks = new FileLeaks(origin.Image, origin.File.Path, markers.Count, _leaks.Count < MaximumFiles ? ListedPerFile : 0);
         return leaks;
     }
 

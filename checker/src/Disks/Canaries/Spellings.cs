@@ -33,7 +33,7 @@ internal static class Spellings
         if (Ascii.IsValid(value))
         {
             return value.Contains((byte)' ') && !value.ContainsAnyExcept(PlainInForms)
-                ? Telling(Quoted(canary, "percent encoding", Encoding.ASCII.GetString(value).Replace(' ', '+')))
+                ? KeepDistinctive(Quoted(canary, "percent encoding", Encoding.ASCII.GetString(value).Replace(' ', '+')))
                 : [];
         }
 
@@ -41,8 +41,8 @@ internal static class Spellings
             return [];
         var text = Encoding.UTF8.GetString(value);
         if (text.All(character => character <= LastLatin))
-            return Telling([Spelled(canary, "Latin-1", Encoding.Latin1.GetBytes(text))]);
-        return Telling(
+            return KeepDistinctive([Spelled(canary, "Latin-1", Encoding.Latin1.GetBytes(text))]);
+        return KeepDistinctive(
         [
             Spelled(canary, "UTF-16", Encoding.Unicode.GetBytes(text)),
             Spelled(canary, "UTF-16", Encoding.BigEndianUnicode.GetBytes(text)),
@@ -61,6 +61,6 @@ internal static class Spellings
     private static Marker Spelled(Canary canary, string name, byte[] bytes) =>
         new(bytes, canary, Secret: null) { Spelling = name };
 
-    private static IEnumerable<Marker> Telling(Marker[] markers) =>
-        markers.Where(marker => marker.Value.Length >= NeedleIndex.MinimumNeedle && TellingValue.Is(marker.Value.Span));
+    private static IEnumerable<Marker> KeepDistinctive(Marker[] markers) =>
+        markers.Where(marker => marker.Value.Length >= NeedleIndex.MinimumNeedle && DistinctiveValue.Is(marker.Value.Span));
 }

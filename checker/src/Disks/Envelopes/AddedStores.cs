@@ -33,11 +33,11 @@ internal static class AddedStores
             notes.NotApplicable("added-stores", $"the rows of {line.Citation} were not compared with a log or replica");
             foreach (var row in source.Read())
             {
-                rows.Value.Judge(source, row);
+                rows.Value.Check(source, row);
                 if (row is { Kind: RowKind.Version, Header.Flags: RowHeader.ClearLive } && cutover.Value is { } since
                     && (row.CommitTimestamp >= since || row.CommitTimestamp < SmallestTimestamp))
                 {
-                    rows.Value.Found(source, row, ExposureKinds.ClearAfterCutover, "is in cleartext, although its "
+                    rows.Value.Report(source, row, ExposureKinds.ClearAfterCutover, "is in cleartext, although its "
                         + $"timestamp is not from before the storage cutover; its store is {line.Citation}");
                 }
             }

@@ -79,7 +79,7 @@ internal sealed class BackupChecker : IChecker
             foreach (var row in source.Read())
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                rows.Judge(source, row);
+                rows.Check(source, row);
             }
         }
     }

@@ -25,13 +25,13 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
     private readonly HashSet<string> _hidden = new(StringComparer.Ordinal);
 
     /// <summary>Checks every entry in an image's Raft log and returns the fully read log.</summary>
-    public WalLog Judge(DiskImage image)
+    public WalLog Check(DiskImage image)
     {
         var watch = new CutoverWatch(keys, committed);
-        return DiskWalk.Entries(image, notes, (log, entry) => Judge(image, log, entry, watch.IsAbove(log, entry)));
+        return DiskWalk.Entries(image, notes, (log, entry) => Check(image, log, entry, watch.IsAbove(log, entry)));
     }
 
-    private void Judge(DiskImage image, WalLog log, WalEntry entry, bool isAboveCutover)
+    private void Check(DiskImage image, WalLog log, WalEntry entry, bool isAboveCutover)
     {
         notes.Count("wal-entries");
         if (entry.Type != 0 || entry.Data.IsEmpty)
@@ -44,14 +44,14 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
 
         if (!RaftPayload.TryParse(entry.Data, out var payload))
         {
-            Found(image, entry, EnvelopeKinds.FramingIllegal, "has no valid framing header");
+            Report(image, entry, EnvelopeKinds.FramingIllegal, "has no valid framing header");
             return;
         }
 
         if (payload.Framing != RaftPayload.Proposal)
         {
             // Read contexts are never appended, and configuration changes have another entry type.
-            Found(image, entry, EnvelopeKinds.FramingIllegal,
+            Report(image, entry, EnvelopeKinds.FramingIllegal,
                 $"has framing {payload.Framing}, which is not valid for a log entry");
             return;
         }
@@ -59,32 +59,32 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         if (payload.Body.IsEmpty)
             return;
         if (keys.RaftCutover == 0 || entry.Index <= keys.RaftCutover)
-            JudgeClear(image, entry, payload.Body);
+            CheckClear(image, entry, payload.Body);
         else if (isAboveCutover)
-            JudgeSealed(image, log, entry, payload.Body);
+            CheckSealed(image, log, entry, payload.Body);
     }
 
-    private void JudgeClear(DiskImage image, WalEntry entry, ReadOnlyMemory<byte> body)
+    private void CheckClear(DiskImage image, WalEntry entry, ReadOnlyMemory<byte> body)
     {
         notes.Count("clear-entries");
         if (Envelope.Fits(body) && OpensAsRaft(new Envelope(body)))
-            Found(image, entry, EnvelopeKinds.SealedTooEarly,
+            Report(image, entry, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted, although it is at or below the raft cutover ({keys.RaftCutover})");
-        JudgeFormat(image, entry, body.Span);
+        CheckFormat(image, entry, body.Span);
     }
 
-    private void JudgeSealed(DiskImage image, WalLog log, WalEntry entry, ReadOnlyMemory<byte> body)
+    private void CheckSealed(DiskImage image, WalLog log, WalEntry entry, ReadOnlyMemory<byte> body)
     {
         var envelope = new Envelope(body);
         if (Envelope.Fits(entry.Data) && OpensAsRaft(new Envelope(entry.Data)))
         {
-            Found(image, entry, EnvelopeKinds.FramingSealed, "is encrypted together with its framing header");
+            Report(image, entry, EnvelopeKinds.FramingSealed, "is encrypted together with its framing header");
             return;
         }
 
         if (!Envelope.Fits(body) || !envelope.HasRaftVersion || envelope.Flag != 0)
         {
-            JudgeUnsealed(image, entry, body.Span);
+            ReportUnsealed(image, entry, body.Span);
             return;
         }
 
@@ -94,61 +94,61 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
             if (keys.MayExist(envelope.KeyId))
                 notes.KeyNotKnown(image, entry.File, "entries in the Raft log", envelope.KeyId);
             else
-                Found(image, entry, EnvelopeKinds.KeyUnknown,
+                Report(image, entry, EnvelopeKinds.KeyUnknown,
                     $"is encrypted with key {envelope.KeyId}, which no sidecar lists, or is in cleartext");
             return;
         }
 
         if (!keys.IsListed(image, key.Id) && duties.IsSettled(image))
-            Found(image, entry, EnvelopeKinds.KeyMissing,
+            Report(image, entry, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Raft)
-            Found(image, entry, EnvelopeKinds.KeyPurpose,
+            Report(image, entry, EnvelopeKinds.KeyPurpose,
                 $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         if (!keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfRaft(keys.Ring, key, envelope);
-            Found(image, entry, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
+            Report(image, entry, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
         effect.Take(image, log, entry, key, Nonce.Parse(envelope.NonceBytes), plain.ToArray());
         if (rotations.Of(key) is { } rotation && entry.Index <= rotation.Index && committed.IsCommitted(entry))
-            Found(image, entry, EnvelopeKinds.KeyTooEarly,
+            Report(image, entry, EnvelopeKinds.KeyTooEarly,
                 $"is encrypted with key {key.Id}, which was not introduced until index {rotation.Index}");
-        JudgePlain(image, entry, envelope, key, plain);
+        CheckPlaintext(image, entry, envelope, key, plain);
     }
 
     /// <summary>
     /// Reports an entry above the cutover that has no envelope: as corrupt if it holds neither a command nor a known
     /// value, otherwise as cleartext.
     /// </summary>
-    private void JudgeUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
+    private void ReportUnsealed(DiskImage image, WalEntry entry, ReadOnlySpan<byte> body)
     {
         if (EntryFormat.Find(body).Kind == EntryKind.Unlisted && origins.In(body).Count == 0)
-            Found(image, entry, EnvelopeKinds.EntryCorrupt,
+            Report(image, entry, EnvelopeKinds.EntryCorrupt,
                 $"is neither an envelope nor a command: it starts with {body[0]:x2}");
         else
-            Found(image, entry, ExposureKinds.ClearAboveCutover,
+            Report(image, entry, ExposureKinds.ClearAboveCutover,
                 $"is in cleartext, although it is above the raft cutover ({keys.RaftCutover})");
     }
 
-    private void JudgePlain(DiskImage image, WalEntry entry, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)
+    private void CheckPlaintext(DiskImage image, WalEntry entry, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)
     {
         notes.Count("opened-entries");
         notes.Count(EnvelopeChecker.OpenedEntries(key.Id));
         if (plain.IsEmpty)
-            Found(image, entry, EnvelopeKinds.OpcodeReserved, "has no valid opcode");
+            Report(image, entry, EnvelopeKinds.OpcodeReserved, "has no valid opcode");
         var inner = plain.ToArray();
-        JudgeFormat(image, entry, inner);
-        if (retired.Judge($"{image.Node} {image.Label}", entry, key, Nonce.Parse(envelope.NonceBytes), origins.In(inner)) is { } why)
-            Found(image, entry, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
+        CheckFormat(image, entry, inner);
+        if (retired.FindLateUse($"{image.Node} {image.Label}", entry, key, Nonce.Parse(envelope.NonceBytes), origins.In(inner)) is { } why)
+            Report(image, entry, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
         if (Envelope.Fits(inner) && OpensAsRaft(new Envelope(inner)))
-            Found(image, entry, EnvelopeKinds.DoubleEnvelope,
+            Report(image, entry, EnvelopeKinds.DoubleEnvelope,
                 "is encrypted twice: its envelope contains another envelope");
     }
 
-    private void JudgeFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
+    private void CheckFormat(DiskImage image, WalEntry entry, ReadOnlySpan<byte> plain)
     {
         var decoded = DecodedEntry.Inspect(plain);
         if (decoded.SkippedField is { } field)
@@ -166,7 +166,7 @@ internal sealed class EntryAuditor(DiskKeys keys, CommittedLog committed, Rotati
         envelope.HasRaftVersion && envelope.Flag == 0 && keys.Ring.Find(envelope.KeyId) is { } key
         && keys.Ring.TryOpen(key, envelope, AssociatedData.OfRaft(envelope), out _);
 
-    private void Found(
+    private void Report(
         DiskImage image,
         WalEntry entry,
         string kind,

@@ -57,10 +57,10 @@ public sealed class EnvelopeChecker : IChecker
         groups.CheckEach(notes, (group, groupKeys) =>
         {
             var (opened, live) = (notes.Counted("opened-rows"), LiveRows(notes));
-            var logged = JudgeGroup(group.Run, groupKeys, written, isRewritten, claims, notes, cancellationToken);
+            var logged = CheckGroup(group.Run, groupKeys, written, isRewritten, claims, notes, cancellationToken);
             rotations = group.IsDefault ? logged : rotations;
             newest.HasMoved = key => notes.Counted(EntryAuditor.Undecoded) > 0 && owners.IsNewerElsewhere(key, group);
-            JudgeValues(group.Run, groupKeys, newest, key => owners.Locate(key, group), cancellationToken);
+            CheckValues(group.Run, groupKeys, newest, key => owners.Locate(key, group), cancellationToken);
 
             // The group for timestamps, and one whose key range is unused, has no rows to encrypt.
             if (notes.Counted("opened-rows") == opened && (group.IsDefault || LiveRows(notes) > live))
@@ -68,7 +68,7 @@ public sealed class EnvelopeChecker : IChecker
         });
         newest.Close();
         claims.Close();
-        Control(run, groups, unencrypted, notes);
+        CheckPositiveControls(run, groups, unencrypted, notes);
         NoteRuledOut(run, rotations, isRewritten, notes);
         NoteGroupLimits(groups, keys, notes);
         return notes.Result();
@@ -85,7 +85,7 @@ public sealed class EnvelopeChecker : IChecker
             happened is { Kind: RunEventKind.NodeStart, Name: StartReason.Newcomer } && happened.Nodes.Contains(image.Node));
 
     /// <summary>Checks the rows, snapshots and log entries of one group, and returns the rotations in its log.</summary>
-    private static Rotations JudgeGroup(
+    private static Rotations CheckGroup(
         RunRecord run,
         DiskKeys keys,
         WrittenValues written,
@@ -127,12 +127,12 @@ public sealed class EnvelopeChecker : IChecker
                 else
                     snapshotted = Math.Max(snapshotted, meta.AppliedIndex ?? 0);
                 if (source is SnapshotRows snapshot)
-                    snapshots.Judge(snapshot, meta);
+                    snapshots.Check(snapshot, meta);
             });
             if (!keys.IsDefaultGroup)
-                new WriteOrderRules(keys, rows).Judge(image);
-            DiskWalk.Guard(image, notes, "snap", () => snapshots.JudgeTokens(image));
-            DiskWalk.Guard(image, notes, "data", () => missing.Judge(image, entries.Judge(image), applied, snapshotted));
+                new WriteOrderRules(keys, rows).Check(image);
+            DiskWalk.Guard(image, notes, "snap", () => snapshots.CheckTokens(image));
+            DiskWalk.Guard(image, notes, "data", () => missing.Check(image, entries.Check(image), applied, snapshotted));
             if (notes.Counted("rows") + notes.Counted("wal-entries") == before && !MayBeEmpty(run, duties, image))
                 notes.Doubt(new Finding(EvidenceKinds.NothingRead, $"the disk of {image.Node} has no store rows and no Raft log entries, so nothing was checked on it") { Node = image.Node, Capture = image.Label });
         }
@@ -181,9 +181,9 @@ public sealed class EnvelopeChecker : IChecker
         {
             if (row.Kind == RowKind.Meta)
                 meta.Take(row);
-            rows.Judge(source, row);
-            if (!placed.TryJudge(source, row))
-                late.Judge(row);
+            rows.Check(source, row);
+            if (!placed.TryCheck(source, row))
+                late.Check(row);
         }
 
         return meta;
@@ -203,7 +203,7 @@ public sealed class EnvelopeChecker : IChecker
         return isRewritten;
     }
 
-    private static void JudgeValues(
+    private static void CheckValues(
         RunRecord run,
         DiskKeys keys,
         NewestValues newest,
@@ -212,11 +212,11 @@ public sealed class EnvelopeChecker : IChecker
     {
         // The row checks already reported unreadable data.
         var ignored = new AuditNotes();
-        var before = new AnsweredBefore(run, keys);
+        var before = new AcknowledgedPrefix(run, keys);
         foreach (var state in run.Disks.SelectMany(image => ReplicaStates.Of(image, ignored)))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            newest.Judge(state, before.In(state), locate);
+            newest.Check(state, before.In(state), locate);
         }
     }
 
@@ -224,7 +224,7 @@ public sealed class EnvelopeChecker : IChecker
     /// Reports missing positive controls: no value was compared although clients wrote strings, or nothing was
     /// decrypted after a cutover.
     /// </summary>
-    private static void Control(RunRecord run, RaftGroups groups, List<RaftGroup> unencrypted, AuditNotes notes)
+    private static void CheckPositiveControls(RunRecord run, RaftGroups groups, List<RaftGroup> unencrypted, AuditNotes notes)
     {
         if (run.Canaries.Any(canary => !CanaryType.IsPart(canary.Type)) && notes.Counted("rows") > 0 && notes.Counted("values-compared") == 0)
             notes.Doubt(new Finding(EvidenceKinds.ControlDark,

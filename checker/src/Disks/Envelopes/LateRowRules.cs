@@ -16,18 +16,18 @@ internal sealed class LateRowRules(RowSource source, LateRows late, DiskKeys key
     private readonly Lazy<RowSource?> _afterCutover = new(() => late.FindBaseline(keys.StorageCutover, source));
     private readonly Lazy<RowSource?> _afterRotation = new(() => late.FindBaseline(rotations.First(KeyPurpose.Storage), source));
 
-    public void Judge(StoredRow row)
+    public void Check(StoredRow row)
     {
         if (row.Kind != RowKind.Version)
             return;
         if (row.Header.Flags == RowHeader.ClearLive && _afterCutover.Value is { } cutover && late.IsAfter(cutover, source, row))
-            rows.Found(source, row, ExposureKinds.ClearAfterCutover,
+            rows.Report(source, row, ExposureKinds.ClearAfterCutover,
                 "is in cleartext, although it was written after the storage cutover");
         if (row.Header.IsSealed && Envelope.Fits(row.Body) && keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } key
             && _afterRotation.Value is { Index: { } index } baseline && rotations.Retired(key, index + 1) is { } rotation
             && late.IsAfter(baseline, source, row))
         {
-            rows.FoundRetired(source, row, key,
+            rows.ReportRetiredKey(source, row, key,
                 $"although key {rotation.Key} had replaced it at index {rotation.Index}");
         }
     }

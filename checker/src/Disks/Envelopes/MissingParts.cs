@@ -32,7 +32,7 @@ internal sealed class MissingParts(
     /// <param name="log">Its Raft log, read to its end.</param>
     /// <param name="applied">The highest index that its store notes as applied, 0 if it has none.</param>
     /// <param name="snapshot">The highest applied index in its snapshots.</param>
-    public void Judge(DiskImage image, WalLog log, ulong applied, ulong snapshot)
+    public void Check(DiskImage image, WalLog log, ulong applied, ulong snapshot)
     {
         if (!FolderMarks.HasAny(image))
             return;
@@ -61,7 +61,7 @@ internal sealed class MissingParts(
         if (!moments.IsLast(image))
             return;
         foreach (var file in image.Files)
-            DiskWalk.Guard(image, notes, file.Path, () => JudgeSmall(image, file));
+            DiskWalk.Guard(image, notes, file.Path, () => CheckSmallFile(image, file));
         var last = runs.Count == 0 ? 0 : runs[^1].Last;
         var known = Math.Max(snapshot, log.Committed);
         var reached = Math.Max(Math.Max(applied, known), keys.AppliedIndexOf(image));
@@ -85,7 +85,7 @@ internal sealed class MissingParts(
         .Where(index => !image.Files.Any(file => SnapshotToken.Of(file)?.Index == index))
         .DefaultIfEmpty().Max();
 
-    private void JudgeSmall(DiskImage image, DiskFile file)
+    private void CheckSmallFile(DiskImage image, DiskFile file)
     {
         if (SmallFiles.FindUnlisted(file) is { } format)
             notes.UnknownFormat(image, file.Path, 0, format);

@@ -24,7 +24,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     /// <summary>
     /// Checks a row against the cutover and rotations. Returns false if its Raft index is too uncertain to decide.
     /// </summary>
-    public bool TryJudge(RowSource source, StoredRow row)
+    public bool TryCheck(RowSource source, StoredRow row)
     {
         if (row.Kind != RowKind.Version || row.Header.IsTombstone)
             return row.Kind == RowKind.Version;
@@ -43,18 +43,18 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         {
             var isLate = keys.StorageCutover != 0 && from > keys.StorageCutover && row.Header.Flags == RowHeader.ClearLive;
             if (isLate)
-                rows.Found(source, row, ExposureKinds.ClearAfterCutover,
+                rows.Report(source, row, ExposureKinds.ClearAfterCutover,
                     $"is in cleartext, although it was written {When()}, after the storage cutover "
                         + $"({keys.StorageCutover})");
             return isLate || index is not null;
         }
 
         var key = keys.Ring.Find(new Envelope(row.Body).KeyId) is { Purpose: KeyPurpose.Storage } known ? known : null;
-        var until = indexes?.Last ?? order?.AppliedBehind(row.Sequence) ?? source.Index ?? ulong.MaxValue;
-        JudgeEarly(source, row, key, until);
+        var until = indexes?.Last ?? order?.AppliedAfter(row.Sequence) ?? source.Index ?? ulong.MaxValue;
+        CheckEarlyEncryption(source, row, key, until);
         if (key is null || rotations.Retired(key, from) is not { } rotation)
             return index is not null;
-        rows.FoundRetired(source, row, key,
+        rows.ReportRetiredKey(source, row, key,
             $"although key {rotation.Key} had replaced it at index {rotation.Index} and the row was written {When()}");
         return true;
     }
@@ -63,7 +63,7 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
     /// Reports a row encrypted before the cutover or before its key was introduced, unless a rewrite, replay or
     /// catch-up explains it.
     /// </summary>
-    private void JudgeEarly(RowSource source, StoredRow row, KnownKey? key, ulong until)
+    private void CheckEarlyEncryption(RowSource source, StoredRow row, KnownKey? key, ulong until)
     {
         if (isRewritten || until == ulong.MaxValue)
             return;
@@ -75,11 +75,11 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         if (_catchingUp.Explains(source, row, until, Since(row)))
             return;
         if (isBeforeCutover)
-            rows.Found(source, row, EnvelopeKinds.SealedTooEarly,
+            rows.Report(source, row, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted, although it was written by index {until}, before the storage cutover "
                     + $"({keys.StorageCutover})");
         else
-            rows.Found(source, row, EnvelopeKinds.KeyTooEarly,
+            rows.Report(source, row, EnvelopeKinds.KeyTooEarly,
                 $"is encrypted with key {key!.Id}, which was introduced at index {brought!.Value.Index}, although the "
                     + $"row was written by index {until}");
     }
@@ -108,6 +108,6 @@ internal sealed class PlacedRows(RunRecord run, DiskKeys keys, LogWrites writes,
         var envelope = new Envelope(row.Body);
         var nonce = Nonce.Parse(envelope.NonceBytes);
         return writers.Value.FirstSeen(envelope.KeyId, nonce.Node) is not { } first || nonce.Epoch > first
-            || (nonce.Epoch > 0 && keys.Ring.Find(envelope.KeyId) is { } key && rotations.Of(key) is not null && !writers.Value.CameWith(envelope.KeyId, nonce));
+            || (nonce.Epoch > 0 && keys.Ring.Find(envelope.KeyId) is { } key && rotations.Of(key) is not null && !writers.Value.WasRegisteredAtIntroduction(envelope.KeyId, nonce));
     }
 }

@@ -57,11 +57,11 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
     /// <param name="log">Identifies the log.</param>
     /// <param name="entry">The entry, above the raft cutover.</param>
     /// <param name="carried">The client values in the entry.</param>
-    public string? Judge(string log, WalEntry entry, KnownKey key, Nonce nonce, IReadOnlyList<WrittenValue> carried)
+    public string? FindLateUse(string log, WalEntry entry, KnownKey key, Nonce nonce, IReadOnlyList<WrittenValue> carried)
     {
         if (rotations.IsLost(entry))
             return null;
-        var why = rotations.Retired(key, entry.Index) is { } rotation ? JudgeRetired(log, entry, nonce, carried, rotation) : null;
+        var why = rotations.Retired(key, entry.Index) is { } rotation ? ProveLateUse(log, entry, nonce, carried, rotation) : null;
         _firstUse.TryAdd((log, nonce.Node, key.Id), (nonce.Epoch, nonce.Count));
         var below = rotations.Below(KeyPurpose.Raft, entry.Index);
         foreach (var value in carried)
@@ -73,7 +73,7 @@ internal sealed class RetiredKeys(RunRecord run, DiskKeys keys, Rotations rotati
         return why;
     }
 
-    private string? JudgeRetired(string log, WalEntry entry, Nonce nonce, IReadOnlyList<WrittenValue> carried, (ulong Index, ulong Term, uint Key) rotation)
+    private string? ProveLateUse(string log, WalEntry entry, Nonce nonce, IReadOnlyList<WrittenValue> carried, (ulong Index, ulong Term, uint Key) rotation)
     {
         if (entry.Term < rotation.Term)
             return null;

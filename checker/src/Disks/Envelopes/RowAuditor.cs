@@ -22,7 +22,7 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     /// <summary>Checks rows against the format inventory. The caller must close it after the last Raft group.</summary>
     public RowClaims Claims { get; init; } = new(notes);
 
-    public void Judge(RowSource source, StoredRow row)
+    public void Check(RowSource source, StoredRow row)
     {
         notes.Count("rows");
         switch (row.Kind)
@@ -31,22 +31,22 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
                 Unknown(source, row, new($"the row flags {row.Header.Flags:x2}"));
                 break;
             case RowKind.Version when !row.Header.IsLegal:
-                Found(source, row, EnvelopeKinds.RowFlags, $"has the invalid flags {row.Header.Flags:x2}");
+                Report(source, row, EnvelopeKinds.RowFlags, $"has the invalid flags {row.Header.Flags:x2}");
                 break;
             case RowKind.Version when row.Header.IsTombstone:
                 notes.Count("tombstones");
                 Claims.Take(source, row, []);
                 if (!row.Body.IsEmpty)
-                    Found(source, row, EnvelopeKinds.TombstoneBody,
+                    Report(source, row, EnvelopeKinds.TombstoneBody,
                         $"is a tombstone with a body of {row.Body.Length} bytes");
                 break;
             case RowKind.Version when row.Header.IsSealed:
                 notes.Count("sealed-rows");
-                JudgeSealed(source, row);
+                CheckSealed(source, row);
                 break;
             case RowKind.Version:
                 notes.Count("clear-rows");
-                JudgeClear(source, row);
+                CheckClear(source, row);
                 break;
             case RowKind.Meta when row.Layout is null or { Line.Place: not null }:
                 Claims.Take(source, row, row.Value.Span);
@@ -54,28 +54,28 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
                     notes.WrongClaim(source.Image, source.File.Path, line, $"such a row holds a value of {value.Key}");
                 break;
             case RowKind.Meta when !StoreMeta.IsLegal(row):
-                Found(source, row, EnvelopeKinds.RowIllegal,
+                Report(source, row, EnvelopeKinds.RowIllegal,
                     "has the name of store metadata, but is not valid metadata");
                 break;
             case RowKind.Unknown:
-                Found(source, row, EnvelopeKinds.RowIllegal, "is neither a versioned row nor known store metadata");
+                Report(source, row, EnvelopeKinds.RowIllegal, "is neither a versioned row nor known store metadata");
                 break;
         }
     }
 
-    private void JudgeSealed(RowSource source, StoredRow row)
+    private void CheckSealed(RowSource source, StoredRow row)
     {
         if (source.Index is { } index && (keys.HasStorageEnvelope ? index < keys.StorageCutover : keys.HasSidecars))
-            Found(source, row, EnvelopeKinds.SealedTooEarly,
+            Report(source, row, EnvelopeKinds.SealedTooEarly,
                 $"is encrypted in a snapshot at index {index}, before the storage cutover ({keys.StorageCutover})");
         else if (source.Index is null && !keys.HasStorageEnvelope && keys.HasSidecars)
-            Found(source, row, EnvelopeKinds.SealedTooEarly,
+            Report(source, row, EnvelopeKinds.SealedTooEarly,
                 "is encrypted, although no sidecar has the storage envelope enabled");
         var envelope = new Envelope(row.Body);
         if (!Envelope.Fits(row.Body))
-            Found(source, row, EnvelopeKinds.EnvelopeShort, $"has a truncated envelope of {row.Body.Length} bytes");
+            Report(source, row, EnvelopeKinds.EnvelopeShort, $"has a truncated envelope of {row.Body.Length} bytes");
         else if (!envelope.HasStorageVersion && OpenedRow.Of(row, keys.Ring, written)?.Value is not null)
-            Found(source, row, EnvelopeKinds.RowFlags,
+            Report(source, row, EnvelopeKinds.RowFlags,
                 "is marked as encrypted, but holds a client's value in cleartext");
         else if (!envelope.HasStorageVersion)
             Unknown(source, row, kind: EvidenceKinds.EnvelopeVersion, format: new(
@@ -84,14 +84,14 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         else if (envelope.Flag > Envelope.Compressed && IsAsWritten(row))
             Unknown(source, row, new($"the envelope flags {envelope.Flag:x2}"));
         else if ((envelope.Flag & ~Envelope.Compressed) != 0)
-            Found(source, row, EnvelopeKinds.EnvelopeFlag,
+            Report(source, row, EnvelopeKinds.EnvelopeFlag,
                 $"has an envelope with the invalid flag byte {envelope.Flag:x2}");
         else if (keys.Ring.Find(envelope.KeyId) is { } key)
             Open(source, row, envelope, key);
         else if (keys.MayExist(envelope.KeyId))
             notes.KeyNotKnown(source.Image, source.File.Path, "rows", envelope.KeyId);
         else
-            Found(source, row, EnvelopeKinds.KeyUnknown,
+            Report(source, row, EnvelopeKinds.KeyUnknown,
                 $"is encrypted with key {envelope.KeyId}, which no sidecar lists");
     }
 
@@ -116,16 +116,16 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
     private void Open(RowSource source, StoredRow row, Envelope envelope, KnownKey key)
     {
         if (!keys.IsListed(source.Image, key.Id) && duties.IsSettled(source.Image))
-            Found(source, row, EnvelopeKinds.KeyMissing,
+            Report(source, row, EnvelopeKinds.KeyMissing,
                 $"is encrypted with key {key.Id}, which the node's own sidecar does not list");
         if (key.Purpose != KeyPurpose.Storage)
-            Found(source, row, EnvelopeKinds.KeyPurpose,
+            Report(source, row, EnvelopeKinds.KeyPurpose,
                 $"is encrypted with key {key.Id}, which is a {key.Purpose} key");
         var bound = AssociatedData.OfStorage(envelope, row.Key.Span, row.Value.Span[..RowHeader.Size]);
         if (!keys.Ring.TryOpen(key, envelope, bound, out var plain))
         {
             var (why, variant) = EnvelopeDiagnosis.OfStorage(keys.Ring, key, envelope, row);
-            Found(source, row, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
+            Report(source, row, EnvelopeKinds.EnvelopeBroken, $"cannot be decrypted with key {key.Id}: {why}", variant);
             return;
         }
 
@@ -133,30 +133,30 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         notes.Count(EnvelopeChecker.OpenedRows(key.Id));
         if (envelope.Flag == Envelope.Compressed)
             notes.Count("compressed-rows");
-        JudgePlain(source, row, envelope, key, plain);
+        CheckPlaintext(source, row, envelope, key, plain);
     }
 
-    private void JudgePlain(RowSource source, StoredRow row, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)
+    private void CheckPlaintext(RowSource source, StoredRow row, Envelope envelope, KnownKey key, ReadOnlySpan<byte> plain)
     {
         if (!CompressedBody.TryUnpack(envelope, ref plain))
         {
-            Found(source, row, EnvelopeKinds.EnvelopeCompression,
+            Report(source, row, EnvelopeKinds.EnvelopeCompression,
                 "is marked as compressed, but its plaintext cannot be decompressed");
             return;
         }
 
         if (CompareWithWritten(source, row, plain) is { } value
             && retired.SealedLate(key, value) && !retired.IsDecidedByLog(key, writes.IndexOf(row)))
-            FoundRetired(source, row, key, "although its value was written after that key had been rotated out");
+            ReportRetiredKey(source, row, key, "although its value was written after that key had been rotated out");
         if (IsEnvelope(plain, row))
-            Found(source, row, EnvelopeKinds.DoubleEnvelope,
+            Report(source, row, EnvelopeKinds.DoubleEnvelope,
                 "is encrypted twice: its envelope contains another envelope");
     }
 
-    private void JudgeClear(RowSource source, StoredRow row)
+    private void CheckClear(RowSource source, StoredRow row)
     {
         if (IsEnvelope(row.Body.Span, row))
-            Found(source, row, EnvelopeKinds.RebadgedRow,
+            Report(source, row, EnvelopeKinds.RebadgedRow,
                 "is marked as cleartext, but holds a valid envelope: its state bits were cleared");
         else
             CompareWithWritten(source, row, row.Body.Span);
@@ -203,16 +203,16 @@ internal sealed class RowAuditor(DiskKeys keys, NodeDuties duties, WrittenValues
         notes.Count("values-compared");
         var known = written.Find(name, value);
         if (known is null && !written.IsShort(name, value))
-            Found(source, row, EnvelopeKinds.ForeignValue, "holds a value that no client wrote to this key");
+            Report(source, row, EnvelopeKinds.ForeignValue, "holds a value that no client wrote to this key");
         return known;
     }
 
     /// <summary>Reports a row that was sealed under a key after its rotation.</summary>
-    public void FoundRetired(RowSource source, StoredRow row, KnownKey key, string why) =>
-        Found(source, row, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
+    public void ReportRetiredKey(RowSource source, StoredRow row, KnownKey key, string why) =>
+        Report(source, row, ExposureKinds.RotatedKeyUsed, $"is encrypted with key {key.Id}, {why}");
 
     /// <summary>Reports a violation with the row's key, location and originating operations.</summary>
-    public void Found(RowSource source, StoredRow row, string kind, string what, string? variant = null)
+    public void Report(RowSource source, StoredRow row, string kind, string what, string? variant = null)
     {
         var key = row.Kind == RowKind.Version ? row.UserKey : row.Key;
         var name = PrintableKey.Of(key.Span);

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
 {
     /// <summary>Checks a snapshot's cutover and applied index. Its rows must have been read first.</summary>
-    public void Judge(SnapshotRows source, StoreMeta meta)
+    public void Check(SnapshotRows source, StoreMeta meta)
     {
         notes.Count("snapshot-headers");
         if (source.Damage.Any() && SnapshotFile.FindUnlisted(source.File) is { } format)
@@ -35,7 +35,7 @@ internal sealed class SnapshotRules(DiskKeys keys, AuditNotes notes)
     }
 
     /// <summary>Compares the tokens of an image's Raft snapshots with the files that they name.</summary>
-    public void JudgeTokens(DiskImage image)
+    public void CheckTokens(DiskImage image)
     {
         foreach (var file in image.Files)
         {

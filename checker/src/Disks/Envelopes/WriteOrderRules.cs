@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Envelopes;
 /// </summary>
 internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
 {
-    public void Judge(DiskImage image)
+    public void Check(DiskImage image)
     {
         var order = StoreOrder.Of(image);
         var firstUses = new Dictionary<uint, ulong>();
@@ -24,7 +24,7 @@ internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
             if (KeyOf(row) is { } key)
                 firstUses[key.Id] = Math.Min(row.Sequence, firstUses.GetValueOrDefault(key.Id, ulong.MaxValue));
         });
-        Visit(image, order, (source, row) => Judge(source, row, firstUses));
+        Visit(image, order, (source, row) => Check(source, row, firstUses));
     }
 
     /// <summary>Visits the live rows that the node wrote itself. Those of a restored snapshot have no order.</summary>
@@ -38,19 +38,19 @@ internal sealed class WriteOrderRules(DiskKeys keys, RowAuditor rows)
             }
         });
 
-    private void Judge(RowSource source, StoredRow row, Dictionary<uint, ulong> firstUses)
+    private void Check(RowSource source, StoredRow row, Dictionary<uint, ulong> firstUses)
     {
         var earlier = firstUses.Where(use => use.Value < row.Sequence);
         if (row.Header.Flags == RowHeader.ClearLive && earlier.Any())
         {
-            rows.Found(
+            rows.Report(
                 source, row, ExposureKinds.ClearAfterCutover,
                     "is in cleartext, although this store had already encrypted rows");
         }
         else if (KeyOf(row) is { } key && !keys.IsActive(key.Id)
             && earlier.FirstOrDefault(use => use.Value > firstUses.GetValueOrDefault(key.Id)) is { Key: not 0 } newer)
         {
-            rows.FoundRetired(source, row, key, $"although this store had already moved on to key {newer.Key}");
+            rows.ReportRetiredKey(source, row, key, $"although this store had already moved on to key {newer.Key}");
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class GramTable
     /// Tests three more Bloom filter bits, to reject false positives of <see cref="MayHold"/> before a table lookup.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool MayHoldIndeed(ulong word, ulong hash) => (SecondBits(hash) & ~word) == 0;
+    public static bool PassesSecondFilter(ulong word, ulong hash) => (SecondBits(hash) & ~word) == 0;
 
     /// <summary>
     /// The total number of slots probed by insertions. It stays near the entry count even if many share a hash.

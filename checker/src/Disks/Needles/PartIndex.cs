@@ -25,7 +25,7 @@ internal sealed class PartIndex
     private readonly GramTable _table;
 
     /// <summary>The two-byte prefix filter, or null if there are too many entries.</summary>
-    private readonly Beginnings? _beginnings;
+    private readonly PrefixFilter? _beginnings;
     private readonly ulong _neverSet;
 
     /// <param name="members">The indexes of the values to search for, each at least <c>ShortestPart</c> long.</param>
@@ -35,7 +35,7 @@ internal sealed class PartIndex
         _members = [.. members];
         _firsts = new int[_members.Length];
         _table = new GramTable(Entries(values, members));
-        _beginnings = Entries(values, members) <= Beginnings.FewEntries ? new Beginnings() : null;
+        _beginnings = Entries(values, members) <= PrefixFilter.FewEntries ? new PrefixFilter() : null;
         _neverSet = UnusedBits.Of(members.Select(value => values[value]));
         var entries = 1;
         for (var member = 0; member < _members.Length; member++)
@@ -65,7 +65,7 @@ internal sealed class PartIndex
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void SearchFew(ReadOnlySpan<byte> text, Beginnings beginnings, List<PartMatch> matches)
+    private void SearchFew(ReadOnlySpan<byte> text, PrefixFilter beginnings, List<PartMatch> matches)
     {
         ref var start = ref MemoryMarshal.GetReference(text);
         var last = text.Length - GramSize;
@@ -73,7 +73,7 @@ internal sealed class PartIndex
         for (var position = 0; position <= last; position += Stride)
         {
             if (beginnings.Has(Unsafe.ReadUnaligned<ushort>(ref Unsafe.Add(ref start, position))) && position >= done)
-                done = Look(text, position, Hash(Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, position))), matches);
+                done = VerifyHit(text, position, Hash(Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, position))), matches);
         }
     }
 
@@ -108,8 +108,8 @@ internal sealed class PartIndex
                 for (var i = 0; i < count; i++)
                 {
                     var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.MayHoldIndeed(word, hashes[i]) && places[i] >= done)
-                        done = Look(text, places[i], hashes[i], matches);
+                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]) && places[i] >= done)
+                        done = VerifyHit(text, places[i], hashes[i], matches);
                 }
             }
         }
@@ -123,7 +123,7 @@ internal sealed class PartIndex
     /// value.
     /// </summary>
     /// <returns>The position at which to continue.</returns>
-    private int Look(ReadOnlySpan<byte> text, int position, ulong hash, List<PartMatch> matches)
+    private int VerifyHit(ReadOnlySpan<byte> text, int position, ulong hash, List<PartMatch> matches)
     {
         var longest = default(PartMatch);
         var isOnly = true;
@@ -138,7 +138,7 @@ internal sealed class PartIndex
 
         if (longest.Length < ShortestPart)
             return position;
-        if (isOnly && longest.Length < _values[longest.Value].Length && RandomLook.Has(text.Slice(longest.Position, longest.Length)))
+        if (isOnly && longest.Length < _values[longest.Value].Length && RandomnessHeuristic.LooksRandom(text.Slice(longest.Position, longest.Length)))
             matches.Add(longest);
         return longest.Position + longest.Length;
     }

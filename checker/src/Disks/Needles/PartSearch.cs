@@ -19,7 +19,7 @@ internal sealed class PartSearch
 
     public PartSearch(IReadOnlyList<ReadOnlyMemory<byte>> values, Func<int, bool> isWanted)
     {
-        var members = Enumerable.Range(0, values.Count).Where(value => isWanted(value) && RandomLook.Has(values[value].Span)).ToList();
+        var members = Enumerable.Range(0, values.Count).Where(value => isWanted(value) && RandomnessHeuristic.LooksRandom(values[value].Span)).ToList();
         if (PartIndex.Entries(values, members) > MostEntries)
             return;
         Count = members.Count;

@@ -98,8 +98,8 @@ internal sealed class PeakIndex : INeedleSearch
             {
                 var hash = hashes[i];
                 var word = filter[hash >> shift];
-                if (GramTable.MayHold(word, hash) && GramTable.MayHoldIndeed(word, hash))
-                    Look(text, positions[i], hash, matches);
+                if (GramTable.MayHold(word, hash) && GramTable.PassesSecondFilter(word, hash))
+                    VerifyHit(text, positions[i], hash, matches);
             }
         }
     }
@@ -132,16 +132,16 @@ internal sealed class PeakIndex : INeedleSearch
         return peak;
     }
 
-    private void Look(ReadOnlySpan<byte> text, int position, ulong hash, List<Match> matches)
+    private void VerifyHit(ReadOnlySpan<byte> text, int position, ulong hash, List<Match> matches)
     {
         for (var link = _table.Find(hash); _table.Take(ref link) is not 0 and var entry;)
         {
             var needle = (int)entry - 1;
             var peak = _peaks[needle];
             var bytes = _needles[needle].Bytes.Span;
-            if (NeedleCompare.StandsAt(text, position - peak, bytes))
+            if (NeedleCompare.MatchesAt(text, position - peak, bytes))
                 matches.Add(new Match(needle, position - peak, Reversed: false));
-            if (NeedleCompare.StandsBackwardsAt(text, position + peak, bytes))
+            if (NeedleCompare.MatchesReversedAt(text, position + peak, bytes))
                 matches.Add(new Match(needle, position + peak + 1 - bytes.Length, Reversed: true));
         }
     }

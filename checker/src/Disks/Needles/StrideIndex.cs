@@ -26,7 +26,7 @@ internal sealed class StrideIndex : INeedleSearch
     private readonly GramTable _table;
 
     /// <summary>The filter of two-byte prefixes, forward and reversed, or null if there are too many entries.</summary>
-    private readonly Beginnings? _beginnings;
+    private readonly PrefixFilter? _beginnings;
 
     /// <summary>A mask of the bits that no pattern byte has. Eight bytes with any of them set cannot match.</summary>
     private readonly ulong _neverSet;
@@ -38,7 +38,7 @@ internal sealed class StrideIndex : INeedleSearch
         Stride = Math.Min(LongestStride(needles, members), Math.Max(2, EntryBudget / members.Length));
         _neverSet = UnusedBits.Of(members.Select(needle => needles[needle].Bytes));
         _table = new GramTable((long)members.Length * Stride);
-        _beginnings = members.Length * Stride <= Beginnings.FewEntries ? new Beginnings() : null;
+        _beginnings = members.Length * Stride <= PrefixFilter.FewEntries ? new PrefixFilter() : null;
         foreach (var needle in members)
         {
             for (var offset = 0; offset < Stride; offset++)
@@ -101,15 +101,15 @@ internal sealed class StrideIndex : INeedleSearch
                 for (var i = 0; i < count; i++)
                 {
                     var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.MayHoldIndeed(word, hashes[i]))
-                        Look(text, places[i], Unsafe.ReadUnaligned<ulong>(start + places[i]), hashes[i], matches);
+                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]))
+                        VerifyHit(text, places[i], Unsafe.ReadUnaligned<ulong>(start + places[i]), hashes[i], matches);
                 }
             }
         }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void SearchFew(ReadOnlySpan<byte> text, Beginnings beginnings, List<Match> matches)
+    private void SearchFew(ReadOnlySpan<byte> text, PrefixFilter beginnings, List<Match> matches)
     {
         ref var start = ref MemoryMarshal.GetReference(text);
         var stride = Stride;
@@ -119,7 +119,7 @@ internal sealed class StrideIndex : INeedleSearch
             if (!beginnings.Has(Unsafe.ReadUnaligned<ushort>(ref Unsafe.Add(ref start, position))))
                 continue;
             var gram = Unsafe.ReadUnaligned<ulong>(ref Unsafe.Add(ref start, position));
-            Look(text, position, gram, Hash(gram), matches);
+            VerifyHit(text, position, gram, Hash(gram), matches);
         }
     }
 
@@ -146,8 +146,8 @@ internal sealed class StrideIndex : INeedleSearch
                 for (var i = 0; i < count; i++, position += stride)
                 {
                     var word = filter[hashes[i] >> shift];
-                    if (GramTable.MayHold(word, hashes[i]) && GramTable.MayHoldIndeed(word, hashes[i]))
-                        Look(text, position, Unsafe.ReadUnaligned<ulong>(start + position), hashes[i], matches);
+                    if (GramTable.MayHold(word, hashes[i]) && GramTable.PassesSecondFilter(word, hashes[i]))
+                        VerifyHit(text, position, Unsafe.ReadUnaligned<ulong>(start + position), hashes[i], matches);
                 }
             }
         }
@@ -161,7 +161,7 @@ internal sealed class StrideIndex : INeedleSearch
         _beginnings?.Add((ushort)BinaryPrimitives.ReverseEndianness(gram));
     }
 
-    private void Look(ReadOnlySpan<byte> text, int position, ulong gram, ulong hash, List<Match> matches)
+    private void VerifyHit(ReadOnlySpan<byte> text, int position, ulong gram, ulong hash, List<Match> matches)
     {
         var mirrored = BinaryPrimitives.ReverseEndianness(gram);
         for (var link = _table.Find(hash); _table.Take(ref link) is not 0 and var entry;)
@@ -170,10 +170,10 @@ internal sealed class StrideIndex : INeedleSearch
             var offset = (int)(entry & ((1 << OffsetBits) - 1));
             var bytes = _needles[needle].Bytes.Span;
             var own = Gram(needle, offset);
-            if (own == gram && NeedleCompare.StandsAt(text, position - offset, bytes))
+            if (own == gram && NeedleCompare.MatchesAt(text, position - offset, bytes))
                 matches.Add(new Match(needle, position - offset, Reversed: false));
             var last = position + GramSize - 1 + offset;
-            if (own == mirrored && NeedleCompare.StandsBackwardsAt(text, last, bytes))
+            if (own == mirrored && NeedleCompare.MatchesReversedAt(text, last, bytes))
                 matches.Add(new Match(needle, last + 1 - bytes.Length, Reversed: true));
         }
     }

@@ -22,7 +22,7 @@ internal sealed class CounterWatch(ulong inFlight = CounterWatch.InFlight)
     /// <summary>
     /// Records a nonce's epoch. Returns the writer's highest epoch so far if this one is lower, otherwise null.
     /// </summary>
-    public ushort? WentBack(uint keyId, Nonce nonce)
+    public ushort? FindEpochRegression(uint keyId, Nonce nonce)
     {
         var before = _epochs.GetValueOrDefault((keyId, nonce.Node));
         _epochs[(keyId, nonce.Node)] = Math.Max(before, nonce.Epoch);
@@ -33,7 +33,7 @@ internal sealed class CounterWatch(ulong inFlight = CounterWatch.InFlight)
     /// Records a nonce's counter. Returns the highest counter so far if this one is lower by more than the tolerance,
     /// otherwise null.
     /// </summary>
-    public ulong? Fell(uint keyId, Nonce nonce)
+    public ulong? FindCounterRegression(uint keyId, Nonce nonce)
     {
         var writer = (keyId, nonce.Node, nonce.Epoch);
         var highest = _highest.GetValueOrDefault(writer);

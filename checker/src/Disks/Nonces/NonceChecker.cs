@@ -64,7 +64,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         CancellationToken cancellationToken)
     {
         using var keys = new DiskKeys(run);
-        JudgeKeys(keys, notes);
+        CheckKeys(keys, notes);
         var groups = new RaftGroups(run);
         var writers = KnownWriters.Of(groups.DefaultRun, keys);
         var collector = new NonceCollector(run, keys, writers, new Origins(keys, written), ledger, notes);
@@ -79,7 +79,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
                 Collect(image, keys.IdentityOf(whole), collector, groupKeys, notes, duties.IsSettled(image));
             }
         });
-        JudgeWriters(collector, writers, keys, notes);
+        CheckWriters(collector, writers, keys, notes);
         foreach (var image in groups.DefaultRun.Disks)
             wraps.AddLog(image, keys);
     }
@@ -106,7 +106,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
             mixedRows += ownHere > 0 ? foreignHere : 0;
             (ownRows, foreignRows) = (ownRows + ownHere, foreignRows + foreignHere);
         });
-        store.Judge();
+        store.Check();
         var first = ulong.MaxValue;
         var log = DiskWalk.Entries(image, notes, entry =>
         {
@@ -128,7 +128,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         }
     }
 
-    private static void JudgeKeys(DiskKeys keys, AuditNotes notes)
+    private static void CheckKeys(DiskKeys keys, AuditNotes notes)
     {
         foreach (var same in keys.Ring.Keys.GroupBy(key => key.Fingerprint).Where(group => group.Count() > 1))
         {
@@ -137,7 +137,7 @@ public sealed class NonceChecker(int most = NonceLedger.MaximumNonces) : IConcur
         }
     }
 
-    private static void JudgeWriters(NonceCollector collector, KnownWriters writers, DiskKeys keys, AuditNotes notes)
+    private static void CheckWriters(NonceCollector collector, KnownWriters writers, DiskKeys keys, AuditNotes notes)
     {
         notes.Count("writers", writers.Count);
         foreach (var (writer, first) in collector.Writers)

@@ -80,7 +80,7 @@ internal sealed class NonceCollector(
 
         if (!_counters.TryGetValue(image, out var counters))
             _counters[image] = counters = new CounterWatch();
-        if (counters.WentBack(envelope.KeyId, nonce) is { } epoch)
+        if (counters.FindEpochRegression(envelope.KeyId, nonce) is { } epoch)
         {
             notes.Violation(KeyStateKinds.EpochFell, image.Node, kind => origins.WithOrigin(
                 About(kind,
@@ -89,7 +89,7 @@ internal sealed class NonceCollector(
                     image, entry.File, entry.Offset, row: null), entry));
         }
 
-        if (counters.Fell(envelope.KeyId, nonce) is { } highest)
+        if (counters.FindCounterRegression(envelope.KeyId, nonce) is { } highest)
         {
             notes.Violation(KeyStateKinds.CounterFell, image.Node, kind => origins.WithOrigin(
                 About(kind,

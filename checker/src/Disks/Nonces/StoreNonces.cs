@@ -24,7 +24,7 @@ internal sealed class StoreNonces(DiskImage image, ushort? own, AuditNotes notes
     }
 
     /// <summary>Reports foreign or decreasing nonces. Call after all rows are recorded.</summary>
-    public void Judge()
+    public void Check()
     {
         if (_uses.Count == 0)
             return;
@@ -36,9 +36,9 @@ internal sealed class StoreNonces(DiskImage image, ushort? own, AuditNotes notes
             if (own is { } node && use.Nonce.Node != node)
                 Found(ExposureKinds.SharedCiphertext,
                     $"which belongs to another node, although {image.Node} wrote the row itself");
-            else if (counters.WentBack(use.KeyId, use.Nonce) is { } epoch)
+            else if (counters.FindEpochRegression(use.KeyId, use.Nonce) is { } epoch)
                 Found(KeyStateKinds.EpochFell, $"after a nonce of the later epoch {epoch}");
-            else if (counters.Fell(use.KeyId, use.Nonce) is { } highest)
+            else if (counters.FindCounterRegression(use.KeyId, use.Nonce) is { } highest)
                 Found(KeyStateKinds.CounterFell, $"after a nonce with the higher counter {highest}");
 
             void Found(string kind, string why) => notes.Violation(kind, image.Node, _ => new Finding(kind,

@@ -57,7 +57,7 @@ internal sealed class KnownWriters
     /// Checks whether a nonce's writer and epoch were registered by the entry that introduced the key, rather than
     /// later.
     /// </summary>
-    public bool CameWith(uint keyId, Nonce nonce) => _came.Contains((keyId, nonce.Node, nonce.Epoch));
+    public bool WasRegisteredAtIntroduction(uint keyId, Nonce nonce) => _came.Contains((keyId, nonce.Node, nonce.Epoch));
 
     /// <summary>Returns the index of the entry that introduced a key, or null if no log holds it.</summary>
     public ulong? BroughtAt(uint keyId) => _begun.TryGetValue(keyId, out var index) ? index : null;

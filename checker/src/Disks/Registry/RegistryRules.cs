@@ -76,7 +76,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             foreach (var (key, row) in before.Rows)
             {
                 if (!after.Rows.TryGetValue(key, out var later))
-                    JudgeLost(before, after, row);
+                    CheckLostRow(before, after, row);
                 else if (later.LastSeen < row.LastSeen)
                     Found(after, later, KeyStateKinds.EpochFell,
                         $"went backwards: {Describe(row)} was last seen in epoch {later.LastSeen}, after epoch "
@@ -85,7 +85,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
         }
     }
 
-    private void JudgeLost(RegistryState before, RegistryState after, RegistryRow row)
+    private void CheckLostRow(RegistryState before, RegistryState after, RegistryRow row)
     {
         if (!ended.AreGone(after, row.KeyId))
             Found(after, row with { Offset = 0 }, KeyStateKinds.RegistryLost, $"has lost the row of {Describe(row)}, which {before.File} still has");
@@ -207,7 +207,7 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
             }
             else if (lastSeen > key.LocalEpoch)
             {
-                AtRest(image, id, KeyStateKinds.EpochBehind,
+                ReportSidecar(image, id, KeyStateKinds.EpochBehind,
                     $"the sidecar of {raftId} was rolled back: it has epoch {key.LocalEpoch} under key {id}, but epoch "
                         + $"{lastSeen} was registered");
             }
@@ -230,14 +230,14 @@ internal sealed class RegistryRules(DiskKeys keys, EndedKeys ended, AuditNotes n
     private void Unregistered(DiskImage image, string raftId, uint id, bool hadTime, string message)
     {
         if (hadTime)
-            AtRest(image, id, KeyStateKinds.RegistryMissing, message);
+            ReportSidecar(image, id, KeyStateKinds.RegistryMissing, message);
         else
             notes.Doubt(new Finding(EvidenceKinds.RegistryLate, $"{raftId} was captured too soon after it started or received key {id} to tell whether it registers as a writer under that key") { Node = image.Node, Capture = image.Label });
     }
 
     private static string Describe(RegistryRow row) => $"node {row.FullNode:x16} under key {row.KeyId}";
 
-    private void AtRest(DiskImage image, uint keyId, string kind, string message)
+    private void ReportSidecar(DiskImage image, uint keyId, string kind, string message)
     {
         var file = SidecarFile.Of(image);
         notes.Violation(new Finding(kind, message)

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 internal static class Elections
 {
     /// <summary>The term of a group's bootstrap entries, which have no leader.</summary>
-    private const ulong FoundingTerm = 1;
+    private const ulong BootstrapTerm = 1;
 
     public static void Judge(RunRecord run, DiskKeys keys, AuditNotes notes)
     {
@@ -29,7 +29,7 @@ internal static class Elections
         var logs = run.Disks.Select(image => new TermsOfLog(image)).ToList();
         foreach (var (log, first) in logs.SelectMany(log => log.FirstEntries.Values, (log, first) => (log, first)).DistinctBy(led => led.first.Term))
         {
-            if (first.Term <= FoundingTerm)
+            if (first.Term <= BootstrapTerm)
                 continue;
             if (!members.IsSubsetOf(logs.Where(other => other.Spans(first.Term)).Select(MemberOf)))
             {

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Replicas;
 internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> told, AuditNotes notes)
 {
     /// <summary>The digest of an empty value. Such rows are transaction fences, whose absence loses no data.</summary>
-    private static readonly UInt128 Nothing = RowDigest.Of([]);
+    private static readonly UInt128 EmptyValueDigest = RowDigest.Of([]);
 
     /// <summary>
     /// Looks for an entry's rows on other replicas. If null, an entry that left no row is only inconclusive.
@@ -41,7 +41,7 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             seen.Add(digest);
             entries.Add(logged.Index);
             requests.Add(logged.Request);
-            if (RowMeaning.Of(row, ring) is { } meaning && !Matches(meaning, logged) && !WasRaised(state, logged))
+            if (LogicalRow.Of(row, ring) is { } meaning && !Matches(meaning, logged) && !WasRaised(state, logged))
                 Found(state, logged, row.Offset,
                     $"holds a different value for version {logged.Commit} of {logged.Name} than log entry "
                         + $"{logged.Index} writes");
@@ -54,19 +54,19 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
             .ToList();
 
         // An entry of which no row is there may have written nothing, for a reason that the log does not show.
-        JudgeAbsent(state, unseen.Where(row => !entries.Contains(row.Index)));
+        CheckAbsent(state, unseen.Where(row => !entries.Contains(row.Index)));
         var missing = unseen
             .Where(row => row.MayBeRefused ? requests.Contains(row.Request) : entries.Contains(row.Index))
             .Where(row => Skipped?.WasRefused(row) != true)
             .ToList();
         var older = missing.Exists(row => row.Plaintext is null) ? OldestVersions(state) : [];
-        foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != Nothing : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))
+        foreach (var logged in missing.Where(row => row.Plaintext is { } text ? text != EmptyValueDigest : older.GetValueOrDefault(row.UserKey, ulong.MaxValue) < row.Commit))
             Found(state, logged, offset: null,
                 $"is missing version {logged.Commit} of {logged.Name}, which log entry {logged.Index} writes, although "
                     + "it holds other rows of that entry");
     }
 
-    private static bool Matches(RowMeaning meaning, LoggedRow logged) => meaning.Tombstone ? logged.Plaintext is null : meaning.Plaintext == logged.Plaintext;
+    private static bool Matches(LogicalRow meaning, LoggedRow logged) => meaning.Tombstone ? logged.Plaintext is null : meaning.Plaintext == logged.Plaintext;
 
     /// <summary>
     /// Whether the entry's row has a later version than the entry names. A node raises a version that an earlier entry has
@@ -74,15 +74,15 @@ internal sealed class LogDiff(LogWrites writes, KeyRing ring, HashSet<UInt128> t
     /// </summary>
     private bool WasRaised(ReplicaState state, LoggedRow logged) => logged.MayRise && state.Read().Any(row =>
         row.Kind == RowKind.Version && row.CommitTimestamp > logged.Commit && RowDigest.Of(row.UserKey.Span) == logged.UserKey
-        && RowMeaning.Of(row, ring) is { } meaning && Matches(meaning, logged));
+        && LogicalRow.Of(row, ring) is { } meaning && Matches(meaning, logged));
 
     /// <summary>
     /// Reports entries that left no rows although the log shows no conflict. Inconclusive if part of the store may just
     /// be missing from the capture.
     /// </summary>
-    private void JudgeAbsent(ReplicaState state, IEnumerable<LoggedRow> unseen)
+    private void CheckAbsent(ReplicaState state, IEnumerable<LoggedRow> unseen)
     {
-        var absent = unseen.Where(row => row.IsCertain && row.Plaintext is { } text && text != Nothing).ToList();
+        var absent = unseen.Where(row => row.IsCertain && row.Plaintext is { } text && text != EmptyValueDigest).ToList();
         absent.RemoveAll(row => Skipped is not null && (Skipped.WasRefused(row) || Skipped.TryReport(state, row)));
         absent.RemoveAll(row => Claims?.Explain(state, row.Name) == true);
         if (absent.Count == 0)

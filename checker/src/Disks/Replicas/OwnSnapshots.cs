@@ -73,7 +73,7 @@ internal sealed class OwnSnapshots(KeyRing ring, HashSet<(string Node, string La
                 else
                     lost++;
             }
-            else if (!held.Current.Value.Span.SequenceEqual(row.Value.Span) && RowMeaning.Of(row, ring) is { } before && RowMeaning.Of(held.Current, ring) is { } now && before != now
+            else if (!held.Current.Value.Span.SequenceEqual(row.Value.Span) && LogicalRow.Of(row, ring) is { } before && LogicalRow.Of(held.Current, ring) is { } now && before != now
                 && Locks?.IsWrittenBetween(held.Current, snapshot.Index, store.Index) != true)
             {
                 Found(snapshot, store, row, "but its store holds a different value");

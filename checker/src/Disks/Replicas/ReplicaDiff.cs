@@ -52,7 +52,7 @@ internal sealed class ReplicaDiff(ReplicaState one, ReplicaState other, KeyRing 
         notes.Count("rows-compared");
         if (mine.Value.Span.SequenceEqual(theirs.Value.Span))
             return;
-        var (left, right) = (RowMeaning.Of(mine, ring), RowMeaning.Of(theirs, ring));
+        var (left, right) = (LogicalRow.Of(mine, ring), LogicalRow.Of(theirs, ring));
         if (left is null || right is null)
         {
             notes.Count("rows-not-opened");

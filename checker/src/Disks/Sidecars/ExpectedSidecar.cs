@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Checker.Disks.Sidecars;
 /// </summary>
 internal sealed class ExpectedSidecar
 {
-    private readonly LogStretches _held = new();
+    private readonly RetainedLogRanges _held = new();
     private readonly List<ulong> _storageCutovers = [];
     private readonly List<ulong> _raftCutovers = [];
 

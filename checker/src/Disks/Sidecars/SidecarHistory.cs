@@ -17,26 +17,26 @@ internal static class SidecarHistory
     {
         var (before, after) = (earlier.Sidecar, last.Sidecar);
         if (after.RaftAppliedIndex < before.RaftAppliedIndex)
-            yield return Fell(last, $"raft_applied_index {after.RaftAppliedIndex}", $"{before.RaftAppliedIndex}", earlier, "raft_applied_index");
+            yield return DescribeRegression(last, $"raft_applied_index {after.RaftAppliedIndex}", $"{before.RaftAppliedIndex}", earlier, "raft_applied_index");
         if (before.StorageEnvelopeActive && (!after.StorageEnvelopeActive || after.StorageCutover != before.StorageCutover))
-            yield return Fell(last, $"the storage cutover {after.StorageCutover}", $"{before.StorageCutover}", earlier, "storage_envelope_cutover_index");
+            yield return DescribeRegression(last, $"the storage cutover {after.StorageCutover}", $"{before.StorageCutover}", earlier, "storage_envelope_cutover_index");
         if (before.RaftCutover != 0 && after.RaftCutover != before.RaftCutover)
-            yield return Fell(last, $"the raft cutover {after.RaftCutover}", $"{before.RaftCutover}", earlier, "raft_envelope_cutover_index");
+            yield return DescribeRegression(last, $"the raft cutover {after.RaftCutover}", $"{before.RaftCutover}", earlier, "raft_envelope_cutover_index");
         foreach (var (id, key) in before.Keys)
         {
             if (!after.Keys.TryGetValue(id, out var later))
             {
                 if (!mayEnd)
-                    yield return Fell(last, $"no key {id}", "it", earlier, "keys", $"{id}");
+                    yield return DescribeRegression(last, $"no key {id}", "it", earlier, "keys", $"{id}");
             }
             else if (later.LocalEpoch < key.LocalEpoch && !wasRebuilt)
-                yield return Fell(last, $"epoch {later.LocalEpoch} under key {id}", $"{key.LocalEpoch}", earlier, "keys", $"{id}", "local_epoch");
+                yield return DescribeRegression(last, $"epoch {later.LocalEpoch} under key {id}", $"{key.LocalEpoch}", earlier, "keys", $"{id}", "local_epoch");
             else if (!wasRewrapped && !later.Wrapped.Span.SequenceEqual(key.Wrapped.Span))
-                yield return Fell(last, $"different material for key {id}", "the original", earlier, "keys", $"{id}", "wrapped");
+                yield return DescribeRegression(last, $"different material for key {id}", "the original", earlier, "keys", $"{id}", "wrapped");
         }
     }
 
-    private static Finding Fell(FoundSidecar last, string now, string before, FoundSidecar earlier, params ReadOnlySpan<string> path) =>
+    private static Finding DescribeRegression(FoundSidecar last, string now, string before, FoundSidecar earlier, params ReadOnlySpan<string> path) =>
         new(KeyStateKinds.SidecarFell,
             $"the sidecar of {last.Image.Node} went backwards: it has {now}, but had {before} in capture "
                 + $"'{earlier.Image.Label}'")

@@ -37,7 +37,7 @@ internal sealed class StoreOrder
     }
 
     /// <summary>Returns the first applied index recorded after a Pebble sequence number, or null.</summary>
-    public ulong? AppliedBehind(ulong sequence) => Next(sequence) is var next && next < _applied.Count ? _applied[next].Index : null;
+    public ulong? AppliedAfter(ulong sequence) => Next(sequence) is var next && next < _applied.Count ? _applied[next].Index : null;
 
     /// <summary>Returns the position of the first applied-index record after a sequence number.</summary>
     private int Next(ulong sequence)

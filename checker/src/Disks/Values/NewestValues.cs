@@ -22,7 +22,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     /// The history index before which all acknowledged writes must be present, or null to infer it from the state.
     /// </param>
     /// <param name="locate">Finds the Raft group of a key; null if the state's group has all keys.</param>
-    public void Judge(ReplicaState state, long? answeredBefore, Func<string, KeyLocation>? locate = null)
+    public void Check(ReplicaState state, long? answeredBefore, Func<string, KeyLocation>? locate = null)
     {
         var locks = new PendingLocks();
         var newest = new Dictionary<string, (StoredRow Row, WrittenValue? Value)>(StringComparer.Ordinal);
@@ -80,7 +80,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
         }
 
         foreach (var key in written.ObservedKeys.Where(key => !newest.ContainsKey(key) && !unread.Contains(key)))
-            JudgeMissing(state, key, horizon, retained, IsOwn);
+            CheckMissing(state, key, horizon, retained, IsOwn);
 
         bool IsOwn(string key) => MustHold(key, locate?.Invoke(key) ?? KeyLocation.ThisGroup);
     }
@@ -124,7 +124,7 @@ internal sealed class NewestValues(KeyRing ring, WrittenValues written, AuditNot
     /// <summary>
     /// Reports a key that clients wrote or read but the state lacks, unless it may have been garbage-collected.
     /// </summary>
-    private void JudgeMissing(
+    private void CheckMissing(
         ReplicaState state, string key, long horizon, RetainedWrites retained, Func<string, bool> isOwn)
     {
         if (Last(key, horizon) is not { } last || !retained.Includes(last.Value) || !isOwn(key))

@@ -28,7 +28,7 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         var found = finder.In(row, kind);
         _isUnclear |= found is null;
         foreach (var same in (found ?? []).GroupBy(value => value, (IEqualityComparer<WrittenValue>)ReferenceEqualityComparer.Instance))
-            Book(row, until, kind, same.Key, same.Count());
+            CheckElement(row, until, kind, same.Key, same.Count());
         return found ?? [];
     }
 
@@ -50,29 +50,29 @@ internal sealed class PartLedger(PartFinder finder, VersionLedger ledger, AuditN
         foreach (var value in finder.Values.Where(value => value.Acknowledged < horizon && !_held.ContainsKey(value)))
         {
             if (retained.Includes(value) && shown.Contains(PartFinder.FamilyOf(value)) && isOwn(value.Key))
-                ledger.Found(ReplicaKinds.LostVersion, value, row: null,
+                ledger.Report(ReplicaKinds.LostVersion, value, row: null,
                     "although the write was acknowledged and the node has applied later writes");
         }
     }
 
-    private void Book(StoredRow row, ulong until, PartRows kind, WrittenValue value, int times)
+    private void CheckElement(StoredRow row, ulong until, PartRows kind, WrittenValue value, int times)
     {
         notes.Count("parts-booked");
         if (!_held.TryGetValue(value, out var places))
             _held[value] = places = [];
         if (value.Failed && kind != PartRows.Blob)
-            ledger.Found(
+            ledger.Report(
                 ReplicaKinds.FailedValue, value, row, "although the client was told that the write had failed");
         if (value.Writes > 1)
             return;
         if (kind == PartRows.Document && times > 1)
-            ledger.Found(ReplicaKinds.ValueTwice, value, row, $"{times} times, although it was written once");
+            ledger.Report(ReplicaKinds.ValueTwice, value, row, $"{times} times, although it was written once");
         if (kind is not (PartRows.Item or PartRows.Field))
             return;
         var other = places.Find(place =>
             kind == PartRows.Field || (place.Row.CommitTimestamp < until && row.CommitTimestamp < place.Until)).Row;
         if (other is not null)
-            ledger.Found(ReplicaKinds.ValueTwice, value, row,
+            ledger.Report(ReplicaKinds.ValueTwice, value, row,
                 $"and also as version {other.CommitTimestamp}, although it was written once");
         places.Add((row, until));
     }

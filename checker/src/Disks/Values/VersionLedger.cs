@@ -27,12 +27,12 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
     {
         notes.Count("versions-booked");
         if (value.Failed)
-            Found(ReplicaKinds.FailedValue, value, row, "although the client was told that the write had failed");
+            Report(ReplicaKinds.FailedValue, value, row, "although the client was told that the write had failed");
         if (_first.TryAdd(value, (row, length)) || value.Writes > 1)
             return;
         var (first, firstLength) = _first[value];
         if (first.CommitTimestamp != row.CommitTimestamp && firstLength == length)
-            Found(ReplicaKinds.ValueTwice, value, row,
+            Report(ReplicaKinds.ValueTwice, value, row,
                 $"and also as version {first.CommitTimestamp}, although it was written once");
     }
 
@@ -44,12 +44,12 @@ internal sealed class VersionLedger(ReplicaState state, WrittenValues written, A
         // Deleting a key of any type may leave a tombstone where its string would be.
         var values = keys.Where(key => !_unclear.Contains(key)).SelectMany(written.ValuesOf).Where(value => value.IsWhole);
         foreach (var value in values.Where(value => value.Acknowledged < horizon && !_first.ContainsKey(value) && retained.Includes(value)))
-            Found(ReplicaKinds.LostVersion, value, row: null,
+            Report(ReplicaKinds.LostVersion, value, row: null,
                 "although the write was acknowledged and the node has applied later writes");
     }
 
     /// <summary>Reports a violation for a written value. A null <c>row</c> means that the value is missing.</summary>
-    public void Found(
+    public void Report(
         string kind,
         WrittenValue value,
         StoredRow? row,

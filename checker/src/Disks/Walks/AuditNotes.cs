@@ -32,7 +32,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     /// <summary>What is being checked, such as <c>group 3</c>. While it is set, messages begin with it.</summary>
     public string? Scope { get; set; }
 
-    private int KeptOfAKind => listsAll ? MostFindings : 20;
+    private int MaxListedPerKind => listsAll ? MostFindings : 20;
 
     /// <summary>Records a violation, which makes the verdict invalid.</summary>
     public void Violation(Finding finding) => Keep(_violations, InScope(finding));
@@ -185,8 +185,8 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     private List<Finding> WeighViolations()
     {
         var listed = _violations.ToList();
-        foreach (var (sort, seen) in _seen.Where(pair => pair.Value > KeptOfAKind))
-            Add(listed.FindLastIndex(finding => (finding.Kind, finding.Node) == sort), (int)(seen - KeptOfAKind));
+        foreach (var (sort, seen) in _seen.Where(pair => pair.Value > MaxListedPerKind))
+            Add(listed.FindLastIndex(finding => (finding.Kind, finding.Node) == sort), (int)(seen - MaxListedPerKind));
         foreach (var (kind, repeats) in _repeatsOfKeys)
             Add(listed.FindLastIndex(finding => finding.Kind == kind), repeats);
         return listed;
@@ -204,7 +204,7 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
 
     private bool IsKept(string kind, string? node)
     {
-        if (_seen.GetValueOrDefault((kind, node)) < KeptOfAKind)
+        if (_seen.GetValueOrDefault((kind, node)) < MaxListedPerKind)
             return true;
         _seen[(kind, node)]++;
         return false;
@@ -213,14 +213,14 @@ internal sealed class AuditNotes(string checker = "", bool listsAll = false)
     private void Keep(List<Finding> list, Finding finding)
     {
         var seen = _seen[(finding.Kind, finding.Node)] = _seen.GetValueOrDefault((finding.Kind, finding.Node)) + 1;
-        if (seen <= KeptOfAKind)
+        if (seen <= MaxListedPerKind)
             list.Add(finding);
     }
 
     private IEnumerable<Finding> Ordered(List<Finding> findings) =>
-        findings.Concat(findings.Select(finding => (finding.Kind, finding.Node)).Distinct().Where(kind => _seen.GetValueOrDefault(kind) > KeptOfAKind).Select(kind => More(kind, findings[0].IsDoubt)));
+        findings.Concat(findings.Select(finding => (finding.Kind, finding.Node)).Distinct().Where(kind => _seen.GetValueOrDefault(kind) > MaxListedPerKind).Select(kind => More(kind, findings[0].IsDoubt)));
 
     private Finding More((string Kind, string? Node) kind, bool isDoubt) =>
-        new(kind.Kind, $"{_seen[kind] - KeptOfAKind} more findings of this kind")
+        new(kind.Kind, $"{_seen[kind] - MaxListedPerKind} more findings of this kind")
         { Node = kind.Node, IsDoubt = isDoubt, IsRemainder = true, Weight = 0 };
 }

@@ -19,11 +19,11 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
 
     internal override void Apply(ExplanationContext context)
     {
-        if (context.Evidence.Attempts.Exists(BreaksOff))
+        if (context.Evidence.Attempts.Exists(IsTruncatedRead))
             LogProofs.Apply(context, proof => Explain(context, proof));
     }
 
-    private static bool BreaksOff(Attempt read) =>
+    private static bool IsTruncatedRead(Attempt read) =>
         read.Completion.Error?.Contains("response ended prematurely", StringComparison.Ordinal) == true
         && read.Sends(["GetObject"]);
 
@@ -38,7 +38,7 @@ internal sealed record DestroyedObjectsExplanation : IssueExplanation
         foreach (var (name, put, span, isProven) in losses)
         {
             var reads = proof.Log.OperationsOn(put.Key!)
-                .Where(read => BreaksOff(read) && span.Overlaps(read) && Names(read, name))
+                .Where(read => IsTruncatedRead(read) && span.Overlaps(read) && Names(read, name))
                 .Where(context.History.ExcuseFailure)
                 .ToList();
             if (reads.Count == 0)

@@ -40,7 +40,7 @@ public sealed record DroppedWritesExplanation : IssueExplanation
             && CommitIndex.Of(context.Evidence).CommitsOf(key) is { } commits
             && commits.Exists(commit => commit.Dropped.Exists(one => Because.Contains(one.Reason))));
         var drops = dropped.Correct(Because);
-        StruckKeys.ExcuseErrors(context, one => dropped.Struck.Exists(hit => hit.Span.Overlaps(one) && one.Names(hit.Key)));
+        DamagedKeyErrors.ExcuseErrors(context, one => dropped.AffectedKeys.Exists(hit => hit.Span.Overlaps(one) && one.MentionsKey(hit.Key)));
         return drops;
     });
 

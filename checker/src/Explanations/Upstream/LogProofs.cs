@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <summary>Runs the known-issue rules that need a Raft log replay, sharing one replay among them.</summary>
 internal static class LogProofs
 {
-    public static LoggedWrites Read(RunEvidence evidence) => evidence.Share(() => new LoggedWrites(
+    public static LoggedWrites Read(RunEvidence evidence) => evidence.GetOrCreate(() => new LoggedWrites(
         evidence.Run,
         evidence.Attempts,
         Derived.From(evidence.Run, inputs: null, () => LogReplay.Of(evidence.Run, evidence.CancellationToken))));
@@ -28,9 +28,9 @@ internal static class LogProofs
         var log = Read(evidence);
         foreach (var gap in log.Replay.Gaps)
             context.Decline(gap);
-        var bank = evidence.Share(() => new BankCorrections(log, evidence.Attempts));
+        var bank = evidence.GetOrCreate(() => new BankCorrections(log, evidence.Attempts));
         var corrections = new Corrections(log, context.History, context.Decline) { Bank = bank };
-        context.Witness(correct(corrections));
+        context.RecordTriggers(correct(corrections));
         bank.UpdateReads(corrections);
         foreach (var kind in evidence.Attempts.GroupBy(attempt => attempt.Request.Writes))
             context.Count(kind.Count(corrections.Changed.Contains), kind.Count(), kind.Key ? "writes" : "reads");

@@ -30,7 +30,7 @@ public sealed record MissingKeysExplanation(IssueTrigger When) : IssueExplanatio
         }
 
         foreach (var node in damaged.Where(node => node.CannotServeAtEnd))
-            outages.Lose(node.Node);
+            outages.MarkLost(node.Node);
         context.Excuse(finding => damaged.Exists(node => node.Explains(finding)));
         if (damaged.Find(node => evidence.Violations.Exists(node.ExplainsClientResult)) is { } leader)
         {

@@ -20,7 +20,7 @@ internal sealed partial class NodeWithoutKeys(
     /// The time the node first became leader without its keys, after which its entries and snapshots reach other nodes.
     /// Null if never.
     /// </summary>
-    private readonly long? _led = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
+    private readonly long? _firstLedAt = evidence.Leadership.FindFirstLead(node, window.Begin, window.Until);
 
     /// <summary>
     /// The start of the node's last fault before the trigger. Writes since then are in the backlog that it applies
@@ -74,7 +74,7 @@ internal sealed partial class NodeWithoutKeys(
     /// </summary>
     public bool ExplainsStop(Finding stop) => stop.Frames.IsEmpty && (stop.Node == node
         ? window.Covers(evidence.TimeOf(stop)) && IsAboutKeys(stop) && !DecryptionFailures.IsCorruption(stop.Variant!)
-        : Lacks(MissedChanges.RaftCutover) && evidence.TimeOf(stop) >= _led && IsAboutKeys(stop));
+        : Lacks(MissedChanges.RaftCutover) && evidence.TimeOf(stop) >= _firstLedAt && IsAboutKeys(stop));
 
     /// <summary>
     /// Checks whether a client-visible anomaly may come from this node leading after it skipped entries that it could
@@ -83,13 +83,13 @@ internal sealed partial class NodeWithoutKeys(
     public bool ExplainsClientResult(Finding finding) => Lacks(MissedChanges.Raft)
         && finding.Capture is null
         && evidence.MechanismOf(finding).Scope == MechanismScope.Key
-        && evidence.TimeOf(finding) >= _led;
+        && evidence.TimeOf(finding) >= _firstLedAt;
 
     public bool Explains(Finding finding)
     {
         var time = evidence.TimeOf(finding);
         var isOwn = (finding.Node == node || finding.OtherNode == node) && time >= window.Begin;
-        var hasLed = time >= _led;
+        var hasLed = time >= _firstLedAt;
         if (MechanismCatalogue.IsSidecarLag(finding) || finding.Kind == JoinedWithoutKeys.Note)
             return isOwn && window.Covers(time);
         return evidence.SignatureOf(finding) switch
@@ -113,7 +113,7 @@ internal sealed partial class NodeWithoutKeys(
         };
 
         bool HasItsRows() =>
-            isOwn || evidence.Snapshots.Exists(snapshot => snapshot.End >= _led && snapshot.Covers(finding.Node, time));
+            isOwn || evidence.Snapshots.Exists(snapshot => snapshot.End >= _firstLedAt && snapshot.Covers(finding.Node, time));
     }
 
     private static bool IsAboutKeys(Finding finding) => KeyError().IsMatch(finding.Variant ?? "");

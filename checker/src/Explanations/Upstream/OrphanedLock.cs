@@ -43,5 +43,5 @@ internal sealed record OrphanedLock(string Key, long Begin, long End)
             .Select(line => new OrphanedLock(line.Key!, line.Begin - Lifetime, line.End + Lifetime));
 
     public bool Blocks(Attempt attempt) =>
-        attempt.Invocation.Time <= End && attempt.Completion.Time >= Begin && attempt.Names(Key);
+        attempt.Invocation.Time <= End && attempt.Completion.Time >= Begin && attempt.MentionsKey(Key);
 }

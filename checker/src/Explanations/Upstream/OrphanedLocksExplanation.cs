@@ -39,23 +39,23 @@ internal sealed record OrphanedLocksExplanation(IssueTrigger When) : IssueExplan
         // A script keeps its slot after its client has given up.
         var slots = (
             from script in attempts
-            where script.Sends(["EVAL", "EVALSHA"]) && (!script.HasFailed || Says(script, Waiting))
+            where script.Sends(["EVAL", "EVALSHA"]) && (!script.HasFailed || FailedWith(script, Waiting))
             let released = locks.Where(held => held.Blocks(script)).Max(held => (long?)held.End)
             where released is not null
-            let end = script.Completion.Time + (script.HasFailed && !Says(script, Locked) ? OrphanedLock.Lifetime : 0)
+            let end = script.Completion.Time + (script.HasFailed && !FailedWith(script, Locked) ? OrphanedLock.Lifetime : 0)
             select (Begin: script.Invocation.Time, End: Math.Min(released.Value, end))).ToList();
         var excused = attempts
-            .Where(one => one.HasFailed && !DecryptionFailures.IsOne(one.Completion.Error))
+            .Where(one => one.HasFailed && !DecryptionFailures.Matches(one.Completion.Error))
             .Where(one => windows.Exists(window => window.Covers(one.Node, one.Completion.Time)) && Follows(one))
             .Count(context.History.ExcuseFailure);
         context.Count(excused, attempts.Count, "requests");
         return locks.Count;
 
-        bool Follows(Attempt failed) => Says(failed, Busy)
+        bool Follows(Attempt failed) => FailedWith(failed, Busy)
             ? slots.Count(slot => slot.Begin <= failed.Completion.Time && slot.End >= failed.Invocation.Time)
                 >= FewestSlots
-            : (!isProven && Says(failed, Locked)) || (Says(failed, Waiting) && locks.Exists(one => one.Blocks(failed)));
+            : (!isProven && FailedWith(failed, Locked)) || (FailedWith(failed, Waiting) && locks.Exists(one => one.Blocks(failed)));
     }
 
-    private static bool Says(Attempt attempt, string pattern) => Parameters.MatchesFailure(pattern, attempt.Completion);
+    private static bool FailedWith(Attempt attempt, string pattern) => Parameters.MatchesFailure(pattern, attempt.Completion);
 }

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Explanations;
 /// <param name="Last">The last index of its log.</param>
 internal sealed partial record RaftStart(string Node, long Time, ulong Applied, ulong Commit, ulong Last)
 {
-    public static List<RaftStart> FindAll(RunEvidence evidence) => evidence.Share(() => (
+    public static List<RaftStart> FindAll(RunEvidence evidence) => evidence.GetOrCreate(() => (
         from node in evidence.Run.Nodes
         from line in evidence.Logs.ReadLines(node)
         let start = Line().Match(line.Text)

@@ -32,13 +32,13 @@ internal sealed record ReplayedBootstrapExplanation : IssueExplanation
         var stops = evidence.Stops.FindAll(stop => Refusal.Contains(evidence.SignatureOf(stop)));
         if (stops.Count == 0 && !evidence.Violations.Exists(IsAboutEpoch) && !context.Issue.IsProvoked)
             return;
-        var (index, keys) = FindBootstrap(evidence.Share(() => new RaftGroups(context.Run)).DefaultRun);
+        var (index, keys) = FindBootstrap(evidence.GetOrCreate(() => new RaftGroups(context.Run)).DefaultRun);
         if (index == 0)
             context.Decline("no captured Raft log holds the bootstrap");
         var replays = RaftStart.FindAll(evidence).FindAll(start => start.Applied < index && index <= start.Last);
 
         // The raft key keeps epoch 0 until its cutover, so only a reset of both keys is a sign.
-        context.HasSign |= context.Run.Disks.Any(disk => keys.All(key => EpochOf(disk, key) == 0)
+        context.HasDiskEvidence |= context.Run.Disks.Any(disk => keys.All(key => EpochOf(disk, key) == 0)
             && replays.Exists(start => start.Node == disk.Node && start.Time < evidence.TimeOfCapture(disk.Label)));
         context.Excuse(finding => IsAboutEpoch(finding)
             && replays.Exists(start =>

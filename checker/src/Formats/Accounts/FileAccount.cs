@@ -12,5 +12,5 @@ internal sealed class FileAccount
     /// The ranges of legitimate residue: old data in a recycled log, the torn tail of a log or snapshot, and free
     /// database pages.
     /// </summary>
-    public ByteRanges LeftBehind { get; } = new();
+    public ByteRanges Residue { get; } = new();
 }

@@ -34,13 +34,13 @@ internal static class FileAccounts
         else if (SnapshotFile.Begins(file))
             OfSnapshot(file, account);
         else if (PebbleFolder.IsUnfinished(image, file))
-            account.LeftBehind.Add(0, file.Length);
+            account.Residue.Add(0, file.Length);
         else if (TableFile.IsTable(file))
             PebbleAccount.AddTable(file, account);
         else if (SqlitePages.IsDatabase(file))
             SqliteAccount.AddDatabase(file, RowSources.SqliteWalOf(image, file), account);
         else
-            SqliteAccount.AddBeside(file, file.Name.EndsWith(SqliteIndexSuffix, StringComparison.Ordinal), account);
+            SqliteAccount.AddWalOrIndex(file, file.Name.EndsWith(SqliteIndexSuffix, StringComparison.Ordinal), account);
         return account;
     }
 
@@ -53,7 +53,7 @@ internal static class FileAccounts
         foreach (var record in segment.Records().Where(record => record.Intact))
             account.Parsed.Add(record.Offset, record.End);
         if (segment.Stop.Reason == WalStopReason.TornTail)
-            account.LeftBehind.Add(segment.Stop.Offset, file.Length);
+            account.Residue.Add(segment.Stop.Offset, file.Length);
     }
 
     /// <summary>
@@ -68,6 +68,6 @@ internal static class FileAccounts
             end = row.Offset + (2 * sizeof(ulong)) + row.Key.Length + row.Value.Length;
         account.Parsed.Add(0, snapshot.Damage is null ? file.Length : end);
         if (snapshot.IsCut)
-            account.LeftBehind.Add(end, file.Length);
+            account.Residue.Add(end, file.Length);
     }
 }

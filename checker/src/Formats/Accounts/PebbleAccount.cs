@@ -15,8 +15,8 @@ internal static class PebbleAccount
         foreach (var _ in log.Records())
             continue;
         account.Parsed.Add(log.Chunks);
-        foreach (var (start, end) in OlderLog.Behind(file, log.End))
-            account.LeftBehind.Add(start, end);
+        foreach (var (start, end) in OlderLog.RangesAfter(file, log.End))
+            account.Residue.Add(start, end);
     }
 
     /// <summary>

@@ -29,11 +29,11 @@ internal static class SqliteAccount
         foreach (var number in tree.Visited.Concat(tree.Overflow))
             account.Parsed.Add(pages.Offset(number), pages.Offset(number + 1));
         foreach (var number in FreePages(pages))
-            account.LeftBehind.Add(pages.Offset(number), pages.Offset(number + 1));
+            account.Residue.Add(pages.Offset(number), pages.Offset(number + 1));
     }
 
     /// <summary>Accounts for a SQLite WAL or its shared-memory index.</summary>
-    public static void AddBeside(DiskFile file, bool isIndex, FileAccount account)
+    public static void AddWalOrIndex(DiskFile file, bool isIndex, FileAccount account)
     {
         using var opened = new RandomAccessFile(file);
         if (isIndex && file.Length % IndexBlock == 0 && opened.TryRead(0, sizeof(uint), out var version) && BinaryPrimitives.ReadUInt32LittleEndian(version) is IndexVersion or 0)
@@ -41,7 +41,7 @@ internal static class SqliteAccount
         if (isIndex || SqliteWal.Read(opened) is not { } log)
             return;
         account.Parsed.Add(0, log.End);
-        account.LeftBehind.Add(log.End, log.EndOfOlder());
+        account.Residue.Add(log.End, log.EndOfStaleFrames());
     }
 
     /// <summary>Returns the root page number in a schema table row, or 0.</summary>

@@ -11,7 +11,7 @@ internal ref struct ByteCursor(ReadOnlySpan<byte> source)
 
     public readonly bool IsEmpty => _rest.IsEmpty;
 
-    public readonly int Left => _rest.Length;
+    public readonly int Remaining => _rest.Length;
 
     public bool TryTake(int count, out ReadOnlySpan<byte> taken)
     {

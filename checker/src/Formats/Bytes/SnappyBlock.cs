@@ -65,7 +65,7 @@ internal static class SnappyBlock
                 return false;
         }
 
-        consumed = source.Length - cursor.Left;
+        consumed = source.Length - cursor.Remaining;
         return true;
     }
 

@@ -3,7 +3,7 @@ namespace Elastickv.Jepsen.Checker.Formats.Bytes;
 /// <summary>A FIFO byte buffer that spills to a temporary file beyond 16 MiB.</summary>
 internal sealed class SpillStore : IDisposable
 {
-    private const int MostInMemory = 16 << 20;
+    private const int MaxBytesInMemory = 16 << 20;
 
     private Stream _bytes = new MemoryStream();
     private long _first;
@@ -13,7 +13,7 @@ internal sealed class SpillStore : IDisposable
 
     public void Add(ReadOnlySpan<byte> bytes)
     {
-        if (_bytes is MemoryStream && _bytes.Length + bytes.Length > MostInMemory)
+        if (_bytes is MemoryStream && _bytes.Length + bytes.Length > MaxBytesInMemory)
             Spill();
         _bytes.Position = _bytes.Length;
         _bytes.Write(bytes);

@@ -16,7 +16,7 @@ public static class PebbleEnvelopes
     /// <summary>
     /// The distance in bytes, beyond a row's own length, that is searched from the start of its record or block.
     /// </summary>
-    private const int Reach = 1 << 20;
+    private const int SearchDistance = 1 << 20;
 
     /// <summary>Whether a file is a log or a table of Pebble.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -36,7 +36,7 @@ public static class PebbleEnvelopes
             if (row.Kind != RowKind.Version || !row.Header.IsSealed || !Envelope.Fits(row.Body))
                 continue;
             var start = (int)row.Offset;
-            var near = bytes.AsSpan(start, (int)Math.Min(bytes.Length - start, (long)Reach + row.Value.Length));
+            var near = bytes.AsSpan(start, (int)Math.Min(bytes.Length - start, (long)SearchDistance + row.Value.Length));
             if (near.IndexOf(new Envelope(row.Body).Tag) is >= 0 and var found)
                 offsets.Add(start + found);
         }

@@ -19,7 +19,7 @@ internal static class RaftPeers
     private const int MaximumLength = 1 << 20;
 
     /// <summary>The most trailing bytes allowed in a newer file version that a project's inventory declares.</summary>
-    private const int MostAdded = 256;
+    private const int MaxTrailingBytes = 256;
 
     /// <summary>Returns the members' raft ids, or none if the image has no readable member list.</summary>
     public static ImmutableArray<string> Of(DiskImage image)
@@ -48,7 +48,7 @@ internal static class RaftPeers
         var peers = ImmutableArray.CreateBuilder<string>();
         return TryBegin(ref cursor, out var version) && TryPeers(ref cursor, version, peers) && peers.Count > 0
             && (version < SeedVersion || (cursor.TryByte(out _) && TryPeers(ref cursor, version, peers)))
-            && (cursor.IsEmpty || (version > SeedVersion && FindUnlisted(bytes) is null && cursor.Left <= MostAdded));
+            && (cursor.IsEmpty || (version > SeedVersion && FindUnlisted(bytes) is null && cursor.Remaining <= MaxTrailingBytes));
     }
 
     /// <summary>

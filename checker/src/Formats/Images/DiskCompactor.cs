@@ -11,10 +11,10 @@ public static class DiskCompactor
     private const int Page = 4096;
 
     /// <summary>The minimum number of trailing zero bytes worth trimming.</summary>
-    private const long LeastTrimmed = 256 << 10;
+    private const long MinTrimmedBytes = 256 << 10;
 
     /// <summary>The largest file that is compressed. Larger ones may be mostly holes and would take minutes.</summary>
-    private const long MostCompressed = 1 << 30;
+    private const long MaxCompressedFileSize = 1 << 30;
 
     /// <summary>How many bytes a disk's files would have without their trailing zeros.</summary>
     public static long MeasureTrimmed(string folder) => Walk(folder).Files.Sum(MeasureStored);
@@ -99,7 +99,7 @@ public static class DiskCompactor
                where mode.HasFlag(UnixFileMode.UserWrite) && File.Exists(Path.Combine(folder, file.Path))
                where !Path.Exists(Path.Combine(folder, file.Path + CompactedFile.PartSuffix))
                let stored = MeasureStored(file)
-               let compressed = stored >= compressFrom && stored <= MostCompressed && CanMove(file)
+               let compressed = stored >= compressFrom && stored <= MaxCompressedFileSize && CanMove(file)
                select new CompactedFile(file.Path, file.Length, stored, mode, compressed),
         ];
 
@@ -127,10 +127,10 @@ public static class DiskCompactor
     /// </summary>
     private static long MeasureStored(DiskFile file)
     {
-        if (file.Length < LeastTrimmed)
+        if (file.Length < MinTrimmedBytes)
             return file.Length;
         var stored = (FindEndOfData(file) + 2 * Page - 1) / Page * Page;
-        return file.Length - stored >= LeastTrimmed ? stored : file.Length;
+        return file.Length - stored >= MinTrimmedBytes ? stored : file.Length;
     }
 
     private static long FindEndOfData(DiskFile file)

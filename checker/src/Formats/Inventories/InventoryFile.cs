@@ -31,7 +31,7 @@ internal static class InventoryFile
         {
             var number = line.Place!.Value.Number;
             var mistake = seen.TryAdd((line.Topic, name), number)
-                ? LineRules.FindMistake(line, name)
+                ? LineRules.FindError(line, name)
                 : $"\"{name}\" is in line {seen[(line.Topic, name)]} too: remove one";
             if (mistake is not null)
                 throw new MalformedInputException(path, number, mistake);

@@ -15,7 +15,7 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
     public const string Metadata = "metadata", Local = "local", Replicated = "replicated";
 
     /// <summary>The largest size in bytes that an inventory entry may declare as metadata.</summary>
-    public const int MostMetadataBytes = 1 << 16;
+    public const int MaxMetadataBytes = 1 << 16;
 
     /// <summary>The file and line number of a project's entry; null for a built-in or suggested one.</summary>
     public (string File, int Number)? Place { get; init; }
@@ -59,9 +59,9 @@ internal sealed record InventoryLine(Topic Topic, ImmutableArray<string> Names)
     /// <summary>
     /// Returns a copy whose size limit covers <c>bytes</c> with headroom, or null if that is too large for metadata.
     /// </summary>
-    public InventoryLine? WithRoomFor(long bytes) => bytes > MostMetadataBytes ? null : this with
+    public InventoryLine? WithRoomFor(long bytes) => bytes > MaxMetadataBytes ? null : this with
     {
-        MaxBytes = Math.Clamp(2 * (int)BitOperations.RoundUpToPowerOf2((uint)bytes), 16, MostMetadataBytes),
+        MaxBytes = Math.Clamp(2 * (int)BitOperations.RoundUpToPowerOf2((uint)bytes), 16, MaxMetadataBytes),
     };
 
     /// <summary>Formats the entry as the JSON object used in a project's inventory file.</summary>

@@ -93,10 +93,10 @@ internal static class InventoryReader
 
     private static int ReadSize(ref Utf8JsonReader reader) =>
         reader.TokenType == JsonTokenType.Number && reader.TryGetInt32(out var size)
-            && size is >= 0 and <= InventoryLine.MostMetadataBytes
+            && size is >= 0 and <= InventoryLine.MaxMetadataBytes
             ? size
             : throw new FormatException(
-                $"\"max-bytes\" must be plain digits, up to {InventoryLine.MostMetadataBytes}: more is not metadata");
+                $"\"max-bytes\" must be plain digits, up to {InventoryLine.MaxMetadataBytes}: more is not metadata");
 
     private static ImmutableArray<int> ReadSizes(ref Utf8JsonReader reader)
     {

@@ -27,7 +27,7 @@ internal static partial class LineRules
     /// <summary>
     /// Validates one name of an inventory entry. Returns an error message with a remedy, or null if it is valid.
     /// </summary>
-    public static string? FindMistake(InventoryLine line, string name)
+    public static string? FindError(InventoryLine line, string name)
     {
         var topic = InventoryLine.FieldOf(line.Topic);
         var fields = line.Fields.Skip(1).Select(one => one.Name).Where(field => field != "is").ToList();
@@ -44,7 +44,7 @@ internal static partial class LineRules
                 $"the suite knows the {topic} \"{name}\" already, and no line can change its checks: remove it",
             not Topic.Refusal when line.Like is not null && model is null =>
                 $"the suite knows no {topic} \"{line.Like}\": choose one of \"elastickv-jepsen formats --shipped\"",
-            Topic.Row => FindRowMistake(line, name),
+            Topic.Row => FindRowError(line, name),
             Topic.Entry when !EntryName().IsMatch(name) =>
                 $"\"{name}\" names nothing new in an entry: write a tag such as \"0e\", or such as \"operation 3\"",
             Topic.Entry when model is not null && (name.Length != 2 || model.Is == "keys") =>
@@ -60,7 +60,7 @@ internal static partial class LineRules
         };
     }
 
-    private static string? FindRowMistake(InventoryLine line, string name)
+    private static string? FindRowError(InventoryLine line, string name)
     {
         if (name.Length is < 3 or > RowLayout.LongestPrefix || !Ascii.IsValid(name))
             return $"a row's prefix must have 3 to {RowLayout.LongestPrefix} ASCII characters";

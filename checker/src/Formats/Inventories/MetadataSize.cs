@@ -13,7 +13,7 @@ internal sealed class MetadataSize
     public long Add((string Node, string Label, ulong? Group) disk, string name, long bytes)
     {
         var (items, sum) = _disks.TryGetValue(disk, out var seen) ? seen : (new(StringComparer.Ordinal), 0L);
-        if (sum > InventoryLine.MostMetadataBytes)
+        if (sum > InventoryLine.MaxMetadataBytes)
             return sum;
         var growth = Math.Max(0, bytes - items.GetValueOrDefault(name));
         items[name] = items.GetValueOrDefault(name) + growth;

@@ -20,7 +20,7 @@ internal static class JsonText
     public static readonly JsonWriterOptions Indented = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, Indented = true };
 
     /// <summary>Checks whether the text is a valid but truncated JSON object.</summary>
-    public static bool BreaksOff(ReadOnlySpan<byte> text)
+    public static bool IsTruncated(ReadOnlySpan<byte> text)
     {
         if (!text.StartsWith("{"u8))
             return false;

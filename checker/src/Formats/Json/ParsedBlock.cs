@@ -46,7 +46,7 @@ internal sealed class ParsedBlock<T>
         }
         catch (Exception e) when (e is JsonException or FormatException or InvalidOperationException)
         {
-            IsTorn = !isTerminated && JsonText.BreaksOff(line);
+            IsTorn = !isTerminated && JsonText.IsTruncated(line);
             Error = IsTorn ? null : e is JsonException && JsonText.IsTooDeep(line) ? JsonText.TooDeep : Reason(e);
             Cause = e;
         }

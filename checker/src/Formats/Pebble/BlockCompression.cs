@@ -54,7 +54,7 @@ internal static class BlockCompression
         var plain = new byte[length];
         try
         {
-            using var frame = new DecompressionStream(new MemoryStream(block[^cursor.Left..].ToArray()), leaveOpen: false);
+            using var frame = new DecompressionStream(new MemoryStream(block[^cursor.Remaining..].ToArray()), leaveOpen: false);
             frame.ReadExactly(plain);
             return frame.ReadByte() < 0 ? plain : null;
         }

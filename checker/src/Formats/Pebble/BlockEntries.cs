@@ -31,7 +31,7 @@ internal static class BlockEntries
                 return false;
             }
 
-            var valueAt = (int)end - cursor.Left;
+            var valueAt = (int)end - cursor.Remaining;
             if (!cursor.TryTake((int)length, out _))
                 return false;
             key = [.. key.AsSpan(0, (int)shared), .. rest];

@@ -116,8 +116,8 @@ internal sealed class LogFile(DiskFile file)
         // A log that was closed empty begins with its end mark.
         if (gap == 0 && LogChunk.ClosedLog(_block) is { } closed)
             (_begun, _logNumber) = (true, closed);
-        var rest = LogRest.Of(_block, _at, _begun ? _logNumber : null, isLast: cursor.Left == 0);
-        if (Damage.Count >= MaximumGaps || !FindAgain(cursor, rest, out chunk))
+        var rest = PebbleLogRemainder.Of(_block, _at, _begun ? _logNumber : null, isLast: cursor.Left == 0);
+        if (Damage.Count >= MaximumGaps || !Resynchronize(cursor, rest, out chunk))
         {
             if (rest.IsDamage)
                 Damage.Add((gap, "the data here is neither a log record nor an end-of-log marker"));
@@ -144,7 +144,7 @@ internal sealed class LogFile(DiskFile file)
     /// <summary>
     /// Resynchronizes after a gap, trying every offset of this block and then the start of each later block.
     /// </summary>
-    private bool FindAgain(FileCursor cursor, LogRest rest, out LogChunk chunk)
+    private bool Resynchronize(FileCursor cursor, PebbleLogRemainder rest, out LogChunk chunk)
     {
         for (; _block.Length - _at >= LogChunk.SmallestHeader; _at++)
         {

@@ -12,7 +12,7 @@ internal static class OlderLog
 
     /// <summary>Returns the byte ranges of an older log after offset <c>end</c>, if any.</summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    public static IEnumerable<(long Start, long End)> Behind(DiskFile file, long end)
+    public static IEnumerable<(long Start, long End)> RangesAfter(DiskFile file, long end)
     {
         using var opened = new RandomAccessFile(file);
         var rest = end;

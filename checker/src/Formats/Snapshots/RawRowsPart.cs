@@ -17,7 +17,7 @@ internal sealed class RawRowsPart : SnapshotPart
         }
 
         LastCommitTimestamp = timestamp;
-        while (Damage is null && cursor.Left > 0)
+        while (Damage is null && cursor.Remaining > 0)
         {
             var start = cursor.Position;
             if (cursor.TryField(out var key) && cursor.TryField(out var value))

@@ -19,16 +19,16 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
     public long Position => _file.Position;
 
     /// <summary>The number of unread bytes before the checksum.</summary>
-    public long Left => _file.Left - (hasChecksum ? FooterSize : 0);
+    public long Remaining => _file.Left - (hasChecksum ? FooterSize : 0);
 
     /// <summary>Whether a read went past the end, which indicates a truncated file.</summary>
-    public bool IsCut { get; private set; }
+    public bool IsTruncated { get; private set; }
 
     public bool TryRead(long count, out byte[] bytes)
     {
         bytes = [];
-        IsCut |= count > Left;
-        if (count > Left || !_file.TryRead(count, out bytes))
+        IsTruncated |= count > Remaining;
+        if (count > Remaining || !_file.TryRead(count, out bytes))
             return false;
         _crc = Crc32C.Update(_crc, bytes);
         return true;
@@ -39,8 +39,8 @@ internal sealed class SnapshotCursor(DiskFile file, bool hasChecksum = true) : I
     {
         Span<byte> word = stackalloc byte[sizeof(ulong)];
         value = 0;
-        IsCut |= word.Length > Left;
-        if (word.Length > Left || !_file.TryFill(word))
+        IsTruncated |= word.Length > Remaining;
+        if (word.Length > Remaining || !_file.TryFill(word))
             return false;
         _crc = Crc32C.Update(_crc, word);
         value = BinaryPrimitives.ReadUInt64LittleEndian(word);

@@ -73,7 +73,7 @@ public sealed class SnapshotFile(DiskFile file)
     public static bool IsIntact(DiskFile file)
     {
         using var cursor = new SnapshotCursor(file);
-        return cursor.Left >= 0 && cursor.TrySkip(cursor.Left, _ => { }) && cursor.CheckFooter() is null;
+        return cursor.Remaining >= 0 && cursor.TrySkip(cursor.Remaining, _ => { }) && cursor.CheckFooter() is null;
     }
 
     /// <summary>The checksum at the end of a file, or null if it has none.</summary>
@@ -90,7 +90,7 @@ public sealed class SnapshotFile(DiskFile file)
     {
         using var cursor = new SnapshotCursor(file, HasChecksum);
         Damage = Begin(cursor, out var header, out var magic);
-        (Header, IsCut) = (header, cursor.IsCut);
+        (Header, IsCut) = (header, cursor.IsTruncated);
         if (Damage is not null)
             yield break;
         if (PartOf(magic) is not { } part)
@@ -106,7 +106,7 @@ public sealed class SnapshotFile(DiskFile file)
         }
 
         LastCommitTimestamp = part.LastCommitTimestamp;
-        (Damage, IsCut) = (part.Damage ?? cursor.CheckFooter(), cursor.IsCut);
+        (Damage, IsCut) = (part.Damage ?? cursor.CheckFooter(), cursor.IsTruncated);
     }
 
     /// <summary>Reads the header and the body's format magic. Returns an error description, or null.</summary>

@@ -37,7 +37,7 @@ internal sealed class TablesPart(DiskFile file) : SnapshotPart
                 Damage ??= $"its table {name} cannot be read at offset {start + offset}: {reason}";
         }
 
-        if (Damage is null && cursor.Left > 0)
+        if (Damage is null && cursor.Remaining > 0)
             Damage = $"there is extra data after its last table, at offset {cursor.Position}";
     }
 

@@ -23,7 +23,7 @@ internal sealed class VersionedValuesPart : SnapshotPart
     public override IEnumerable<StoredRow> Rows(SnapshotCursor cursor)
     {
         Damage = Begin(cursor);
-        while (Damage is null && cursor.Left > 0)
+        while (Damage is null && cursor.Remaining > 0)
         {
             var start = cursor.Position;
             if (!cursor.TryField(out var key) || !cursor.TryNumber(out var count) || count > MaximumVersions)

@@ -48,7 +48,7 @@ internal sealed class SqliteWal
     /// Returns the end offset of stale frames from earlier uses of the file. Their checksums cannot be verified, so
     /// they are recognized by plausible page numbers.
     /// </summary>
-    public long EndOfOlder()
+    public long EndOfStaleFrames()
     {
         const uint MostPages = 1 << 20;
         var end = End;

@@ -15,7 +15,7 @@ internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBat
     private static readonly int BlocksAtOnce = Math.Min(Environment.ProcessorCount, MaxThreads) + 1;
 
     private readonly LineBlockReader _blocks = new(input.Stream, input.Source);
-    private readonly Queue<Task<UnderstoodBlock>> _pending = new();
+    private readonly Queue<Task<ParsedBatch>> _pending = new();
     private readonly Stack<ILineBatch> _idle = new();
     private bool _atEnd;
     private long _line;
@@ -31,7 +31,7 @@ internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBat
         }
     }
 
-    private UnderstoodBlock? Next()
+    private ParsedBatch? Next()
     {
         while (!_atEnd && _pending.Count < BlocksAtOnce)
         {
@@ -40,24 +40,24 @@ internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBat
             var batch = _idle.TryPop(out var idle) ? idle : createBatch();
 
             // A small file is not worth a thread.
-            _pending.Enqueue(_atEnd && _pending.Count == 0 ? Task.FromResult(Understand(block, batch)) : Task.Run(() => Understand(block, batch)));
+            _pending.Enqueue(_atEnd && _pending.Count == 0 ? Task.FromResult(ParseBlock(block, batch)) : Task.Run(() => ParseBlock(block, batch)));
         }
 
         return _pending.TryDequeue(out var next) ? next.GetAwaiter().GetResult() : null;
     }
 
-    private static UnderstoodBlock Understand(LineBlock block, ILineBatch batch) => new(block, batch, ParsedBlock<Operation>.Parse(block, batch));
+    private static ParsedBatch ParseBlock(LineBlock block, ILineBatch batch) => new(block, batch, ParsedBlock<Operation>.Parse(block, batch));
 
-    private void Take(UnderstoodBlock block)
+    private void Take(ParsedBatch block)
     {
         var parsed = block.Parsed;
         try
         {
-            block.Batch.GiveAll();
+            block.Batch.DeliverAll();
         }
         catch (FormatException refusal)
         {
-            parsed = ParsedBlock<Operation>.Parse(block.Lines, new RefusedLine(createBatch(), block.Batch.Given, refusal));
+            parsed = ParsedBlock<Operation>.Parse(block.Lines, new RefusedLine(createBatch(), block.Batch.Delivered, refusal));
         }
 
         block.Lines.Return();
@@ -69,5 +69,5 @@ internal sealed class BatchIntake(HistoryInput input, Func<ILineBatch> createBat
             throw new MalformedInputException(input.Source, _line, reason, parsed.Cause);
     }
 
-    private sealed record UnderstoodBlock(LineBlock Lines, ILineBatch Batch, ParsedBlock<Operation> Parsed);
+    private sealed record ParsedBatch(LineBlock Lines, ILineBatch Batch, ParsedBlock<Operation> Parsed);
 }

@@ -22,7 +22,7 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
     private long _line = 1;
 
     /// <summary>How many line feeds are still to be written, so that later lines keep their numbers.</summary>
-    private int _owed;
+    private int _pendingLineFeeds;
     private int _depth;
     private int _discards;
     private bool _isDropped;
@@ -204,16 +204,16 @@ internal sealed class FormLines(Stream source, string name, bool isEdn) : ReadOn
     private void EndLine()
     {
         _line++;
-        for (; _owed >= 0; _owed--)
+        for (; _pendingLineFeeds >= 0; _pendingLineFeeds--)
             Put("\n"u8);
-        _owed = 0;
+        _pendingLineFeeds = 0;
         _endsForm = false;
     }
 
     private void Count()
     {
         _line++;
-        _owed++;
+        _pendingLineFeeds++;
     }
 
     private void Finish()

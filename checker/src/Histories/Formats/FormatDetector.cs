@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Histories.Formats;
 internal static class FormatDetector
 {
     /// <summary>The number of leading bytes used for format detection.</summary>
-    public const int Foresight = 1 << 12;
+    public const int LookaheadBytes = 1 << 12;
 
     public static HistoryFormat Detect(ReadOnlySpan<byte> beginning)
     {
@@ -20,10 +20,10 @@ internal static class FormatDetector
     }
 
     /// <summary>Strips a leading UTF-8 byte order mark.</summary>
-    public static ReadOnlyMemory<byte> WithoutMark(ReadOnlyMemory<byte> beginning) => beginning.Span.StartsWith("\uFEFF"u8) ? beginning["\uFEFF"u8.Length..] : beginning;
+    public static ReadOnlyMemory<byte> StripByteOrderMark(ReadOnlyMemory<byte> beginning) => beginning.Span.StartsWith("\uFEFF"u8) ? beginning["\uFEFF"u8.Length..] : beginning;
 
     /// <summary>Checks whether the first line is a whole JSON object, which indicates one object per line.</summary>
-    public static bool HasObjectALine(ReadOnlySpan<byte> beginning)
+    public static bool HasObjectPerLine(ReadOnlySpan<byte> beginning)
     {
         var text = SkipBlank(beginning);
         var end = text.IndexOf((byte)'\n');

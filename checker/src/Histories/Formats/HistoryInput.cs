@@ -89,7 +89,7 @@ public sealed class HistoryInput : IDisposable
     public static HistoryInput Read(
         Stream stream, string source, HistoryFormat format = HistoryFormat.Auto, NilReads nilReads = NilReads.AsFormat, Independence independence = Independence.Auto)
     {
-        var beginning = new byte[FormatDetector.Foresight];
+        var beginning = new byte[FormatDetector.LookaheadBytes];
         int length;
         try
         {
@@ -101,10 +101,10 @@ public sealed class HistoryInput : IDisposable
             throw new MalformedInputException(source, 0, $"cannot be read: {e.Message}", e);
         }
 
-        var text = FormatDetector.WithoutMark(beginning.AsMemory(0, length));
+        var text = FormatDetector.StripByteOrderMark(beginning.AsMemory(0, length));
         Stream rewound = new PrefixedStream(text, stream);
         format = format == HistoryFormat.Auto ? FormatDetector.Detect(text.Span) : format;
-        if (format == HistoryFormat.Edn || (format == HistoryFormat.JsonLines && !FormatDetector.HasObjectALine(text.Span)))
+        if (format == HistoryFormat.Edn || (format == HistoryFormat.JsonLines && !FormatDetector.HasObjectPerLine(text.Span)))
             rewound = new FormLines(rewound, source, isEdn: format == HistoryFormat.Edn);
         return new HistoryInput(rewound, source, format, nilReads, independence);
     }

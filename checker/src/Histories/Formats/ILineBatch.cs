@@ -12,9 +12,9 @@ internal interface ILineBatch : ILineParser<Operation>
     int Count { get; }
 
     /// <summary>The number of buffered events that the history has accepted.</summary>
-    int Given { get; }
+    int Delivered { get; }
 
     /// <summary>Delivers the buffered events to the history in order, and clears the buffer.</summary>
     /// <exception cref="FormatException">The history rejected an event.</exception>
-    void GiveAll();
+    void DeliverAll();
 }

@@ -37,7 +37,7 @@ internal sealed class CallBatch : ILineBatch
 
     public int Count => _events.Count;
 
-    public int Given { get; private set; }
+    public int Delivered { get; private set; }
 
     public Operation? Parse(ReadOnlySpan<byte> line)
     {
@@ -54,16 +54,16 @@ internal sealed class CallBatch : ILineBatch
         return null;
     }
 
-    public void GiveAll()
+    public void DeliverAll()
     {
-        Given = 0;
+        Delivered = 0;
         foreach (ref var found in CollectionsMarshal.AsSpan(_events))
         {
             if (found.Function == General)
                 Give(_operations[(int)found.Index]);
             else
                 Give(ref found);
-            Given++;
+            Delivered++;
         }
 
         _events.Clear();

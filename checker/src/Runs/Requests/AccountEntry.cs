@@ -39,5 +39,5 @@ internal sealed record AccountEntry(Attempt Attempt, ErrorMeaning? Meaning, Reas
     /// panic.
     /// </summary>
     public static bool IsAboutCluster(Operation failed) => failed is { Failure: Failure.NodeError, Error: { } error }
-        && !Rejections.IsOne(error) && !DecryptionFailures.IsOne(error) && !PanicText.IsIn(error);
+        && !Rejections.IsRejection(error) && !DecryptionFailures.Matches(error) && !PanicText.IsIn(error);
 }

@@ -34,7 +34,7 @@ internal static class Blockages
             // An error that is accepted as a normal reply may be all that one command gets, but not all that every
             // write gets.
             .Concat(attempts.GroupBy(one => one.Request.Writes).SelectMany(access => FindStreaks(access, adopted)))
-            .Where(streak => Tolerance.CountMoments(streak) >= Moments && Measure(streak) >= Seconds * Second)
+            .Where(streak => Tolerance.CountBursts(streak) >= Moments && Measure(streak) >= Seconds * Second)
             .ToList();
         var suspected = blocked.SelectMany(streak => streak.Select(IndexOf)).ToHashSet();
 
@@ -68,7 +68,7 @@ internal static class Blockages
     /// one key can time out repeatedly by chance.
     /// </summary>
     private static bool IsOneOfManySlow(AccountEntry entry, Traffic traffic) => entry.Reason != Reason.Lawful
-        && traffic.Beside(entry.Attempt).Where(other => other.IsOk)
+        && traffic.FindConcurrent(entry.Attempt).Where(other => other.IsOk)
             .Sum(other => other.Latency * 4 >= entry.Attempt.Latency ? 1 : -1) > 0;
 
     private static long IndexOf(AccountEntry entry) => entry.Attempt.Completion.Index;

@@ -88,7 +88,7 @@ internal static class LawfulErrors
     /// </summary>
     public static ErrorMeaning? Classify(string error, RunRecord run)
     {
-        if (DecryptionFailures.IsOne(error))
+        if (DecryptionFailures.Matches(error))
             return null;
         var text = Unwrap(error);
         return run.LawfulErrors.Concat(Rows)

@@ -56,7 +56,7 @@ internal sealed class ReasonFinder(
     /// <summary>
     /// Returns the entries that failures with unlisted errors would get if those errors were listed as <c>meaning</c>.
     /// </summary>
-    public List<AccountEntry> Suppose(List<Attempt> failures, ErrorMeaning meaning)
+    public List<AccountEntry> ExplainAs(List<Attempt> failures, ErrorMeaning meaning)
     {
         failures.ForEach(one => _meanings[(one.Completion.Failure, one.Completion.Error)] = meaning);
         var entries = failures.ConvertAll(Explain);
@@ -67,8 +67,8 @@ internal sealed class ReasonFinder(
     private Why? Allow(Attempt one, ErrorMeaning? meaning) => meaning switch
     {
         ErrorMeaning.Answer => (Reason.Lawful, "an answer"),
-        ErrorMeaning.Conflict => Rival(one) ?? Disturbed(one),
-        ErrorMeaning.Busy => Disturbed(one) ?? Crowd(one) ?? Step(one) ?? Starved(one),
+        ErrorMeaning.Conflict => ExplainByConflict(one) ?? Disturbed(one),
+        ErrorMeaning.Busy => Disturbed(one) ?? ExplainByOverload(one) ?? Step(one) ?? Starved(one),
         ErrorMeaning.Timeout => Disturbed(one) ?? LongRequest(one) ?? Step(one) ?? Starved(one) ?? CutOff(one),
         ErrorMeaning.NoLeader => Disturbed(one) ?? Follower(one) ?? Starved(one),
         ErrorMeaning.Disconnected => Disturbed(one) ?? OldConnection(one) ?? Starved(one),
@@ -103,7 +103,7 @@ internal sealed class ReasonFinder(
     /// contention do not explain such an error.
     /// </summary>
     private Why? Unlisted(Attempt one) =>
-        AccountEntry.IsAboutCluster(one.Completion) && !StorageErrors.IsOne(one.Completion.Error!)
+        AccountEntry.IsAboutCluster(one.Completion) && !StorageErrors.IsStorageError(one.Completion.Error!)
         && Disturbed(one) is (not Reason.StarvedMachine, var detail)
             ? (Reason.UnlistedError, detail)
             : null;
@@ -118,7 +118,7 @@ internal sealed class ReasonFinder(
     /// Attributes any error but a cipher error to a fault that fails disk writes on the request's node or the leader.
     /// The wording comes from the operating system or the store, so it is not matched.
     /// </summary>
-    private Why? FailingDisk(Attempt one) => StorageErrors.IsOfCipher(one.Completion.Error ?? "") ? null : (
+    private Why? FailingDisk(Attempt one) => StorageErrors.IsCipherError(one.Completion.Error ?? "") ? null : (
         from fault in _faults
         where fault.Does(FaultActions.FailsWrites) && fault.Covers(one.Completion.Time, Disturbance.Grace)
         where fault.Nodes.Any(node => node == one.Node || _leadership.MayLead(node, fault.Begin)
@@ -155,14 +155,14 @@ internal sealed class ReasonFinder(
     /// Attributes a conflict to a concurrent write of the same workload and key. A transaction can conflict with any
     /// write of its workload.
     /// </summary>
-    private Why? Rival(Attempt one) => FindOpen(one).Any(other => other.Request.Writes
+    private Why? ExplainByConflict(Attempt one) => FindOpen(one).Any(other => other.Request.Writes
         && other.Request.Workload == one.Request.Workload
         && (one.Invocation.Key is null || other.Invocation.Key is null || other.Key == one.Key)
         && MeaningOf(other) != ErrorMeaning.Conflict)
         ? (Reason.Lawful, "conflict with another write")
         : null;
 
-    private Why? Crowd(Attempt one) => FindOpen(one)
+    private Why? ExplainByOverload(Attempt one) => FindOpen(one)
         .Where(other => other.Latency >= Heavy && MeaningOf(other) != ErrorMeaning.Busy)
         .Skip(FewestSlots - 1).Any()
         ? (Reason.Lawful, "busy with other requests")
@@ -171,7 +171,7 @@ internal sealed class ReasonFinder(
     private Why? LongRequest(Attempt one) =>
         (one.IsOk && one.Invocation.Function == FunctionName.Drain) || one.Request.IsLarge
         || (HasWaited(one)
-            && traffic.Beside(one, Second).Any(other => other.Request is { IsLarge: true, Writes: true }))
+            && traffic.FindConcurrent(one, Second).Any(other => other.Request is { IsLarge: true, Writes: true }))
             ? (Reason.Lawful, "large request")
             : null;
 
@@ -195,7 +195,7 @@ internal sealed class ReasonFinder(
     /// <summary>
     /// Returns the concurrent requests, and those that timed out recently and may still be executing.
     /// </summary>
-    private IEnumerable<Attempt> FindOpen(Attempt one) => traffic.Beside(one).Concat(
-        traffic.Beside(one, Lingering).Where(other => other.Completion.Time < one.Invocation.Time
+    private IEnumerable<Attempt> FindOpen(Attempt one) => traffic.FindConcurrent(one).Concat(
+        traffic.FindConcurrent(one, Lingering).Where(other => other.Completion.Time < one.Invocation.Time
             && other.HasFailed && MeaningOf(other) == ErrorMeaning.Timeout));
 }

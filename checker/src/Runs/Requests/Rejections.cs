@@ -24,7 +24,7 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         [.. attempts.Where(one => one.IsOk).SelectMany(ListCommands)];
 
     /// <summary>Checks whether an error concerns the request or the data, without checking that it is true.</summary>
-    public static bool IsOne(string error) => AboutRequest().IsMatch(error);
+    public static bool IsRejection(string error) => AboutRequest().IsMatch(error);
 
     public bool MayBeTrue(Attempt one) => Known().Match(LawfulErrors.Unwrap(one.Completion.Error!)).Groups switch
     {
@@ -69,7 +69,7 @@ internal sealed partial class Rejections(RunRecord run, List<Attempt> attempts)
         entry is { Kind: RunEventKind.FaultBegin, Name: "upgrade" or "upgrade-node" or "rollback-node" });
 
     private bool FollowsManyWrites(Attempt one) => Writes[one.Request.Workload]
-        .Where(write => write.Invocation.Time < one.Completion.Time && write.Key is { } key && one.Names(key))
+        .Where(write => write.Invocation.Time < one.Completion.Time && write.Key is { } key && one.MentionsKey(key))
         .Skip(UncompactedWrites - 1).Any();
 
     /// <summary>

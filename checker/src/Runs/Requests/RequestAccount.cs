@@ -42,7 +42,7 @@ internal sealed class RequestAccount
         Ongoing =
         [
             .. Unexplained.GroupBy(entry => entry.Signature, (_, same) => same.ToList(), StringComparer.Ordinal)
-                .Where(same => same[0].Signature == blockedWith || Tolerance.GoOn(same, this) || IsRest(same)
+                .Where(same => same[0].Signature == blockedWith || Tolerance.ArePersistent(same, this) || PersistsWithKnownIssues(same)
                     || (!hasGroups && RecursWhileHealthy(same))),
         ];
     }
@@ -71,7 +71,7 @@ internal sealed class RequestAccount
     /// <summary>
     /// Returns the intervals in which clients sent requests and no fault or election affected any node.
     /// </summary>
-    public Stretches FindQuietTime()
+    public TimeIntervals FindQuietTime()
     {
         var gaps = Disturbances.ConvertAll(cause => (cause.Begin, cause.End));
         var busyUntil = 0L;
@@ -82,7 +82,7 @@ internal sealed class RequestAccount
             busyUntil = Math.Max(busyUntil, attempt.Completion.Time);
         }
 
-        return new Stretches([.. gaps, (busyUntil, long.MaxValue)]);
+        return new TimeIntervals([.. gaps, (busyUntil, long.MaxValue)]);
     }
 
     /// <summary>
@@ -97,8 +97,8 @@ internal sealed class RequestAccount
         {
             return (
                 from meaning in Limited
-                let left = _reasons.Suppose(failures, meaning).FindAll(one => one.Reason == Reason.Unexplained)
-                where !Tolerance.GoOn(left, this) && Tolerance.AreIsolated(left, this)
+                let left = _reasons.ExplainAs(failures, meaning).FindAll(one => one.Reason == Reason.Unexplained)
+                where !Tolerance.ArePersistent(left, this) && Tolerance.AreIsolated(left, this)
                 orderby left.Count
                 select meaning).FirstOrDefault(ErrorMeaning.Answer);
         }
@@ -123,9 +123,9 @@ internal sealed class RequestAccount
     /// Checks whether unexplained internal errors are persistent when counted with the identical errors that known
     /// issues cover. A partial explanation must not push the rest under the tolerance; up to two bursts are ignored.
     /// </summary>
-    private bool IsRest(List<AccountEntry> same) =>
-        same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountMoments(same) > 2
-        && Tolerance.GoOn(
+    private bool PersistsWithKnownIssues(List<AccountEntry> same) =>
+        same[0].Meaning is ErrorMeaning.NotReady or ErrorMeaning.Unavailable && Tolerance.CountBursts(same) > 2
+        && Tolerance.ArePersistent(
             [.. Entries.Where(one => one.NeedsIssue && one.Signature == same[0].Signature).Concat(same)
                 .OrderBy(one => one.Time)],
             this);
@@ -135,7 +135,7 @@ internal sealed class RequestAccount
     /// writes commit in the same second, and nothing else fails. Otherwise it may be an outage that polling missed.
     /// </summary>
     private bool RecursWhileHealthy(List<AccountEntry> same) => same[0].Meaning == ErrorMeaning.Unavailable
-        && Tolerance.CountMoments(same.Where(IsAmidSuccesses)) > 1;
+        && Tolerance.CountBursts(same.Where(IsAmidSuccesses)) > 1;
 
     private bool IsAmidSuccesses(AccountEntry entry)
     {

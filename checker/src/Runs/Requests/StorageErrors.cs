@@ -13,14 +13,14 @@ internal static partial class StorageErrors
 
     private const int Timeout = 60_000;
 
-    public static bool IsOne(string error) => Store().IsMatch(error) ? !Transient().IsMatch(error) : IsOfCipher(error);
+    public static bool IsStorageError(string error) => Store().IsMatch(error) ? !Transient().IsMatch(error) : IsCipherError(error);
 
     /// <summary>
     /// Checks whether an error is a decryption failure or another permanent cipher error, which not even a full disk
     /// explains.
     /// </summary>
-    public static bool IsOfCipher(string error) =>
-        DecryptionFailures.IsOne(error) || (Cipher().IsMatch(error) && !Transient().IsMatch(error));
+    public static bool IsCipherError(string error) =>
+        DecryptionFailures.Matches(error) || (Cipher().IsMatch(error) && !Transient().IsMatch(error));
 
     [GeneratedRegex(
         @"\b(store|encryption|fsmwire|snappy|zstd|proto): |\b(pebble|sqlite|sst|sstable|mvcc|sidecar|checksum|crc)\b"

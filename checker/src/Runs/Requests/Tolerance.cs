@@ -24,12 +24,12 @@ internal static class Tolerance
     /// </summary>
     private const int ManyRequests = 20, PercentOfAccess = 5, PercentOfRoute = 50;
 
-    public static bool GoOn(IReadOnlyCollection<AccountEntry> entries, RequestAccount account) =>
+    public static bool ArePersistent(IReadOnlyCollection<AccountEntry> entries, RequestAccount account) =>
         entries.Count >= OngoingFailures
-        && CountMoments(entries) >= OngoingMoments + (account.Attempts.Count / RequestsPerMoment);
+        && CountBursts(entries) >= OngoingMoments + (account.Attempts.Count / RequestsPerMoment);
 
     public static bool AreIsolated(IReadOnlyCollection<AccountEntry> entries, RequestAccount account) =>
-        CountMoments(entries) <= IsolatedMoments + (account.Attempts.Count / RequestsPerMoment)
+        CountBursts(entries) <= IsolatedMoments + (account.Attempts.Count / RequestsPerMoment)
         && !AreMany(entries, account);
 
     /// <summary>
@@ -54,7 +54,7 @@ internal static class Tolerance
     /// Counts bursts of failures. Requests that end within one second count once, because a brief stall fails every
     /// request in flight.
     /// </summary>
-    public static int CountMoments(IEnumerable<AccountEntry> entries)
+    public static int CountBursts(IEnumerable<AccountEntry> entries)
     {
         var (moments, until) = (0, long.MinValue);
         foreach (var entry in entries)

@@ -14,7 +14,7 @@ internal sealed class Traffic(List<Attempt> attempts)
     /// <param name="before">
     /// Also includes requests that ended up to this many nanoseconds before <c>attempt</c> began.
     /// </param>
-    public IEnumerable<Attempt> Beside(Attempt attempt, long before = 0) =>
+    public IEnumerable<Attempt> FindConcurrent(Attempt attempt, long before = 0) =>
         Between(attempt.Invocation.Time - before, attempt.Completion.Time)
             .Where(other => !ReferenceEquals(other, attempt));
 

@@ -78,7 +78,7 @@ public sealed class ModelTests
     [TestCase("abc", "get ab", false)]
     [TestCase("a", "get nil", false)]
     public void A_string_state_can_reach_only_strings_that_it_prefixes(string state, string read, bool leads) =>
-        Assert.That(((IForesight<string>)new KeyValueModel()).LeadsTo(state, Parse(read)), Is.EqualTo(leads));
+        Assert.That(((ILookahead<string>)new KeyValueModel()).LeadsTo(state, Parse(read)), Is.EqualTo(leads));
 
     [TestCase("put a", "get ab", true)]
     [TestCase("write a", "get ab", true)]
@@ -86,7 +86,7 @@ public sealed class ModelTests
     [TestCase("write abc", "get ab", false)]
     [TestCase("append a", "get ab", false)]
     public void Only_a_put_resets_the_string(string call, string read, bool resets) =>
-        Assert.That(((IForesight<string>)new KeyValueModel()).Resets(Parse(call), Parse(read)), Is.EqualTo(resets));
+        Assert.That(((ILookahead<string>)new KeyValueModel()).Resets(Parse(call), Parse(read)), Is.EqualTo(resets));
 
     /// <summary>States are equal when no later call can tell the difference, however they came about, and the cache of a search finds them by their hashes.</summary>
     [Test]

@@ -100,7 +100,7 @@ public sealed class PartitionJudgeTests
 
     private static PartitionOutcome?[] Decide(WatchedModel model, SearchBudget budget, IEnumerable<Partition> keys, bool stopsAtProof = false)
     {
-        using var judge = new PartitionJudge(LinearizableModel.Of(model), budget, stopsAtProof);
+        using var judge = new PartitionScheduler(LinearizableModel.Of(model), budget, stopsAtProof);
         return judge.Decide([.. keys]);
     }
 }

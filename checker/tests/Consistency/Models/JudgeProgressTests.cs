@@ -9,7 +9,7 @@ public sealed class JudgeProgressTests
     public void Time_counts_for_reading_until_that_ends_and_then_for_the_check()
     {
         var clock = new FakeTimeProvider();
-        var progress = new JudgeProgress(clock);
+        var progress = new HistoryCheckProgress(clock);
         clock.Advance(TimeSpan.FromSeconds(2));
         Assert.That((progress.IsParsed, progress.ParseTime, progress.CheckTime), Is.EqualTo((false, TimeSpan.FromSeconds(2), TimeSpan.Zero)));
 

@@ -34,7 +34,7 @@ public sealed class AnomalyLogTests
         }
 
         Assert.That((log.Kept.Count, log.Counts["G0"]), Is.EqualTo((described, 50L)));
-        Assert.That(described, Is.EqualTo(AnomalyLog.KeptOfName));
+        Assert.That(described, Is.EqualTo(AnomalyLog.ExamplesPerType));
     }
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class AnomalyLogTests
         other.Add("G1a", () => Of("G1a", 3));
         other.Add("G1b", () => Of("G1b", 4));
 
-        log.TakeOthers(other, name => name != "G1b");
+        log.MergeNewTypes(other, name => name != "G1b");
 
         Assert.That(log.Kept.Select(anomaly => (anomaly.Name, anomaly.Operations.Length)), Is.EqualTo(new[] { ("G0", 1), ("G1a", 3) }));
         Assert.That(log.Counts, Is.EqualTo(new Dictionary<string, long> { ["G0"] = 1, ["G1a"] = 1 }));

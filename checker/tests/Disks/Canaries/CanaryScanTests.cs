@@ -35,7 +35,7 @@ public sealed class CanaryScanTests
 
         scan.Run(run.Disks, CancellationToken.None);
 
-        var told = LastingLeaks.Once(scan.Tally.Leaks, run.Disks).Select(file => (file.Image.Label, file.First.Single().Marker.Canary!.Key));
+        var told = LastingLeaks.Deduplicate(scan.Tally.Leaks, run.Disks).Select(file => (file.Image.Label, file.First.Single().Marker.Canary!.Key));
         Assert.That(told, Is.EqualTo(new[] { ("a", "gone"), ("c", "stays") }));
     }
 

@@ -39,7 +39,7 @@ public sealed class DistinctValueTests
     [TestCase("0123456789012345")]
     [TestCase("{\"id\":17,\"name\":\"Bo\"}")]
     public void A_JSON_text_is_distinctive_enough_to_search_for(string value) =>
-        Assert.That(TellingValue.Is(System.Text.Encoding.UTF8.GetBytes(value)), Is.EqualTo(value[0] == '{'));
+        Assert.That(DistinctiveValue.Is(System.Text.Encoding.UTF8.GetBytes(value)), Is.EqualTo(value[0] == '{'));
 
     [TestCase("data/n1/wal/0000000000000000-0000000000000000.wal", Place.RaftLog)]
     [TestCase("data/n1/wal/heap.hprof", Place.Dump)]

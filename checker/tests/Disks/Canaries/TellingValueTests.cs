@@ -16,14 +16,14 @@ public sealed class TellingValueTests
             var bits = Bits([.. value.Take(64)]);
 
             if (Math.Abs(bits - 32) > 1e-6)
-                Assert.That(TellingValue.Is(value), Is.EqualTo(bits > 32), Convert.ToHexString(value));
+                Assert.That(DistinctiveValue.Is(value), Is.EqualTo(bits > 32), Convert.ToHexString(value));
         }
     }
 
     /// <summary>Four letters equally often are two bits a byte; the first has fourteen different triples, the second thirteen.</summary>
     [TestCase("aabadahbbdbhddhh", true)]
     [TestCase("aabaabdbbhddhhdh", false)]
-    public void Exactly_32_bits_are_enough(string value, bool tells) => Assert.That(TellingValue.Is(Encoding.ASCII.GetBytes(value)), Is.EqualTo(tells));
+    public void Exactly_32_bits_are_enough(string value, bool tells) => Assert.That(DistinctiveValue.Is(Encoding.ASCII.GetBytes(value)), Is.EqualTo(tells));
 
     private static double Bits(byte[] value) =>
         Math.Min(Entropy(value), Entropy([.. value.Zip(value[1..], (one, next) => (byte)(next - one))])) * (value.Zip(value[1..], value[2..]).Distinct().Count() + 2);

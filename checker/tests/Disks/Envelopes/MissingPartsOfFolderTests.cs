@@ -72,7 +72,7 @@ public sealed class MissingPartsOfFolderTests
         using var keys = new DiskKeys(run);
         var notes = new AuditNotes();
         foreach (var image in run.Disks)
-            new MissingParts(keys, NodeDuties.Of(run), new CaptureMoments(run), notes).Judge(image, DiskWalk.Entries(image, notes, _ => { }), applied, 0);
+            new MissingParts(keys, NodeDuties.Of(run), new CaptureMoments(run), notes).Check(image, DiskWalk.Entries(image, notes, _ => { }), applied, 0);
         return [.. notes.Result().Findings];
     }
 }

@@ -71,6 +71,6 @@ public sealed class PlacedRowsTests
         var (rotations, writes) = (Rotations.Of(run, keys, committed), LogWrites.Of(run, keys, committed, versions: null));
         var rows = new RowAuditor(keys, NodeDuties.Of(run), written, new Origins(keys, written), new RetiredKeys(run, keys, rotations), writes, _notes);
         var placed = new PlacedRows(run, keys, writes, rotations, new Lazy<KnownWriters>(KnownWriters.Of(run, keys)), isRewritten, rows);
-        return [.. RowSources.Of(run.Disks[0]).SelectMany(source => source.Read().Select(row => placed.TryJudge(source, row)))];
+        return [.. RowSources.Of(run.Disks[0]).SelectMany(source => source.Read().Select(row => placed.TryCheck(source, row)))];
     }
 }

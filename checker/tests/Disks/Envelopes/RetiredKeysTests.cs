@@ -19,7 +19,7 @@ public sealed class RetiredKeysTests
         using var keys = new DiskKeys(run);
         var retired = new RetiredKeys(run, keys, Rotations.Of(run, keys, CommittedLog.Of(run)));
         string? Judge(ulong index, long from, long to) =>
-            retired.Judge("log", Sketch.At(index), keys.Ring.Find(2)!, new Nonce(7, 1, index), [new WrittenValue("k", default, Phase.Phase2, from, to)]);
+            retired.FindLateUse("log", Sketch.At(index), keys.Ring.Find(2)!, new Nonce(7, 1, index), [new WrittenValue("k", default, Phase.Phase2, from, to)]);
 
         Assert.That((Judge(202, 1, 10) is not null, Judge(203, 2, 20) is not null, Judge(204, invoked, 30) is not null), Is.EqualTo((false, false, isLate)));
     }

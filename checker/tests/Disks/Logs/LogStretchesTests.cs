@@ -16,7 +16,7 @@ public sealed class LogStretchesTests
     {
         var run = Sketch.Run(
             Sketch.Node("n1", [.. Sketch.Empty(6, 8), new ForgedEntry(2, 20, []) { IsSnapshot = true }, .. Sketch.Empty(21, 22)]), Sketch.Node("n2", Sketch.Empty(3, 5)));
-        var stretches = new LogStretches();
+        var stretches = new RetainedLogRanges();
         foreach (var image in run.Disks)
         {
             stretches.BeginLog();
@@ -29,7 +29,7 @@ public sealed class LogStretchesTests
     [Test]
     public void An_overwritten_entry_does_not_shorten_a_log_range()
     {
-        var stretches = new LogStretches();
+        var stretches = new RetainedLogRanges();
 
         DiskWalk.Entries(Sketch.Node("n1", [.. Sketch.Empty(3, 8), new ForgedEntry(3, 5, [])]).Image("final"), new AuditNotes(), stretches.Take);
 

@@ -7,7 +7,7 @@ public sealed class BeginningsTests
     [Test]
     public void The_prefix_filter_matches_only_added_prefixes([Values(0, 64, 65_535)] int added)
     {
-        var beginnings = new Beginnings();
+        var beginnings = new PrefixFilter();
 
         beginnings.Add((ushort)added);
 

@@ -56,7 +56,7 @@ public sealed class GramTableTests
 
         Assert.That(table.Filter, Has.Length.EqualTo(256));
         Assert.That(strangers.Count(hash => GramTable.MayHold(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
-        Assert.That(strangers.Count(hash => GramTable.MayHoldIndeed(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
+        Assert.That(strangers.Count(hash => GramTable.PassesSecondFilter(table.Filter[hash >> table.FilterShift], hash)), Is.LessThan(5000 / 16));
     }
 
     [Test]

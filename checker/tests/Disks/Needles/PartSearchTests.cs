@@ -21,7 +21,7 @@ public sealed class PartSearchTests
     public void Partial_search_is_disabled_when_the_values_are_too_large_in_total()
     {
         var value = new byte[1 << 16];
-        new Random(1).NextBytes(value.AsSpan(0, RandomLook.Longest));
+        new Random(1).NextBytes(value.AsSpan(0, RandomnessHeuristic.Longest));
 
         Assert.That(new PartSearch([.. Enumerable.Repeat(value, 65)], _ => true).Count, Is.Zero);
     }

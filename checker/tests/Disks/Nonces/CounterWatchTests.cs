@@ -16,18 +16,18 @@ public sealed class CounterWatchTests
     [TestCase(6UL, ExpectedResult = 10UL)]
     public ulong? A_counter_may_regress_by_the_number_of_writes_in_flight(ulong next)
     {
-        _watch.Fell(Key, new Nonce(Node, 1, 10));
+        _watch.FindCounterRegression(Key, new Nonce(Node, 1, 10));
 
-        return _watch.Fell(Key, new Nonce(Node, 1, next));
+        return _watch.FindCounterRegression(Key, new Nonce(Node, 1, next));
     }
 
     [Test]
     public void The_highest_count_is_remembered_when_a_later_one_is_lower()
     {
         foreach (var count in (ulong[])[10, 8, 5])
-            _watch.Fell(Key, new Nonce(Node, 1, count));
+            _watch.FindCounterRegression(Key, new Nonce(Node, 1, count));
 
-        Assert.That(_watch.Fell(Key, new Nonce(Node, 1, 6)), Is.EqualTo(10));
+        Assert.That(_watch.FindCounterRegression(Key, new Nonce(Node, 1, 6)), Is.EqualTo(10));
     }
 
     [TestCase(Key, Node, 2)]
@@ -35,9 +35,9 @@ public sealed class CounterWatchTests
     [TestCase(Key, Node + 1, 1)]
     public void Counts_are_compared_with_those_of_the_same_writer(int key, int node, int epoch)
     {
-        _watch.Fell(Key, new Nonce(Node, 1, 10));
+        _watch.FindCounterRegression(Key, new Nonce(Node, 1, 10));
 
-        Assert.That(_watch.Fell((uint)key, new Nonce((ushort)node, (ushort)epoch, 1)), Is.Null);
+        Assert.That(_watch.FindCounterRegression((uint)key, new Nonce((ushort)node, (ushort)epoch, 1)), Is.Null);
     }
 
     [Test]
@@ -45,15 +45,15 @@ public sealed class CounterWatchTests
     {
         ushort[] epochs = [1, 3, 3, 2, 1, 3];
 
-        Assert.That(epochs.Select(epoch => _watch.WentBack(Key, new Nonce(Node, epoch, 1))), Is.EqualTo(new ushort?[] { null, null, null, 3, 3, null }));
+        Assert.That(epochs.Select(epoch => _watch.FindEpochRegression(Key, new Nonce(Node, epoch, 1))), Is.EqualTo(new ushort?[] { null, null, null, 3, 3, null }));
     }
 
     [Test]
     public void Epochs_are_tracked_per_key_and_node()
     {
-        _watch.WentBack(Key, new Nonce(Node, 5, 1));
+        _watch.FindEpochRegression(Key, new Nonce(Node, 5, 1));
 
-        Assert.That(_watch.WentBack(Key + 1, new Nonce(Node, 1, 1)), Is.Null);
-        Assert.That(_watch.WentBack(Key, new Nonce(Node + 1, 1, 1)), Is.Null);
+        Assert.That(_watch.FindEpochRegression(Key + 1, new Nonce(Node, 1, 1)), Is.Null);
+        Assert.That(_watch.FindEpochRegression(Key, new Nonce(Node + 1, 1, 1)), Is.Null);
     }
 }

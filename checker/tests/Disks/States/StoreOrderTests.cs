@@ -15,7 +15,7 @@ public sealed class StoreOrderTests
     {
         var order = StoreOrder.Of(TwoLogs());
 
-        Assert.That((order.AppliedBefore(sequence), order.AppliedBehind(sequence)), Is.EqualTo((before, behind)));
+        Assert.That((order.AppliedBefore(sequence), order.AppliedAfter(sequence)), Is.EqualTo((before, behind)));
     }
 
     [Test]
@@ -24,7 +24,7 @@ public sealed class StoreOrderTests
     [TestCase(1UL, ulong.MaxValue)]
     [TestCase(2UL, 7UL)]
     public void The_maximum_applied_index_is_handled_like_any_other(ulong sequence, ulong behind) => Assert.That(
-        StoreOrder.Of(Sketch.Node("n1").WithStore(Sketch.Applied(ulong.MaxValue), Sketch.Applied(ulong.MaxValue), Sketch.Applied(7)).Image("final")).AppliedBehind(sequence),
+        StoreOrder.Of(Sketch.Node("n1").WithStore(Sketch.Applied(ulong.MaxValue), Sketch.Applied(ulong.MaxValue), Sketch.Applied(7)).Image("final")).AppliedAfter(sequence),
         Is.EqualTo(behind));
 
     private static DiskImage TwoLogs() => Sketch.Node("n1")

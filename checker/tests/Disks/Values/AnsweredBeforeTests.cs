@@ -53,7 +53,7 @@ public sealed class AnsweredBeforeTests
     }
 
     private static long? In(RunRecord run, ulong applied) =>
-        new AnsweredBefore(run).In(new ReplicaState("n2", "final", "fsm.db", new StoreMeta(), applied, IsSnapshot: false, () => []));
+        new AcknowledgedPrefix(run).In(new ReplicaState("n2", "final", "fsm.db", new StoreMeta(), applied, IsSnapshot: false, () => []));
 
     private RunRecord Run(params string[] captured)
     {

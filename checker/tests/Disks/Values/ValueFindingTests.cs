@@ -69,7 +69,7 @@ public sealed class ValueFindingTests
     {
         var run = _history.ToRun() with { Canaries = [.. written.Select(letter => new Canary(Phase.Phase0, "x", new[] { (byte)letter }, Acked: true))] };
         using var keys = Sketch.Keys();
-        new NewestValues(keys.Ring, WrittenValues.In(run), _notes).Judge(Sketch.State("n1", 9, rows), before);
+        new NewestValues(keys.Ring, WrittenValues.In(run), _notes).Check(Sketch.State("n1", 9, rows), before);
         return _notes.Said();
     }
 }

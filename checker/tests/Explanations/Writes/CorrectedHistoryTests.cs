@@ -89,7 +89,7 @@ public sealed class CorrectedHistoryTests
                 + $"{one.Completion.Type} {one.Command} {one.Completion.Value}"),
             $"unacknowledged [{string.Join(' ', open)}]",
             $"edited [{string.Join(' ', context.History.FindEditedKeys(context.Evidence.Attempts))}]",
-            $"{context.Outcome.Triggers} triggers, sign: {context.HasSign}, "
+            $"{context.Outcome.Triggers} triggers, sign: {context.HasDiskEvidence}, "
                 + $"[{string.Join(", ", context.Outcome.Excused)}]",
             .. context.Outcome.Declined,
         ];

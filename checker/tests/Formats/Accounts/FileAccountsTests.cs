@@ -137,6 +137,6 @@ public sealed class FileAccountsTests
     private static (int Parsed, int LeftBehind) Count(string path, byte[] content)
     {
         var account = FileAccounts.Of(ImageOf(), FileOf(content, path));
-        return ((int)account.Parsed.LengthIn(content.Length), (int)account.LeftBehind.LengthIn(content.Length));
+        return ((int)account.Parsed.LengthIn(content.Length), (int)account.Residue.LengthIn(content.Length));
     }
 }

@@ -14,7 +14,7 @@ public sealed class ByteCursorTests
     public string A_varint_has_up_to_ten_groups_of_seven_bits(string bytes)
     {
         var cursor = new ByteCursor(Hex(bytes));
-        return cursor.TryVarint(out var value) ? $"{value}, {cursor.Left} left" : $"none, {cursor.Left} left";
+        return cursor.TryVarint(out var value) ? $"{value}, {cursor.Remaining} left" : $"none, {cursor.Remaining} left";
     }
 
     [TestCase("08 05 ff", ExpectedResult = "1: 5 '', 1 left")]
@@ -31,7 +31,7 @@ public sealed class ByteCursorTests
     public string A_field_is_taken_whole_or_not_at_all(string bytes)
     {
         var cursor = new ByteCursor(Hex(bytes));
-        return cursor.TryField(out var field) ? $"{field.Number}: {field.Value} '{TextOf(field.Bytes)}', {cursor.Left} left" : $"none, {cursor.Left} left";
+        return cursor.TryField(out var field) ? $"{field.Number}: {field.Value} '{TextOf(field.Bytes)}', {cursor.Remaining} left" : $"none, {cursor.Remaining} left";
     }
 
     [Test]

@@ -11,7 +11,7 @@ public sealed class JsonTextTests
     [TestCase("{\"a\":{}}", ExpectedResult = false)]
     [TestCase("{?", ExpectedResult = false)]
     [TestCase("[", ExpectedResult = false)]
-    public bool BreaksOff_is_true_for_a_valid_but_truncated_object(string text) => JsonText.BreaksOff(Utf8(text));
+    public bool BreaksOff_is_true_for_a_valid_but_truncated_object(string text) => JsonText.IsTruncated(Utf8(text));
 
     [TestCase("""{"text":"a","text":null,"number":-1,"flag":true,"flag":false} """, ExpectedResult = "a null -1 True False")]
     [TestCase("""{"text":1}""", ExpectedResult = "\"text\" is not a string")]

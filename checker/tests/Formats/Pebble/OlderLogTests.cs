@@ -11,5 +11,5 @@ public sealed class OlderLogTests
     [TestCase(32_772, ExpectedResult = "(32772, 32785)")]
     [TestCase(32_785, ExpectedResult = "")]
     public string An_old_chunk_accounts_for_the_preceding_bytes_of_its_block(int end) =>
-        Listed(OlderLog.Behind(FileOf([.. Filled(32_770), .. ForgedBlocks.Chunk(1, [1]), .. ForgedBlocks.Chunk(1, [])]), end));
+        Listed(OlderLog.RangesAfter(FileOf([.. Filled(32_770), .. ForgedBlocks.Chunk(1, [1]), .. ForgedBlocks.Chunk(1, [])]), end));
 }

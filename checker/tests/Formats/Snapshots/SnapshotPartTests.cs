@@ -65,7 +65,7 @@ public sealed class SnapshotPartTests
     {
         using var cursor = new SnapshotCursor(FileOf([1, 2, 3]));
 
-        Assert.That((cursor.TrySkip(1, _ => { }), cursor.TryNumber(out _), cursor.IsCut, cursor.CheckFooter()), Is.EqualTo((false, false, true, "its checksum is missing")));
+        Assert.That((cursor.TrySkip(1, _ => { }), cursor.TryNumber(out _), cursor.IsTruncated, cursor.CheckFooter()), Is.EqualTo((false, false, true, "its checksum is missing")));
     }
 
     [Test]

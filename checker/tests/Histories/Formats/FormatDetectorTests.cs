@@ -21,5 +21,5 @@ public sealed class FormatDetectorTests
     [TestCase("{a\n}\n", false)]
     [TestCase("[{a}\n", false)]
     public void One_object_per_line_is_detected_from_the_first_line(string text, bool expected) =>
-        Assert.That(FormatDetector.HasObjectALine(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
+        Assert.That(FormatDetector.HasObjectPerLine(Encoding.UTF8.GetBytes(text)), Is.EqualTo(expected));
 }

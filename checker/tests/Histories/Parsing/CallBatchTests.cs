@@ -12,9 +12,9 @@ public sealed class CallBatchTests
         var batch = new CallBatch(log);
 
         batch.Parse("""{"index":7,"type":"ok","f":"read"}"""u8);
-        batch.GiveAll();
+        batch.DeliverAll();
         batch.Parse("""{"type":"ok","f":"write"}"""u8);
-        batch.GiveAll();
+        batch.DeliverAll();
 
         Assert.That(log.Select(operation => (operation.Index, operation.Function)), Is.EqualTo(new[] { (7L, "read"), (1L, "write") }));
     }

@@ -9,7 +9,7 @@ namespace Elastickv.Node.AwsJson;
 
 /// <summary>
 /// Maps a JSON-over-HTTP protocol to internal read and write commands, which carry an operation name and its JSON.
-/// Replicas execute writes at apply time; the leader serves reads. Error replies start with <see cref="Refusal"/>.
+/// Replicas execute writes at apply time; the leader serves reads. Error replies start with <see cref="ErrorPrefix"/>.
 /// </summary>
 /// <typeparam name="TBody">The parsed request type.</typeparam>
 internal sealed class JsonProtocol<TBody>
@@ -32,7 +32,7 @@ internal sealed class JsonProtocol<TBody>
         (Func<JsonObject, IEnumerable<string>> Keys, int Attempts)? conflicts = null)
     {
         (_open, _reads, _writes) = (open, reads.ToFrozenDictionary(StringComparer.Ordinal), writes.ToFrozenDictionary(StringComparer.Ordinal));
-        Refusal = name.ToUpperInvariant() + " ";
+        ErrorPrefix = name.ToUpperInvariant() + " ";
         Read = new CommandSpec($"!{name}|read", 3, (ReadView view, Arguments arguments, RespWriter reply) => Answer(reply, () => Prepare(_reads, Name(arguments), arguments[2])(view)));
         Write = new CommandSpec($"!{name}|write", 3, (WriteView view, Arguments arguments, RespWriter reply) =>
             Answer(reply, () => Prepare(_writes, Name(arguments), arguments[2])(view)))
@@ -48,7 +48,7 @@ internal sealed class JsonProtocol<TBody>
     public required JsonDialect Dialect { get; init; }
 
     /// <summary>The prefix of this protocol's internal error replies, including a space.</summary>
-    public string Refusal { get; }
+    public string ErrorPrefix { get; }
 
     public CommandSpec Read { get; }
 
@@ -56,7 +56,7 @@ internal sealed class JsonProtocol<TBody>
 
     /// <summary>Validates a request and converts it to an internal command.</summary>
     /// <exception cref="AwsException">The request is malformed.</exception>
-    public (CommandSpec Command, Arguments Words) Of(string operation, byte[] body)
+    public (CommandSpec Command, Arguments Words) ToCommand(string operation, byte[] body)
     {
         bool isRead = _reads.ContainsKey(operation);
         if (isRead)
@@ -99,7 +99,7 @@ internal sealed class JsonProtocol<TBody>
         }
         catch (AwsException e)
         {
-            throw new CommandException(Refusal + Encoding.UTF8.GetString(Json.Bytes(e.ToJson()).Span));
+            throw new CommandException(ErrorPrefix + Encoding.UTF8.GetString(Json.Bytes(e.ToJson()).Span));
         }
     }
 }

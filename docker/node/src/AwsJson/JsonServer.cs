@@ -72,8 +72,8 @@ internal static class JsonServer
     {
         public async Task<JsonReply> AnswerAsync(string operation, byte[] body)
         {
-            (CommandSpec command, Arguments words) = protocol.Of(operation, body);
-            InnerAnswer answer = await router.CallAsync(command, words, protocol.Refusal);
+            (CommandSpec command, Arguments words) = protocol.ToCommand(operation, body);
+            InnerAnswer answer = await router.CallAsync(command, words, protocol.ErrorPrefix);
             return answer.End switch
             {
                 InnerEnd.Done => protocol.Dialect.Done(operation, answer.Reply),

@@ -173,7 +173,7 @@ internal static class DefectCatalogue
     public static NodeSeams Plant(ImmutableArray<string> names, NodeLog? log = null)
     {
         if (names.IsEmpty)
-            return NodeSeams.Sound;
+            return NodeSeams.Correct;
         var unscripted = UnscriptedCatalogue.Create(log ?? new NodeLog(TextWriter.Null, TimeProvider.System));
         return SeamComposer.Compose(names.SelectMany(name => Find(name, unscripted)));
     }

@@ -28,7 +28,7 @@ internal sealed class Seam
 
     /// <summary>Returns the seams that differ from a correct node's.</summary>
     public static IEnumerable<Seam> ChangedIn(NodeSeams seams) =>
-        All.Where(seam => !Equals(seam.Get(NodeSeams.Sound), seam.Get(seams)));
+        All.Where(seam => !Equals(seam.Get(NodeSeams.Correct), seam.Get(seams)));
 
     /// <summary>Checks whether the name is that of this seam's property or of an enclosing one.</summary>
     public bool IsNamed(string name) => _path.Any(property => property.Name == name);

@@ -11,14 +11,14 @@ internal static class SeamComposer
     /// <exception cref="UsageException">Two defects replace the same part.</exception>
     public static NodeSeams Compose(IEnumerable<Plantable> defects)
     {
-        var seams = NodeSeams.Sound;
+        var seams = NodeSeams.Correct;
         var owners = new Dictionary<Seam, Plantable>();
         var distinct = defects.SelectMany(WithIncluded).DistinctBy(defect => defect.Name, StringComparer.Ordinal);
 
         // A wrapper needs the part that it wraps to be there first.
         foreach (var defect in distinct.OrderBy(defect => defect.Wraps.Any()))
         {
-            var alone = defect.Plant(NodeSeams.Sound);
+            var alone = defect.Plant(NodeSeams.Correct);
             var planted = defect.Wraps.Any() ? defect.Plant(WrappedParts(defect, seams)) : alone;
             foreach (var seam in Seam.ChangedIn(alone))
             {
@@ -43,7 +43,7 @@ internal static class SeamComposer
     /// <summary>Returns a correct node's seams, except that those the defect wraps keep their current values.</summary>
     private static NodeSeams WrappedParts(Plantable defect, NodeSeams present) => Seam.All
         .Where(seam => defect.Wraps.Any(seam.IsNamed))
-        .Aggregate(NodeSeams.Sound, (seams, seam) => seam.With(seams, seam.Get(present)));
+        .Aggregate(NodeSeams.Correct, (seams, seam) => seam.With(seams, seam.Get(present)));
 
     private static UsageException Conflict(Plantable first, Plantable second, Seam seam) =>
         new($"defects {first.Name} and {second.Name} both replace {seam.Name}; plant one of them")

@@ -20,7 +20,7 @@ internal static class SnapshotGuard
     /// <see cref="EncryptionError.EnvelopeCutoverDivergence"/>, <see cref="EncryptionError.SidecarBehindRaftLog"/>,
     /// <see cref="EncryptionError.NoCipherConfigured"/>, or null if the snapshot can be used.
     /// </returns>
-    public static EncryptionException? Complaint(FsmSnapshot snapshot, NodeCipher? cipher)
+    public static EncryptionException? Validate(FsmSnapshot snapshot, NodeCipher? cipher)
     {
         try
         {

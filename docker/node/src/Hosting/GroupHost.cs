@@ -24,7 +24,7 @@ internal sealed class GroupHost : IAsyncDisposable
     public GroupHost(NodeOptions options, NodeParts node, GroupHost? first, Action settled)
     {
         Options = options;
-        GroupEngine.RequireOrigin(options);
+        GroupEngine.RequireLogOrMembers(options);
         DataDirectory.Ensure(options.DataDirectory);
         node.Seams.MarkEngine(options.DataDirectory, directory => EngineMarker.Ensure(directory));
         var members = MemberList.Load(options);

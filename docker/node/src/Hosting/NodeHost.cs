@@ -54,7 +54,7 @@ public sealed class NodeHost : IAsyncDisposable
         if (options.PprofAddress.Length > 0)
             _frontEnds.Add(ProfileServer.At(options.PprofAddress, options.PprofToken));
         var parts = new NodeParts(EncryptionStart.Check(options, seams), seams, log, time, random, _rpc);
-        _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.Poke() : () => { }));
+        _groups.Add(new GroupHost(options, parts, null, seams.RegistersAtOnce ? () => _registrar?.WakeIfChanged() : () => { }));
         foreach (var other in options.PerGroup.Skip(1))
             _groups.Add(new GroupHost(other, parts, _groups[0], () => { }));
         Consensus = _groups[0].Consensus;
@@ -140,7 +140,7 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Starts a node.</summary>
     /// <param name="random">Seeded source of election timeouts.</param>
     /// <exception cref="Exception">The start is refused; the message says why. No listener is open.</exception>
-    public static Task<NodeHost> StartAsync(NodeOptions options, NodeLog log, TimeProvider time, Random random) => StartAsync(options, log, time, random, NodeSeams.Sound);
+    public static Task<NodeHost> StartAsync(NodeOptions options, NodeLog log, TimeProvider time, Random random) => StartAsync(options, log, time, random, NodeSeams.Correct);
 
     /// <summary>Starts a node with replaced components, such as planted defects.</summary>
     /// <inheritdoc cref="StartAsync(NodeOptions, NodeLog, TimeProvider, Random)"/>

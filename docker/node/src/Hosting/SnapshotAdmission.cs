@@ -14,10 +14,10 @@ internal sealed class SnapshotAdmission(NodeCipher cipher, RpcClient rpc)
     /// The number of snapshots rejected before one is accepted anyway, so failed registration cannot exclude a node
     /// forever.
     /// </summary>
-    public const int Patience = 3;
+    public const int MaxRejections = 3;
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
-    private int _sentBack;
+    private int _rejections;
 
     /// <summary>Sends this node's missing registrations to the snapshot's sender.</summary>
     /// <returns>Whether the snapshot may be installed; if not, the leader resends it.</returns>
@@ -31,10 +31,10 @@ internal sealed class SnapshotAdmission(NodeCipher cipher, RpcClient rpc)
         }
         catch (RpcException)
         {
-            return Interlocked.Increment(ref _sentBack) > Patience;
+            return Interlocked.Increment(ref _rejections) > MaxRejections;
         }
 
-        Volatile.Write(ref _sentBack, 0);
+        Volatile.Write(ref _rejections, 0);
         return true;
     }
 }

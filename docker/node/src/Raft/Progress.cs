@@ -48,7 +48,7 @@ public sealed class Progress
     /// Whether to send an append even without entries, because the member answered a heartbeat while earlier appends
     /// may be lost.
     /// </summary>
-    internal bool MustAsk { get; set; }
+    internal bool NeedsEmptyAppend { get; set; }
 
     internal bool MayReceiveEntries => State switch
     {
@@ -112,7 +112,7 @@ public sealed class Progress
         }
 
         SentCommit = Math.Max(SentCommit, Math.Min(commit, Next - 1));
-        MustAsk = false;
+        NeedsEmptyAppend = false;
     }
 
     /// <summary>Advances the match index. Returns false if the acknowledgement is stale.</summary>
@@ -149,11 +149,11 @@ public sealed class Progress
     }
 
     /// <summary>Records a heartbeat response and resumes probing.</summary>
-    internal void ShowedLife(ulong lastIndex)
+    internal void HeartbeatAcknowledged(ulong lastIndex)
     {
         RecentlyActive = true;
         AwaitsAnswer = false;
-        MustAsk = State == ProgressState.Replicate && Match < lastIndex;
+        NeedsEmptyAppend = State == ProgressState.Replicate && Match < lastIndex;
     }
 
     private void Enter(ProgressState state)
@@ -162,7 +162,7 @@ public sealed class Progress
         PendingSnapshot = 0;
         SentCommit = 0;
         AwaitsAnswer = false;
-        MustAsk = false;
+        NeedsEmptyAppend = false;
         _inflights.Clear();
     }
 }

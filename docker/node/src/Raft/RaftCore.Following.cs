@@ -40,11 +40,11 @@ public partial class RaftCore
             return;
 
         if (snapshot.Index > _log.Committed)
-            TakeSnapshot(snapshot);
+            AcceptSnapshot(snapshot);
         Send(To(message.From, MessageType.AppendResponse) with { Index = _log.Committed });
     }
 
-    private void TakeSnapshot(SnapshotMetadata snapshot)
+    private void AcceptSnapshot(SnapshotMetadata snapshot)
     {
         if (_log.TermAt(snapshot.Index) == snapshot.Term)
         {

@@ -60,7 +60,7 @@ public partial class RaftCore
 
     private void HandleHeartbeatResponse(Progress member, Message message)
     {
-        member.ShowedLife(_log.LastIndex);
+        member.HeartbeatAcknowledged(_log.LastIndex);
         if (message.Context <= member.ConfirmedRound)
             return;
 

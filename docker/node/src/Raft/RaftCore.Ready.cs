@@ -86,15 +86,15 @@ public partial class RaftCore
 
     private (ImmutableArray<Message> Before, ImmutableArray<Message> After) SplitOutbox()
     {
-        var after = _outbox.Where(message => !IsFreeToGo(message)).ToImmutableArray();
-        _outbox.RemoveAll(message => !IsFreeToGo(message));
+        var after = _outbox.Where(message => !MaySendBeforeSync(message)).ToImmutableArray();
+        _outbox.RemoveAll(message => !MaySendBeforeSync(message));
         return (TakeAll(_outbox), after);
     }
 
     /// <summary>
     /// Checks whether a message may be sent before the WAL sync. A leader's messages do not imply local durability.
     /// </summary>
-    private static bool IsFreeToGo(Message message) =>
+    private static bool MaySendBeforeSync(Message message) =>
         message.Type is MessageType.Append or MessageType.Heartbeat or MessageType.InstallSnapshot or MessageType.TimeoutNow;
 
     private static ImmutableArray<T> TakeAll<T>(List<T> list)

@@ -25,7 +25,7 @@ public partial class RaftCore
         }
 
         var knowsCommit = member.SentCommit >= Math.Min(_log.Committed, member.Next - 1);
-        if (member.State == ProgressState.Replicate && (member.MustAsk || !knowsCommit))
+        if (member.State == ProgressState.Replicate && (member.NeedsEmptyAppend || !knowsCommit))
             TrySend(member);
     }
 

@@ -14,11 +14,11 @@ internal static class HttpReader
     private const int DigestLength = 2 * SHA256.HashSizeInBytes;
 
     /// <summary>Headers accepted on any request. Signatures are not verified.</summary>
-    private static readonly string[] Harmless =
+    private static readonly string[] AcceptedHeaders =
         ["x-amz-date", Digest, "x-amz-api-version", "x-amz-security-token", "x-amz-user-agent", "x-amz-sdk-checksum-algorithm", "content-length", "content-type", "content-md5"];
 
     /// <summary>Prefixes of headers that may affect an operation, and so are rejected unless known.</summary>
-    private static readonly string[] Telling = ["x-amz-", "content-", "if-"];
+    private static readonly string[] SignificantPrefixes = ["x-amz-", "content-", "if-"];
 
     /// <summary>Returns the request's S3 operation name and encoded parameters.</summary>
     /// <exception cref="S3Exception">The operation or a header is unsupported.</exception>
@@ -72,8 +72,8 @@ internal static class HttpReader
     private static void RequireKnownHeaders(HttpRequest request, string[] understood)
     {
         string? unknown = request.Headers.Keys
-            .Except([.. Harmless, .. understood], StringComparer.OrdinalIgnoreCase)
-            .FirstOrDefault(header => StartsWithAny(header, Telling) && !StartsWithAny(header, Checksums));
+            .Except([.. AcceptedHeaders, .. understood], StringComparer.OrdinalIgnoreCase)
+            .FirstOrDefault(header => StartsWithAny(header, SignificantPrefixes) && !StartsWithAny(header, Checksums));
         if (unknown is not null)
             throw S3Exception.NotImplemented($"the header {unknown}");
     }

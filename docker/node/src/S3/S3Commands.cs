@@ -29,7 +29,7 @@ internal static class S3Commands
     };
 
     /// <summary>Builds the internal command for an S3 request.</summary>
-    public static (CommandSpec Command, Arguments Words) Of(string operation, byte[] parameters, byte[] body)
+    public static (CommandSpec Command, Arguments Words) ToCommand(string operation, byte[] parameters, byte[] body)
     {
         CommandSpec command = OperationTable.Reads.ContainsKey(operation) ? Read : Write;
         return (command, new Arguments([Encoding.ASCII.GetBytes(command.Name), Encoding.ASCII.GetBytes(operation), parameters, body], count: 4));

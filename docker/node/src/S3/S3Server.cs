@@ -29,7 +29,7 @@ internal sealed class S3Server(
 
         Task<InnerAnswer> CallAsync(string operation, byte[] parameters, byte[] body)
         {
-            (CommandSpec command, Arguments words) = S3Commands.Of(operation, parameters, body);
+            (CommandSpec command, Arguments words) = S3Commands.ToCommand(operation, parameters, body);
             return router.CallAsync(command, words, S3Commands.Refusal);
         }
     }

@@ -30,7 +30,7 @@ namespace Elastickv.Node.Seams;
 internal sealed record NodeSeams
 {
     /// <summary>The default components, which make a correct node.</summary>
-    public static NodeSeams Sound { get; } = new();
+    public static NodeSeams Correct { get; } = new();
 
     /// <summary>Wraps the Raft group for all callers outside its loop.</summary>
     public Func<IConsensus, IConsensus> Group { get; init; } = group => group;

@@ -30,13 +30,13 @@ internal static class ShardRules
 
     /// <summary>Whether nothing that a part has read has changed, and none of its rows is locked.</summary>
     public static bool IsValid(ShardPart part, IStoreReader store, IRowReader rows) =>
-        IsUndisturbed(part, store, rows) && RowLocks.Find(part, store, rows) is null;
+        IsValidIgnoringLocks(part, store, rows) && RowLocks.Find(part, store, rows) is null;
 
     /// <summary>
     /// Checks that a part's reads are unchanged and no prepared part conflicts. Ignores <see cref="RowLocks"/>, for use
     /// by their holder.
     /// </summary>
-    public static bool IsUndisturbed(ShardPart part, IStoreReader store, IRowReader rows) =>
+    public static bool IsValidIgnoringLocks(ShardPart part, IStoreReader store, IRowReader rows) =>
         !Prepared(store).Parts.Any(other => Conflict(part, other))
         && !part.Reads.Any(read => RowChanges.Exist(rows, read.Key.Span, read.IsPrefix, part.ReadTimestamp));
 

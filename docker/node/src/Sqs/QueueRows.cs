@@ -29,7 +29,7 @@ internal static class QueueRows
     public static byte[] Purged(string queue) => [.. "!sqs|purged|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
     /// <summary>Returns the row key of the queue's round-robin partition cursor.</summary>
-    public static byte[] Turn(string queue) => [.. "!sqs|turn|"u8, .. Encoding.UTF8.GetBytes(queue)];
+    public static byte[] PartitionCursor(string queue) => [.. "!sqs|turn|"u8, .. Encoding.UTF8.GetBytes(queue)];
 
     public static byte[] Sent(string queue, string id) => [.. "!sqs|sent|"u8, .. Sized(queue), .. Encoding.UTF8.GetBytes(id)];
 

@@ -48,7 +48,7 @@ internal static class UpstreamOperations
                 view.Put(QueueRows.Message(queue, number), Json.Bytes(message).Span);
                 view.Put(QueueRows.LastNumber(queue), stored);
                 if (sent is not null)
-                    view.Store.Put(sent, stored, view.Now + MessageOperations.Remembered);
+                    view.Store.Put(sent, stored, view.Now + MessageOperations.DeduplicationWindow);
                 if (delay > 0)
                     view.Put(QueueRows.Flight(queue, number), new Flight(view.NowMs + (delay * 1000L), 0).Encode());
             }
@@ -72,8 +72,8 @@ internal static class UpstreamOperations
             JsonObject attributes = QueueOperations.Attributes(view.Read, queue);
             var flight = new Flight(
                 view.NowMs + ((timeout ?? QueueOperations.TimeoutOf(attributes)) * 1000L), view.Store.CommitTimestamp);
-            Func<string, ulong> rank = UpstreamQueues.TakeTurn(view, queue, attributes);
-            var heads = MessageOperations.Free(view.Read, queue)
+            Func<string, ulong> rank = UpstreamQueues.RotatePartitions(view, queue, attributes);
+            var heads = MessageOperations.Receivable(view.Read, queue)
                 .DistinctBy(one => one.Message[Group]!.GetValue<string>(), StringComparer.Ordinal)
                 .OrderBy(one => rank(one.Message[Group]!.GetValue<string>()))
                 .Take(most)

@@ -45,13 +45,13 @@ internal static class UpstreamQueues
             : SqsErrors.Unsupported("changes of attributes"));
 
     /// <summary>Ranks message groups by their partitions. Each receive begins with the next partition.</summary>
-    public static Func<string, ulong> TakeTurn(WriteView view, string queue, JsonObject attributes)
+    public static Func<string, ulong> RotatePartitions(WriteView view, string queue, JsonObject attributes)
     {
         var partitions = (ulong)QueueAttributes.CountPartitions(attributes);
         if (partitions == 1)
             return _ => 0;
-        ulong first = ((MessageOperations.ReadNumber(view.Read, QueueRows.Turn(queue)) ?? 0) + 1) % partitions;
-        view.Put(QueueRows.Turn(queue), Encoding.ASCII.GetBytes(MessageOperations.Hex(first)));
+        ulong first = ((MessageOperations.ReadNumber(view.Read, QueueRows.PartitionCursor(queue)) ?? 0) + 1) % partitions;
+        view.Put(QueueRows.PartitionCursor(queue), Encoding.ASCII.GetBytes(MessageOperations.Hex(first)));
         return group => (Hash(group) + partitions - first) % partitions;
     }
 

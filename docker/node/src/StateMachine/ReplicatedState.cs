@@ -95,7 +95,7 @@ public sealed class ReplicatedState(MvccStore store, ICommandExecutor executor, 
         {
             case Opcode.Single:
                 return Execute(Request.Parser.ParseFrom(body), batch);
-            case Opcode.Batch when RowTransactions.AreIn(body):
+            case Opcode.Batch when RowTransactions.IsRowBatch(body):
                 return RowRequests.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();
             case Opcode.Batch:
                 return Batch.Parser.ParseFrom(body).Requests.Select(request => Execute(request, batch)).ToArray();

@@ -22,7 +22,7 @@ internal sealed class RowTransactions(MvccStore store, RowBatch batch)
     /// <summary>
     /// Checks whether a batch payload holds row transactions, whose first request sets protobuf field 1 to 1.
     /// </summary>
-    public static bool AreIn(ReadOnlySpan<byte> body) =>
+    public static bool IsRowBatch(ReadOnlySpan<byte> body) =>
         body is [_, .. var rest] && rest[(rest.IndexOfAnyInRange((byte)0, (byte)0x7F) + 1)..] is [1 << 3, 1, ..];
 
     public static ulong CommitOf(RowRequest request) => RowMeta.Of(request).Commit;

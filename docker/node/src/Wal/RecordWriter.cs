@@ -20,7 +20,7 @@ internal sealed class RecordWriter
     /// <summary>Framed records not yet written to the file.</summary>
     public ReadOnlySpan<byte> Pending => _output.WrittenSpan;
 
-    public void Taken() => _output.ResetWrittenCount();
+    public void ClearPending() => _output.ResetWrittenCount();
 
     /// <summary>A scratch buffer for the data of the next record.</summary>
     public IBufferWriter<byte> BeginData()

@@ -136,7 +136,7 @@ public sealed class WriteAheadLog : IDisposable
         if (_records.Pending.IsEmpty)
             return;
         _segment.Value.Write(_records.Pending);
-        _records.Taken();
+        _records.ClearPending();
     }
 
     // Each segment begins with the chain's checksum, the metadata, the newest marker and the hard state, so that those before it can
@@ -158,7 +158,7 @@ public sealed class WriteAheadLog : IDisposable
     private void Begin(SegmentName name)
     {
         var segment = SegmentFile.Create(_directory, name, _records.Pending, _options.SegmentSize);
-        _records.Taken();
+        _records.ClearPending();
         _segment = new Lazy<ISegment>(_options.Segment(segment));
     }
 

@@ -59,8 +59,8 @@ public sealed partial class DefectCatalogueTests
     {
         var both = DefectCatalogue.Plant(["stale-read", "log-unsynced"]);
 
-        Assert.That(both.Clients, Is.Not.EqualTo(NodeSeams.Sound.Clients));
-        Assert.That(both.Log, Is.Not.EqualTo(NodeSeams.Sound.Log));
+        Assert.That(both.Clients, Is.Not.EqualTo(NodeSeams.Correct.Clients));
+        Assert.That(both.Log, Is.Not.EqualTo(NodeSeams.Correct.Log));
     }
 
     [Test]

@@ -13,12 +13,12 @@ public sealed class SoundNodeTests
     private static readonly string[] Planters = ["Hosting/NodeProgram.cs"];
 
     [Test]
-    public void Without_a_defect_the_default_seams_are_used() => Assert.That(DefectCatalogue.Plant([]), Is.SameAs(NodeSeams.Sound));
+    public void Without_a_defect_the_default_seams_are_used() => Assert.That(DefectCatalogue.Plant([]), Is.SameAs(NodeSeams.Correct));
 
     [Test]
     public void No_default_seam_is_implemented_by_a_defect()
     {
-        var makers = Seam.All.Select(seam => seam.Get(NodeSeams.Sound)).OfType<Delegate>().ToList();
+        var makers = Seam.All.Select(seam => seam.Get(NodeSeams.Correct)).OfType<Delegate>().ToList();
 
         Assert.That(makers, Has.Count.GreaterThan(10));
         Assert.That(makers.Select(maker => maker.Method.DeclaringType!.FullName), Has.None.StartsWith(Namespace));

@@ -32,7 +32,7 @@ public sealed class SnapshotReceptionTests
         using var rpc = new RpcClient();
         var received = new List<LoopInput.SnapshotArrived>();
         var members = new Members([new GroupMember("n2", endpoint.LocalEndPoint.ToString()!, IsLearner: false)]);
-        var reception = new SnapshotReception(Receive, UnregisteredWriter.Of(cluster, directory), members, rpc, NodeSeams.Sound);
+        var reception = new SnapshotReception(Receive, UnregisteredWriter.Of(cluster, directory), members, rpc, NodeSeams.Correct);
         var (message, file) = Snapshot(directory);
 
         Assert.That((await reception.AcceptAsync(message, file, timeUp), received.Count), Is.EqualTo((false, 0)));
@@ -41,7 +41,7 @@ public sealed class SnapshotReceptionTests
         Assert.That(leader.Epochs, Is.EqualTo(new uint[] { 0 }));
 
         leader.IsWilling = false;
-        for (var sentBack = 0; sentBack < SnapshotAdmission.Patience; sentBack++)
+        for (var sentBack = 0; sentBack < SnapshotAdmission.MaxRejections; sentBack++)
             Assert.That(await reception.AcceptAsync(message, file, timeUp), Is.False);
         Assert.That(await reception.AcceptAsync(message, file, timeUp), Is.True, "it must come back to the group some time");
 

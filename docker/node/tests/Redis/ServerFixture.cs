@@ -16,7 +16,7 @@ internal sealed class ServerFixture : IAsyncDisposable
     public FakeGroup Group { get; } = new();
 
     /// <summary>Of these, its servers take the parts of the Redis front end.</summary>
-    public NodeSeams Seams { get; init; } = NodeSeams.Sound;
+    public NodeSeams Seams { get; init; } = NodeSeams.Correct;
 
     public List<string> Log { get; } = [];
 

@@ -96,7 +96,7 @@ internal sealed class Replica : IDisposable
 
     private void Open(IReadOnlyList<Entry> log)
     {
-        var start = EncryptionStart.Check(_options, NodeSeams.Sound);
+        var start = EncryptionStart.Check(_options, NodeSeams.Correct);
         start.RequireDistinctMembers(_members);
         _rows = RowStore.Open(Rows);
         Cipher = start.Open(_rows, new WalReplay(default, default, [], log, null), TimeProvider.System)!;

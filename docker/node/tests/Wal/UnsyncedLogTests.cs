@@ -18,7 +18,7 @@ public sealed class UnsyncedLogTests
     public void With_the_defect_what_is_appended_is_written_and_not_flushed(bool isUnsynced)
     {
         using var fixture = new LogFixture();
-        using var log = fixture.Open(out _, LogFixture.Small with { Sync = isUnsynced ? new LogUnsynced().Plant(NodeSeams.Sound).Log.Sync : LogFixture.Small.Sync });
+        using var log = fixture.Open(out _, LogFixture.Small with { Sync = isUnsynced ? new LogUnsynced().Plant(NodeSeams.Correct).Log.Sync : LogFixture.Small.Sync });
         var steps = Steps.Value = [];
         DurableSteps.Observer = step => Steps.Value?.Add(step.Kind);
 

@@ -60,7 +60,7 @@ internal static class BenchCommand
                 ValueBytes = InRange(parsed.GetRequiredValue(valueBytes), MaxValueBytes, valueBytes.Name),
                 Lasts = TimeSpan.FromSeconds(InRange(parsed.GetRequiredValue(seconds), MaxSeconds, seconds.Name)),
             };
-            if (verdict.IsAskedFor(parsed))
+            if (verdict.IsRequested(parsed))
                 return await verdict.RunAsync(parsed, options, cancellationToken);
             await new NodeBench(options, parsed.InvocationConfiguration.Output).RunAsync(cancellationToken);
             return ExitCode.Valid;

@@ -15,7 +15,7 @@ internal static class DefectsCommand
             + "To run one, pass its name to the scenario command.");
         command.SetAction(async (parsed, stop) =>
         {
-            foreach (var defect in await NodeDefects.AskAsync(NodeBinary.Default, stop))
+            foreach (var defect in await NodeDefects.ListAsync(NodeBinary.Default, stop))
                 await parsed.InvocationConfiguration.Output.WriteLineAsync($"{defect.Name,-28} {defect.Summary} {defect.Id} ({defect.Checker} in {defect.Scenario})");
         });
         return command;

@@ -26,7 +26,7 @@ internal static class FormatsCommand
     /// <summary>
     /// The limit on redrafting. One new entry can expose more unknown formats, such as those inside an envelope.
     /// </summary>
-    private const int MostRounds = 5;
+    private const int MaxRounds = 5;
 
     public static Command Create(ImmutableArray<Fault> faults)
     {
@@ -77,7 +77,7 @@ internal static class FormatsCommand
             return [path];
         var campaign = new CampaignFolder(new RunFolder(Path.GetFullPath(path)).Target, IsResumed: true);
         return JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
-            .Select(folder => RunPlaces.Locate(campaign, folder))
+            .Select(folder => RunLocator.Locate(campaign, folder))
             .Where(folder => Directory.Exists(new RunFolder(folder).Captures));
     }
 
@@ -93,7 +93,7 @@ internal static class FormatsCommand
             var results = own.Apply(() => RunJudge.Evaluate(run, workload, cancel)).Results;
             var lines = SuggestedLines.Of(results).Concat(own.Additions)
                 .Where(line => line.Names.All(name => known.Find(line.Topic, name) is null)).ToList();
-            if (lines.Count == 0 || round == MostRounds)
+            if (lines.Count == 0 || round == MaxRounds)
             {
                 open.AddRange(results.SelectMany(result => result.Findings).Where(one =>
                     one.Is(EnvelopeKinds.WrongClaim) || KindCatalogue.Of(one.Kind).Advice == Remedies.CheckFormat));

@@ -15,7 +15,7 @@ internal sealed partial class InitCommand
     private const string Summary = $"Write {ProjectFile.Name} and the empty lists that it names, so that other "
         + "commands need no options. Existing files are left as they are.";
 
-    private const string UsualBinary = "elastickv";
+    private const string DefaultBinary = "elastickv";
 
     private readonly Argument<string> _folder = new("folder")
     {
@@ -25,7 +25,7 @@ internal sealed partial class InitCommand
 
     private readonly Option<string?> _binary = new("--node-binary")
     {
-        Description = $"The binary to test. [default: {UsualBinary} in that folder]",
+        Description = $"The binary to test. [default: {DefaultBinary} in that folder]",
     };
 
     private readonly Option<string?> _image = new("--image") { Description = "The image to test instead." };
@@ -63,7 +63,7 @@ internal sealed partial class InitCommand
         if (binary is "" || image is "" || (binary is not null && image is not null))
             throw new BadInputException("name one build: give either --node-binary or --image a value.");
 
-        binary = binary is null ? UsualBinary : MakePortable(binary, folder);
+        binary = binary is null ? DefaultBinary : MakePortable(binary, folder);
         var node = $"\"{(image is null ? "node-binary" : "image")}\": {JsonSerializer.Serialize(image ?? binary)}";
         var isNew = !Path.Exists(Path.Combine(folder, ProjectFile.Name));
         List<(string Path, string Text)> files =

@@ -35,7 +35,7 @@ internal static class JudgeCommand
             var folder = new RunFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(parsed.GetRequiredValue(directory))));
             if (NewCauses.IsCampaign(folder.Root))
             {
-                return known.All.FirstOrDefault(option => ProjectOptions.IsTyped(parsed, option)) is { } given
+                return known.All.FirstOrDefault(option => ProjectOptions.IsOnCommandLine(parsed, option)) is { } given
                     ? throw new BadInputException($"{given.Name} is for a run, not a campaign: {Remedy(folder)}")
                     : ShowCampaign(folder, parsed.InvocationConfiguration.Output);
             }
@@ -68,7 +68,7 @@ internal static class JudgeCommand
     /// </summary>
     private static int ShowCampaign(RunFolder folder, TextWriter output)
     {
-        var name = TopLevel.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
+        var name = TopLevelJson.Read(folder.Verdict, "verdict").GetValueOrDefault("verdict").ToString();
         if (name is not ("valid" or "invalid" or "unknown") || !File.Exists(folder.Summary))
             throw new BadInputException($"{folder.Root} is a campaign without a result: resume it, or {Remedy(folder)}");
         output.WriteLine(PrintableText.OfLines(File.ReadAllText(folder.Summary)).TrimEnd());
@@ -81,7 +81,7 @@ internal static class JudgeCommand
     {
         var campaign = new CampaignFolder(folder.Target, IsResumed: true);
         var run = JournalFile.Read<CampaignEntry>(campaign.Journal).Select(entry => entry.Folder).OfType<string>()
-            .Select(path => RunPlaces.Locate(campaign, path))
+            .Select(path => RunLocator.Locate(campaign, path))
             .FirstOrDefault(Directory.Exists);
         return $"name the folder of one of its runs{(run is null ? "." : $", such as {run}")}";
     }

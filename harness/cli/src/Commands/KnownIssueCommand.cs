@@ -80,7 +80,7 @@ internal static class KnownIssueCommand
 
     private static int RecordFixes(ParseResult parsed, string[] ids, bool namesRuns, Option[] others)
     {
-        if (namesRuns || others.Any(option => ProjectOptions.IsTyped(parsed, option)))
+        if (namesRuns || others.Any(option => ProjectOptions.IsOnCommandLine(parsed, option)))
             throw new BadInputException("--fixed only changes the project file: leave out runs and other options.");
         foreach (var line in FixRecorder.Record(ProjectOptions.FindSource(parsed), ids))
             parsed.InvocationConfiguration.Output.WriteLine(ErrorLine.Of(line));
@@ -118,7 +118,7 @@ internal static class KnownIssueCommand
             if (verdict.Causes.Any(cause => cause.Signature is null))
             {
                 throw new BadInputException($"the verdict of {folder} comes from an older version of the suite and has "
-                    + $"no signatures; {StoredVerdict.JudgeIt(folder)}");
+                    + $"no signatures; {StoredVerdict.FormatJudgeHint(folder)}");
             }
 
             session.Add(folder, run, verdict);

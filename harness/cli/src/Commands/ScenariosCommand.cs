@@ -48,9 +48,9 @@ internal static class ScenariosCommand
     }
 
     private static string Line(Scenario scenario) =>
-        $"{scenario.Name,-28} {scenario.Summary} {About(scenario)} {string.Join(' ', scenario.Ids)}\n";
+        $"{scenario.Name,-28} {scenario.Summary} {FormatDuration(scenario)} {string.Join(' ', scenario.Ids)}\n";
 
     /// <summary>Formats a scenario's estimated duration on an idle machine, excluding startup and checking.</summary>
-    private static string About(Scenario scenario) =>
+    private static string FormatDuration(Scenario scenario) =>
         string.Create(CultureInfo.InvariantCulture, $"About {Math.Ceiling(PlanTimes.Estimate(scenario.PlanOf(0, ScenarioSetup.Usual)).TotalSeconds)} s.");
 }

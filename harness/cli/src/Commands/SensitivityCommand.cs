@@ -61,7 +61,7 @@ internal static class SensitivityCommand
             command.Add(option);
         command.SetAction(async (parsed, stop) =>
         {
-            var known = await NodeDefects.AskAsync(NodeBinary.Default, stop);
+            var known = await NodeDefects.ListAsync(NodeBinary.Default, stop);
             var trials = new TrialChoice(parsed.GetRequiredValue(seeds), parsed.GetValue(shard), parsed.GetValue(only)) { DefectsOnly = parsed.GetValue(defectsOnly) }.Of(known);
             var driver = await cluster.FindDriverAsync(parsed, stop);
             var run = new SensitivityRun(known, trial => cluster.Read(parsed, driver, trial.Scenario.PlanOf(trial.Seed, trial.Defect?.PlantIn(ScenarioSetup.Usual) ?? ScenarioSetup.Usual), trial.Row), faults, signals);

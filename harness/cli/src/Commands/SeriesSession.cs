@@ -64,7 +64,7 @@ internal sealed class SeriesSession(ParseResult parsed, ImmutableArray<Fault> fa
         if (!series.HasFixedLength)
             series = series with { OnBadBuild = await FindBadBuildAsync(series.Runs[0]) };
         var quiet = new QuietRuns("bisect", faults);
-        signals.Answer = _ => _output.WriteLine(SeriesText.Stopping);
+        signals.OnSignal = _ => _output.WriteLine(SeriesText.Stopping);
         return await Bisection.RunAsync(series, request => quiet.RunAsync(request, signals.Stop), _output);
     }
 

@@ -11,13 +11,13 @@ internal static class StoredVerdict
     public static RunVerdict Read(RunFolder folder, string directory)
     {
         if (!File.Exists(folder.Verdict))
-            throw new BadInputException($"{directory} has no verdict yet; {JudgeIt(directory)}");
+            throw new BadInputException($"{directory} has no verdict yet; {FormatJudgeHint(directory)}");
         using var stream = File.OpenRead(folder.Verdict);
         var verdict = VerdictFile.Read(stream, folder.Verdict);
         return verdict.Verdict == Verdict.Valid || !verdict.Causes.IsEmpty
             ? verdict
-            : throw new BadInputException($"the verdict of {directory} comes from an older version of the suite and has no causes; {JudgeIt(directory)}");
+            : throw new BadInputException($"the verdict of {directory} comes from an older version of the suite and has no causes; {FormatJudgeHint(directory)}");
     }
 
-    public static string JudgeIt(string directory) => $"judge it first: {Executable.Name} judge {directory}";
+    public static string FormatJudgeHint(string directory) => $"judge it first: {Executable.Name} judge {directory}";
 }

@@ -20,11 +20,11 @@ internal static class TrendsCommand
         var store = new Option<string>("--store") { Description = "Folder of all runs.", DefaultValueFactory = _ => StoreLocation.Default };
         var last = new Option<int>("--last") { Description = "Number of most recent runs to include.", DefaultValueFactory = _ => DefaultLast };
         var command = new Command("trends", "Show when each cause was first and last seen, which scenarios are flaky, and the throughput and latency of each phase by commit.") { archive, store, last };
-        command.SetAction((parsed, stop) => TellAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));
+        command.SetAction((parsed, stop) => PrintAsync(archive.ReadOrStore(parsed, parsed.GetRequiredValue(store)), parsed.GetValue(last), parsed.InvocationConfiguration.Output, stop));
         return command;
     }
 
-    private static async Task<int> TellAsync(IArchive archive, int last, TextWriter output, CancellationToken stop)
+    private static async Task<int> PrintAsync(IArchive archive, int last, TextWriter output, CancellationToken stop)
     {
         if (last < 1)
             throw new BadInputException($"--last {last} is out of range: give 1 or more.");

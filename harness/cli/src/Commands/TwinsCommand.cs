@@ -104,7 +104,7 @@ internal sealed class TwinsCommand
         var (request, output) = (Read(parsed), parsed.InvocationConfiguration.Output);
         if (parsed.GetValue(_dryRun))
         {
-            TableReader.AddFurther(request.Added.Count == 0 ? request.Tables : []);
+            TableReader.AddExtendedSections(request.Added.Count == 0 ? request.Tables : []);
             foreach (var line in ListRows(request))
                 await output.WriteLineAsync(PrintableText.Of(TwinDifference.Shorten(line)));
             return ExitCode.Valid;

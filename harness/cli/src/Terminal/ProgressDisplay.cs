@@ -30,7 +30,7 @@ internal sealed class ProgressDisplay
     }
 
     /// <summary>Prints a line above the live status. Thread-safe.</summary>
-    public void Say(string line)
+    public void WriteLine(string line)
     {
         lock (_lock)
         {
@@ -51,7 +51,7 @@ internal sealed class ProgressDisplay
         {
             var label = mayBeKnown ? "FOUND (the verdict will say if it is a known issue)" : "FOUND";
             var line = $"{label}: {TextLayout.Clip(message, _isVerbose ? int.MaxValue : MaxWidth)}";
-            TextLayout.Fit(line).ForEach(Say);
+            TextLayout.Fit(line).ForEach(WriteLine);
         }
     }
 
@@ -68,9 +68,9 @@ internal sealed class ProgressDisplay
         void Print(RunSnapshot before, RunSnapshot now)
         {
             if (_isVerbose)
-                Say(ProgressLine.Of(before, now));
+                WriteLine(ProgressLine.Of(before, now));
             else if (log.Next(now) is { } line)
-                Say(TextLayout.Clip(line, MaxWidth));
+                WriteLine(TextLayout.Clip(line, MaxWidth));
         }
     }
 

@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Cli.Terminal;
 
 /// <summary>
 /// Turns SIGINT, SIGTERM and SIGHUP into staged cancellation. The first signal requests a graceful stop. If
-/// <see cref="Answer"/> is set, the second aborts and the third terminates the process; otherwise the second terminates
+/// <see cref="OnSignal"/> is set, the second aborts and the third terminates the process; otherwise the second terminates
 /// it.
 /// </summary>
 internal sealed class Signals : IDisposable
@@ -18,7 +18,7 @@ internal sealed class Signals : IDisposable
 
     public Signals()
     {
-        _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = Take()))];
+        _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context => context.Cancel = HandleSignal()))];
     }
 
     /// <summary>
@@ -44,17 +44,17 @@ internal sealed class Signals : IDisposable
     /// <summary>
     /// The callback that acknowledges a signal, passed true for the second; null for commands that stop immediately.
     /// </summary>
-    public Action<bool>? Answer { get; set; }
+    public Action<bool>? OnSignal { get; set; }
 
     /// <summary>Handles one signal. Returns false if the process should terminate.</summary>
-    internal bool Take()
+    internal bool HandleSignal()
     {
         lock (_lock)
         {
             _count++;
-            if (_count > (Answer is null ? 1 : 2))
+            if (_count > (OnSignal is null ? 1 : 2))
                 return false;
-            Answer?.Invoke(_count == 2);
+            OnSignal?.Invoke(_count == 2);
         }
 
         (_count == 1 ? _stop : _abandon).Cancel();

@@ -24,7 +24,7 @@ internal sealed class CostEstimatorTests
         var found = Enumerable.Range(0, 100).Select(_ => Measure(random, ratio, noise: 0.15))
             .Where(rounds => Estimate(Throughput, rounds).Status == BudgetStatus.Exceeded).ToList();
 
-        var lost = found.Count(rounds => CostEstimator.SeemsKept([Throughput], rounds[..(rounds.Count / 2)]));
+        var lost = found.Count(rounds => CostEstimator.IsWithinBudgets([Throughput], rounds[..(rounds.Count / 2)]));
 
         Assert.That(lost, Is.LessThan(found.Count / 25.0));
     }
@@ -32,7 +32,7 @@ internal sealed class CostEstimatorTests
     [TestCase(91, ExpectedResult = true)]
     [TestCase(89, ExpectedResult = false)]
     public bool A_measurement_ends_early_only_if_all_ratios_are_within_budget(int candidate) =>
-        CostEstimator.SeemsKept([Throughput, Throughput with { Budget = null }], [Pair(100, candidate)]);
+        CostEstimator.IsWithinBudgets([Throughput, Throughput with { Budget = null }], [Pair(100, candidate)]);
 
     [Test]
     public void An_unresolved_budget_names_a_time_that_decides_it()

@@ -16,7 +16,7 @@ public sealed class NodeDefectsTests
     [Test]
     public async Task Every_defect_of_the_node_names_a_scenario_and_a_checker_of_the_suite()
     {
-        var defects = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
+        var defects = await NodeDefects.ListAsync(BuiltPrograms.Node, CancellationToken.None);
 
         Assert.That(defects, Is.Not.Empty);
         Assert.That(defects.Select(defect => defect.Scenario).Distinct(), Is.SubsetOf(ScenarioCatalogue.All.Select(scenario => scenario.Name)));
@@ -28,7 +28,7 @@ public sealed class NodeDefectsTests
     [Test]
     public async Task Every_fault_has_a_defect_that_it_detects()
     {
-        var scripted = await NodeDefects.AskAsync(BuiltPrograms.Node, CancellationToken.None);
+        var scripted = await NodeDefects.ListAsync(BuiltPrograms.Node, CancellationToken.None);
         var inScenarios = ScenarioCatalogue.All
             .SelectMany(one => one.PlanOf(1, ScenarioSetup.Usual).Settings.Faults, (one, fault) => (one.Name, fault))
             .ToLookup(pair => pair.fault, pair => pair.Name);
@@ -73,8 +73,8 @@ public sealed class NodeDefectsTests
     public async Task A_program_without_a_defect_list_yields_no_defects_or_bad_input(string program)
     {
         if (program == "/bin/true")
-            Assert.That(await NodeDefects.AskAsync(program, CancellationToken.None), Is.Empty);
+            Assert.That(await NodeDefects.ListAsync(program, CancellationToken.None), Is.Empty);
         else
-            await Assert.ThrowsAsync<BadInputException>(() => NodeDefects.AskAsync(program, CancellationToken.None));
+            await Assert.ThrowsAsync<BadInputException>(() => NodeDefects.ListAsync(program, CancellationToken.None));
     }
 }

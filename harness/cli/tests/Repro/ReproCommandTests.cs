@@ -80,7 +80,7 @@ internal sealed class ReproCommandTests
         var files = new ReproFiles(KnownIssueChoice.Nothing with { Sources = [KnownIssueFile.Shipped] });
         var file = files.FindRequests(files.Issues.Single(issue => issue.Id == "U-77"))!;
 
-        return file.Rows[row].Judge(JsonNode.Parse(reply), "");
+        return file.Rows[row].Check(JsonNode.Parse(reply), "");
     }
 
     [Test]

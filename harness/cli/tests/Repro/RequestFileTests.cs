@@ -24,7 +24,7 @@ internal sealed class RequestFileTests
     [TestCase("~INCR k || INCR k", $"[1,{Busy}]", ExpectedResult = Verdict.Valid)]
     [TestCase("~INCR k || INCR k", $"[{Busy},{Busy}]", ExpectedResult = Verdict.Unknown)]
     public Verdict A_reply_is_classified_as_correct_wrong_or_inconclusive(string row, string reply) =>
-        RequestFile.Parse($"{row}\nPING => 1", "file").Rows[0].Judge(JsonNode.Parse(reply), "x");
+        RequestFile.Parse($"{row}\nPING => 1", "file").Rows[0].Check(JsonNode.Parse(reply), "x");
 
     [TestCase("""{"a":{"b":2,"c":3},"d":4}""", ExpectedResult = """{"a":{"b":2}}""")]
     [TestCase("""{"a":{"c":3},"d":4}""", ExpectedResult = """{"a":{"c":3}}""")]

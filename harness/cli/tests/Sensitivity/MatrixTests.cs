@@ -36,7 +36,7 @@ public sealed class MatrixTests
     {
         var matrix = new Matrix(Known, [Outcome(null, verdict)]);
 
-        Assert.That((matrix.Holds, matrix.Blamed), Is.EqualTo((holds, holds ? "" : "rollout-quiet")));
+        Assert.That((matrix.Holds, matrix.FalsePositives), Is.EqualTo((holds, holds ? "" : "rollout-quiet")));
     }
 
     [Test]

@@ -8,7 +8,7 @@ public sealed class LastingOutputTests
     public void Writing_to_a_closed_terminal_does_not_throw()
     {
         using var terminal = new Terminal();
-        using var output = new LastingOutput(terminal);
+        using var output = new HangupTolerantWriter(terminal);
         output.WriteLine("seen");
         terminal.IsClosed = true;
 

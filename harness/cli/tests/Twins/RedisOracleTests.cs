@@ -15,8 +15,8 @@ internal sealed class RedisOracleTests
     {
         var oracle = new RedisOracle(Path.GetDirectoryName(InstalledProgram.RequireRedis()));
 
-        await oracle.AskAsync(Sequence, default);
-        var replies = await oracle.AskAsync(Sequence, default);
+        await oracle.SendAsync(Sequence, default);
+        var replies = await oracle.SendAsync(Sequence, default);
 
         Assert.That(oracle.Problem, Is.Null);
         Assert.That((replies[0].Text, replies[1].IsError), Is.EqualTo(("3", true)));
@@ -27,7 +27,7 @@ internal sealed class RedisOracleTests
     {
         var oracle = new RedisOracle("");
 
-        Assert.That(await oracle.AskAsync(Sequence, default), Is.Empty);
+        Assert.That(await oracle.SendAsync(Sequence, default), Is.Empty);
         Assert.That(oracle.Problem, Does.Contain("PATH"));
     }
 }

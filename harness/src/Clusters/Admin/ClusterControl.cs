@@ -91,7 +91,7 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
                 .HasElapsedAsync(writer, limit, cancellationToken);
         }
 
-        var present = await PresentEpochsAsync(writer, limit, cancellationToken);
+        var present = await GetCurrentEpochsAsync(writer, limit, cancellationToken);
         return IsListed(known.ActiveStorageId) && (state.RaftEnvelopeCutoverIndex == 0 || IsListed(known.ActiveRaftId));
 
         bool IsListed(uint key) => known.WriterRegistryForCaller.TryGetValue(key, out var epoch) && !(present.TryGetValue(key, out var own) && own > epoch);
@@ -175,7 +175,7 @@ public sealed class ClusterControl(ICluster cluster, TimeProvider time) : IClust
     public Task RetireAsync(INode leader, uint key, TimeSpan limit, CancellationToken cancellationToken) => Encryption(leader).RetireAsync(key, limit, cancellationToken);
 
     /// <summary>Returns a node's epoch for each key, from its capability report or else its sidecar.</summary>
-    private async Task<IReadOnlyDictionary<uint, uint>> PresentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<IReadOnlyDictionary<uint, uint>> GetCurrentEpochsAsync(INode node, TimeSpan limit, CancellationToken cancellationToken)
     {
         var reported = (await GetCapabilityAsync(node, limit, cancellationToken)).LocalEpochsById;
         return reported.Count > 0 ? reported : await ReadEpochsAsync(node, cancellationToken);

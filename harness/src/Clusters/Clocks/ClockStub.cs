@@ -14,7 +14,7 @@ internal abstract class ClockStub(string function, byte[] code)
     private const int OffsetSize = 16;
 
     /// <summary>The stub for the current platform; null if unsupported.</summary>
-    public static ClockStub? Here => !OperatingSystem.IsLinux() ? null : RuntimeInformation.ProcessArchitecture switch
+    public static ClockStub? Current => !OperatingSystem.IsLinux() ? null : RuntimeInformation.ProcessArchitecture switch
     {
         Architecture.X64 => new X64ClockStub(),
         Architecture.Arm64 => new Arm64ClockStub(),

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Clocks;
 /// </summary>
 internal sealed class ProcessClock
 {
-    private static readonly ClockStub? Stub = ClockStub.Here;
+    private static readonly ClockStub? Stub = ClockStub.Current;
 
     private readonly string _memory;
     private readonly long _stub;
@@ -18,7 +18,7 @@ internal sealed class ProcessClock
     private ProcessClock(string memory, long stub) => (_memory, _stub) = (memory, stub);
 
     /// <summary>The reason why clock skew is unsupported on this machine; null if it is supported.</summary>
-    public static string? Obstacle => Stub is not null
+    public static string? UnsupportedReason => Stub is not null
         ? null
         : "changing a process's clock needs Linux on x86-64 or arm64, but this machine is "
             + $"{RuntimeInformation.RuntimeIdentifier}";
@@ -28,9 +28,9 @@ internal sealed class ProcessClock
     /// patched.
     /// </summary>
     /// <exception cref="IOException">Its memory cannot be written, or its vDSO is not as expected.</exception>
-    public static ProcessClock Take(int pid)
+    public static ProcessClock Attach(int pid)
     {
-        var stub = Stub ?? throw new IOException(Obstacle);
+        var stub = Stub ?? throw new IOException(UnsupportedReason);
         var (start, length) = Mapping(pid);
         var path = string.Create(CultureInfo.InvariantCulture, $"/proc/{pid}/mem");
         using var memory = Open(path);
@@ -38,7 +38,7 @@ internal sealed class ProcessClock
         if (RandomAccess.Read(memory, content, start) != length)
             throw new IOException($"cannot read the vDSO of process {pid}");
         var image = new VdsoImage(content);
-        if (image.Find(stub.Function) is not { } function || image.Room < stub.Size)
+        if (image.Find(stub.Function) is not { } function || image.FreeBytes < stub.Size)
             throw new IOException(
                 $"cannot patch the vDSO of process {pid}: {stub.Function} is missing or there is no room for the "
                 + "patch");
@@ -54,7 +54,7 @@ internal sealed class ProcessClock
     /// <param name="set">Sets the clock. The argument specifies whether to reinstall the stub.</param>
     /// <param name="ended">Completes when the process exits, which ends the retries.</param>
     /// <exception cref="IOException">All attempts failed while the process was alive.</exception>
-    internal static async Task SetPatientlyAsync(Func<bool, Task> set, Task ended)
+    internal static async Task SetWithRetryAsync(Func<bool, Task> set, Task ended)
     {
         const int MostTries = 50;
         for (var tries = 1; !ended.IsCompleted; tries++)

@@ -16,7 +16,7 @@ internal sealed class VdsoImage(byte[] content)
     public int Tail => (content.AsSpan().LastIndexOfAnyExcept((byte)0) + Alignment * 2) / Alignment * Alignment;
 
     /// <summary>The number of unused bytes at the end of the mapping.</summary>
-    public int Room => content.Length - Tail;
+    public int FreeBytes => content.Length - Tail;
 
     /// <summary>Returns the offset of a function, or null if the symbol is missing.</summary>
     public int? Find(string function)

@@ -10,7 +10,7 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
     private const string Name = "elsewhere";
     private const int MaxFiles = 200;
 
-    private static readonly string[] OfEngine =
+    private static readonly string[] EnginePaths =
     [
         "/dev", "/proc", "/sys", "/.dockerenv", "/run/.containerenv", "/etc/hosts", "/etc/hostname", "/etc/mtab",
         "/etc/resolv.conf", "/sbin/docker-init", "/usr/sbin/docker-init",
@@ -19,7 +19,7 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
     private int _containers;
 
     /// <summary>The reason why some files were not collected; null if all were.</summary>
-    public string? Unseen { get; private set; }
+    public string? CollectionError { get; private set; }
 
     /// <summary>
     /// Selects the added paths to copy. Excludes non-empty folders, mounts (one holds the KEK), and core dumps, which
@@ -28,7 +28,7 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
     public static List<string> Choose(IReadOnlyList<string> added, IEnumerable<string> mounts)
     {
         var parents = added.Select(path => Path.GetDirectoryName(path)).ToHashSet(StringComparer.Ordinal);
-        string[] foreign = [.. mounts, .. OfEngine];
+        string[] foreign = [.. mounts, .. EnginePaths];
         return
         [
             .. from path in added
@@ -52,7 +52,7 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
             var mounts = (await engine.Containers.InspectAsync(container, cancellationToken)).Mounts;
             var paths = Choose(added, (mounts ?? []).Select(mount => mount.Destination));
             if (paths.Count > MaxFiles)
-                Unseen = $"only {MaxFiles} of {paths.Count} were copied";
+                CollectionError = $"only {MaxFiles} of {paths.Count} were copied";
             foreach (var path in paths.Take(MaxFiles))
             {
                 await engine.Containers.ReadArchiveAsync(
@@ -65,7 +65,7 @@ internal sealed class AddedFiles(EngineClient engine, string folder)
         }
         catch (Exception e) when (e is EngineException { Status: not null } or InvalidDataException)
         {
-            Unseen = e.Message;
+            CollectionError = e.Message;
         }
     }
 

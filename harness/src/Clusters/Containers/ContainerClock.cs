@@ -9,13 +9,13 @@ internal static class ContainerClock
 {
     /// <summary>Returns why container clocks cannot be set, or null if they can.</summary>
     /// <param name="toolbox">A running toolbox container.</param>
-    public static async Task<string?> ObstacleAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken) =>
-        ProcessClock.Obstacle ?? await SameMachine.ObstacleAsync(engine, toolbox, cancellationToken);
+    public static async Task<string?> FindUnsupportedReasonAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken) =>
+        ProcessClock.UnsupportedReason ?? await SameMachine.FindUnsupportedReasonAsync(engine, toolbox, cancellationToken);
 
     /// <summary>
     /// Installs the clock stub in every process of a paused container, since PID 1 may be only a launcher.
     /// </summary>
-    /// <exception cref="IOException">See <see cref="ProcessClock.Take"/>.</exception>
-    public static async Task<IReadOnlyList<ProcessClock>> TakeAsync(EngineClient engine, string container, CancellationToken cancellationToken) =>
-        [.. ProcessIdentity.Family(await SameMachine.PidAsync(engine, container, cancellationToken)).Select(ProcessClock.Take)];
+    /// <exception cref="IOException">See <see cref="ProcessClock.Attach"/>.</exception>
+    public static async Task<IReadOnlyList<ProcessClock>> AttachAsync(EngineClient engine, string container, CancellationToken cancellationToken) =>
+        [.. ProcessIdentity.Family(await SameMachine.PidAsync(engine, container, cancellationToken)).Select(ProcessClock.Attach)];
 }

@@ -18,7 +18,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
     private readonly Dictionary<string, NodeVolume> _volumes = new(StringComparer.Ordinal);
 
     /// <summary>The reason why nodes have no dedicated file systems; null if they do.</summary>
-    public string? Obstacle { get; private set; } = "the nodes' files are on the Engine's own file system";
+    public string? UnsupportedReason { get; private set; } = "the nodes' files are on the Engine's own file system";
 
     /// <summary>Whether the nodes' files are on Docker tmpfs volumes.</summary>
     public bool InMemory { get; private init; }
@@ -30,7 +30,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
     public NodeVolume? Of(string node) => _volumes.GetValueOrDefault(node);
 
     /// <summary>
-    /// Creates the file systems if requested. If that fails or Docker cannot access them, sets <c>Obstacle</c> and the
+    /// Creates the file systems if requested. If that fails or Docker cannot access them, sets <c>UnsupportedReason</c> and the
     /// run continues without them.
     /// </summary>
     public static async Task<ContainerDisks> CreateAsync(EngineClient engine, RunLabels labels, DockerClusterOptions options, TimeProvider time, CancellationToken cancellationToken)
@@ -39,7 +39,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
         var disks = new ContainerDisks
         {
             InMemory = options is { InMemory: true, HasVolumes: false, OnlyNode: null }
-                && (await engine.MachineAsync(cancellationToken)).Memory / 2 >= MemoryFolder.LeastFreeBytes,
+                && (await engine.MachineAsync(cancellationToken)).Memory / 2 >= MemoryFolder.MinFreeBytes,
         };
         if (!options.HasVolumes)
             return disks;
@@ -47,11 +47,11 @@ internal sealed class ContainerDisks : IAsyncDisposable
         {
             foreach (var node in options.Nodes)
                 await disks.AddAsync(Path.GetFullPath(options.RunDirectory), node);
-            disks.Obstacle = await disks.IsSeenAsync(new OneShot(engine, time), labels, options.Toolbox, cancellationToken) ? null : "the Docker Engine cannot access this machine's files";
+            disks.UnsupportedReason = await disks.IsVisibleToEngineAsync(new OneShot(engine, time), labels, options.Toolbox, cancellationToken) ? null : "the Docker Engine cannot access this machine's files";
         }
         catch (IOException exception)
         {
-            disks.Obstacle = exception.Message.ReplaceLineEndings(" ");
+            disks.UnsupportedReason = exception.Message.ReplaceLineEndings(" ");
         }
         catch
         {
@@ -59,7 +59,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
             throw;
         }
 
-        if (disks.Obstacle is not null)
+        if (disks.UnsupportedReason is not null)
             await disks.DisposeAsync();
         return disks;
     }
@@ -86,7 +86,7 @@ internal sealed class ContainerDisks : IAsyncDisposable
     /// <summary>
     /// Checks whether Docker can access the file systems. A remote Engine sees a missing or empty folder.
     /// </summary>
-    private async Task<bool> IsSeenAsync(OneShot container, RunLabels labels, string toolbox, CancellationToken cancellationToken)
+    private async Task<bool> IsVisibleToEngineAsync(OneShot container, RunLabels labels, string toolbox, CancellationToken cancellationToken)
     {
         var test = new CreateContainerParameters
         {

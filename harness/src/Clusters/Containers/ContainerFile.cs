@@ -19,13 +19,13 @@ internal sealed class ContainerFile(EngineClient engine, string path, TimeProvid
     /// Returns the file's contents, or null if it is missing. Retries if a concurrent replacement breaks the download.
     /// </summary>
     public Task<byte[]?> ReadAsync(string container, CancellationToken cancellationToken) => Repeat.TryAsync(
-        stop => LookAsync(container, stop),
+        stop => ReadIfChangedAsync(container, stop),
         failure => failure is InvalidDataException or IOException or HttpRequestException, Tries, Pause, time, cancellationToken);
 
     /// <summary>Invalidates the cache, since a replacement file may have the same size and modification time.</summary>
-    public void Forget() => _last = null;
+    public void Invalidate() => _last = null;
 
-    private async Task<byte[]?> LookAsync(string container, CancellationToken cancellationToken)
+    private async Task<byte[]?> ReadIfChangedAsync(string container, CancellationToken cancellationToken)
     {
         // The stamp first: what is read after it may be newer, and is then read once more.
         if (await engine.Containers.StampAsync(container, path, cancellationToken) is not { } stamp)

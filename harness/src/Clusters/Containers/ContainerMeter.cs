@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// <param name="living">Returns the node's current execution; null while it is stopped.</param>
 /// <param name="changes">Held while the disk is read, so that no fault unmounts it meanwhile.</param>
 internal sealed class ContainerMeter(
-    EngineClient engine, NodeParts parts, string runDirectory, Func<ContainerLife?> living, Turn changes)
+    EngineClient engine, NodeParts parts, string runDirectory, Func<ContainerExecution?> living, AsyncLock changes)
     : NodeMeter(parts.Settings.Id, runDirectory)
 {
     /// <summary>An HTTP GET in plain bash, because the toolbox image has no HTTP client.</summary>
@@ -22,7 +22,7 @@ internal sealed class ContainerMeter(
         exec timeout 15 cat <&3
         """;
 
-    private volatile Tuple<ContainerLife, int?>? _process;
+    private volatile Tuple<ContainerExecution, int?>? _process;
 
     /// <summary>Whether all measurements go through the Docker Engine instead of local access.</summary>
     internal bool IsRemote { get; set; } = parts.Node.ThisMachine is null || parts.Node.HostScript is not null;
@@ -97,7 +97,7 @@ internal sealed class ContainerMeter(
     /// <summary>
     /// Returns the container's PID if it is a local process, as confirmed by its cgroup; otherwise null.
     /// </summary>
-    private async Task<int?> FindLocalPidAsync(ContainerLife life, CancellationToken cancellationToken)
+    private async Task<int?> FindLocalPidAsync(ContainerExecution life, CancellationToken cancellationToken)
     {
         if (IsRemote)
             return null;

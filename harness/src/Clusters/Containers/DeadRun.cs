@@ -37,7 +37,7 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
         var nodes = Nodes;
         if (nodes.Count == 0)
             return [];
-        using var turn = TakeTurn(nodes[0].Id);
+        using var turn = TryLock(nodes[0].Id);
         if (turn is null)
             return null;
         await Task.WhenAll(nodes.Select(node => SaveAsync(node.Id, node.Node, node.Toolbox, cancellationToken)));
@@ -66,7 +66,7 @@ internal sealed class DeadRun(EngineClient engine, string folder, IReadOnlyList<
     /// Takes a lock file, or returns null if it is held. The lock is named after a node because several Engines can
     /// share one run folder.
     /// </summary>
-    private FileStream? TakeTurn(string node)
+    private FileStream? TryLock(string node)
     {
         try
         {

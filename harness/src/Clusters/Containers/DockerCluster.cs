@@ -196,7 +196,7 @@ public sealed class DockerCluster : ICluster
             {
                 Toolboxes = toolboxes,
                 Network = network,
-                Machine = network.Abilities with { PowerObstacle = disks.Obstacle, ClockObstacle = await ContainerClock.ObstacleAsync(engine, toolboxes[0].Id, cancellationToken) },
+                Machine = network.Abilities with { PowerObstacle = disks.UnsupportedReason, ClockObstacle = await ContainerClock.FindUnsupportedReasonAsync(engine, toolboxes[0].Id, cancellationToken) },
                 Kek = keks.First,
                 NextKek = keks.Next,
                 Abilities = FindAbilities(options, commandLine, previous?.CommandLine, defect.Variable, table),

@@ -38,18 +38,18 @@ internal sealed class DockerNetwork : INetwork
     }
 
     public Task CutAsync(string from, string to, CancellationToken cancellationToken) =>
-        Find(to).ArrivingAsync(Find(from).Node, faults => faults with { Cut = true }, cancellationToken);
+        Find(to).ChangeInboundAsync(Find(from).Node, faults => faults with { Cut = true }, cancellationToken);
 
     public Task LoseAsync(string from, string to, double share, CancellationToken cancellationToken) =>
-        Find(to).ArrivingAsync(Find(from).Node, faults => faults with { Lost = Checked(share) }, cancellationToken);
+        Find(to).ChangeInboundAsync(Find(from).Node, faults => faults with { Lost = Checked(share) }, cancellationToken);
 
     public Task DuplicateAsync(string from, string to, double share, CancellationToken cancellationToken) =>
-        Find(from).LeavingAsync(Find(to).Node, faults => faults with { Doubled = Checked(share) }, cancellationToken);
+        Find(from).ChangeOutboundAsync(Find(to).Node, faults => faults with { Doubled = Checked(share) }, cancellationToken);
 
     public Task SlowAsync(string from, string to, TimeSpan delay, long bytesPerSecond, CancellationToken cancellationToken) =>
         delay > TimeSpan.Zero && !Abilities.Delays
             ? throw new NotSupportedException("the kernel has no netem: packets cannot be delayed")
-            : Find(from).LeavingAsync(Find(to).Node, faults => faults with { Delay = delay, BytesPerSecond = bytesPerSecond }, cancellationToken);
+            : Find(from).ChangeOutboundAsync(Find(to).Node, faults => faults with { Delay = delay, BytesPerSecond = bytesPerSecond }, cancellationToken);
 
     public Task ResetAsync(string from, string to, CancellationToken cancellationToken) => ResetAndCountAsync(from, to, cancellationToken);
 
@@ -78,13 +78,13 @@ internal sealed class DockerNetwork : INetwork
             BytesPerSecond = condition.BytesPerSecond,
         };
         return Task.WhenAll(
-            Find(from).LeavingAsync(Find(to).Node, _ => leaving, cancellationToken),
-            Find(to).ArrivingAsync(Find(from).Node, _ => arriving, cancellationToken));
+            Find(from).ChangeOutboundAsync(Find(to).Node, _ => leaving, cancellationToken),
+            Find(to).ChangeInboundAsync(Find(from).Node, _ => arriving, cancellationToken));
     }
 
     public Task HealAsync(string from, string to, CancellationToken cancellationToken) => Task.WhenAll(
-        Find(from).LeavingAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken),
-        Find(to).ArrivingAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));
+        Find(from).ChangeOutboundAsync(Find(to).Node, _ => LinkFaults.None, cancellationToken),
+        Find(to).ChangeInboundAsync(Find(from).Node, _ => LinkFaults.None, cancellationToken));
 
     public Task HealAllAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(_filters.Values.Select(filter => filter.HealAsync(cancellationToken)));

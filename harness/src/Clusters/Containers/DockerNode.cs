@@ -41,8 +41,8 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     private readonly string _runDirectory;
 
     // One change at a time: two starts, or a start and a kill, must not cross.
-    private readonly Turn _turn = new();
-    private volatile ContainerLife? _life;
+    private readonly AsyncLock _changeLock = new();
+    private volatile ContainerExecution? _life;
     private NodeExit? _earlierExit;
 
     /// <summary>
@@ -65,7 +65,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
         _cursor = new LogCursor(engine, _container, _log);
         _sidecar = new ContainerFile(engine, NodePaths.Sidecar, time);
         _added = new AddedFiles(engine, folder);
-        Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _turn)
+        Meter = new ContainerMeter(engine, parts, runDirectory, () => Living, _changeLock)
         {
             PprofEnabled = parts.CommandLine.EnablesPprof(parts.Settings),
         };
@@ -104,22 +104,22 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     private NodeSettings Settings => _change.Apply(_parts.Settings);
 
-    private DiskFaults Disk => new(Id, _parts.Disk, _turn);
+    private DiskFaults Disk => new(Id, _parts.Disk, _changeLock);
 
-    private ContainerLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
+    private ContainerExecution? Living => _life is { Ended.IsCompleted: false } life ? life : null;
 
     public async Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         var readiness = ReadinessOf(_change);
-        var life = await BeginAsync(cancellationToken);
-        return await FirstAnswer.OfAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
+        var life = await EnsureStartedAsync(cancellationToken);
+        return await StartupWait.WaitAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
     }
 
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before starting it with other settings");
-        var changed = change.After(_change);
+        var changed = change.InheritFrom(_change);
         var settings = changed.Apply(_parts.Settings);
         try
         {
@@ -129,7 +129,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
                 settings = settings with { KekFile = $"{NodePaths.SidecarFolder}/{TrialKek}" };
             }
 
-            var command = await BesideToolboxAsync(changed, line => line.Start(settings, changed), cancellationToken);
+            var command = await BuildContainerParametersAsync(changed, line => line.Start(settings, changed), cancellationToken);
             command.Env = [.. command.Env, .. change.TrialVariables.Select(one => $"{one.Key}={one.Value}")];
             return await TrialStart.WatchAsync(
                 stop => RunOfflineAsync("trial", command, limit, stop),
@@ -145,10 +145,10 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public async Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before starting it with other settings");
-        var changed = change.After(_change);
-        var command = await BesideToolboxAsync(
+        var changed = change.InheritFrom(_change);
+        var command = await BuildContainerParametersAsync(
             changed, line => line.Start(changed.Apply(_parts.Settings), changed), cancellationToken);
         if (_life?.Container == _container)
             await _added.CollectAsync(_container, cancellationToken);
@@ -160,7 +160,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public async Task WipeAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before removing its files");
         await _parts.Toolbox.RunAsync(["find", NodePaths.Data, NodePaths.SidecarFolder, "-mindepth", "1", "-delete"], cancellationToken, $"{_parts.Owner}");
         _isWiped = true;
@@ -168,14 +168,14 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public async Task KillAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.KillAsync();
     }
 
     public async Task SetClockAsync(TimeSpan offset, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.SetClockAsync(offset);
     }
@@ -186,12 +186,12 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
         await WipeAsync(cancellationToken);
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         using var archive = ImageArchive.Of(image, _parts.Owner);
         await _engine.Containers.WriteArchiveAsync(_container, "/", archive.Finish(), cancellationToken);
         await _parts.Toolbox.TryAsync(DigHoles, cancellationToken, $"{_parts.Owner}");
         _isWiped = false;
-        _sidecar.Forget();
+        _sidecar.Invalidate();
         await FlushAsync();
     }
 
@@ -206,28 +206,28 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.StopAsync(grace, cancellationToken);
     }
 
     public async Task DumpAndKillAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.DumpAndKillAsync();
     }
 
     public async Task PauseAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.PauseAsync();
     }
 
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.ResumeAsync();
     }
@@ -246,37 +246,37 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         await _parts.Toolbox.RunAsync(
             content is null
                 ? ["rm", "-f", NodePaths.Sidecar]
                 : ["sh", "-c", WriteScript, "write", Convert.ToBase64String(content), NodePaths.Sidecar],
             cancellationToken,
             $"{_parts.Owner}");
-        _sidecar.Forget();
+        _sidecar.Invalidate();
         if (content is not null)
             await FlushAsync();
     }
 
     public async Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         await _parts.Toolbox.RunAsync(["chmod", Convert.ToString((int)mode, 8), NodePaths.Sidecar], cancellationToken, $"{_parts.Owner}");
     }
 
     public async Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before rebuilding its sidecar");
         if (!_parts.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
-        var command = await BesideToolboxAsync(_change, line => line.ResyncSidecar(Settings), cancellationToken);
+        var command = await BuildContainerParametersAsync(_change, line => line.ResyncSidecar(Settings), cancellationToken);
         return await RunOfflineAsync("resync", command, ResyncLimit, cancellationToken);
     }
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         var copy = Path.Combine(_runDirectory, "captures", label, Id);
         if (Directory.Exists(copy))
             throw new InvalidOperationException($"the capture '{label}' of {Id} already exists");
@@ -291,7 +291,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
                 return;
             await _added.CollectAsync(_container, cancellationToken);
             _added.MoveTo(copy);
-            if (_added.Unseen is { } added)
+            if (_added.CollectionError is { } added)
                 unseen.Add($"files that {Id} wrote outside its volumes: {added}");
         });
         return FolderImage.Read(Id, label, copy) with { Unseen = [.. unseen] };
@@ -329,7 +329,7 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     }
 
     /// <summary>Builds the parameters for a container that shares the node's volumes and network namespace.</summary>
-    private async Task<CreateContainerParameters> BesideToolboxAsync(
+    private async Task<CreateContainerParameters> BuildContainerParametersAsync(
         StartChange change, Func<NodeCommandLine, ImmutableArray<string>> arguments, CancellationToken cancellationToken)
     {
         var (image, commandLine) = _parts.BuildOf(change);
@@ -364,13 +364,13 @@ public sealed class DockerNode : INode, IInstrumentedNode, IDisposable
     }
 
     /// <summary>Starts the container unless it is already running, and returns the current execution.</summary>
-    private async Task<ContainerLife> BeginAsync(CancellationToken cancellationToken)
+    private async Task<ContainerExecution> EnsureStartedAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
         await _parts.Toolbox.ReviveAsync(cancellationToken);
-        var life = await ContainerLife.StartAsync(_engine, _container, _cursor, _time);
+        var life = await ContainerExecution.StartAsync(_engine, _container, _cursor, _time);
         _isWiped = false;
         _earlierExit = LastExit;
         _life = life;

@@ -57,7 +57,7 @@ public sealed class HostsCluster : ICluster
         {
             var parts = await Task.WhenAll(making);
             var network = await DockerNetwork.CreateAsync([.. parts.SelectMany(part => part.Toolboxes)], cancellationToken);
-            return new HostsCluster(parts) { Network = network, Machine = Together(network.Abilities, [.. parts.Select(part => part.Machine)]) };
+            return new HostsCluster(parts) { Network = network, Machine = CombineAbilities(network.Abilities, [.. parts.Select(part => part.Machine)]) };
         }
         catch
         {
@@ -76,7 +76,7 @@ public sealed class HostsCluster : ICluster
     }
 
     /// <summary>Combines the hosts' capabilities: a fault is supported only if every host supports it.</summary>
-    private static MachineAbilities Together(MachineAbilities network, IReadOnlyList<MachineAbilities> hosts) => network with
+    private static MachineAbilities CombineAbilities(MachineAbilities network, IReadOnlyList<MachineAbilities> hosts) => network with
     {
         PowerObstacle = hosts.Select(host => host.PowerObstacle).FirstOrDefault(obstacle => obstacle is not null),
         ClockObstacle = hosts.Select(host => host.ClockObstacle).FirstOrDefault(obstacle => obstacle is not null),

@@ -19,7 +19,7 @@ internal static class ImageArchive
         {
             if (NodePaths.OfCopy(file.Path) is not { } path)
                 continue;
-            foreach (var folder in Above(path).Where(folders.Add))
+            foreach (var folder in AncestorFolders(path).Where(folders.Add))
                 archive.Folder(folder[1..]);
             using var content = file.Open();
             archive.File(path[1..], content, file.Mode ?? UsualMode);
@@ -29,7 +29,7 @@ internal static class ImageArchive
     }
 
     /// <summary>Returns a file's ancestor folders below the volume root, outermost first.</summary>
-    private static IEnumerable<string> Above(string path)
+    private static IEnumerable<string> AncestorFolders(string path)
     {
         var root = path.StartsWith(NodePaths.Data, StringComparison.Ordinal) ? NodePaths.Data : NodePaths.SidecarFolder;
         for (var end = path.IndexOf('/', root.Length + 1); end > 0; end = path.IndexOf('/', end + 1))

@@ -23,7 +23,7 @@ public sealed class ImageSupply(EngineClient engine, Action<string> report, Time
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromMinutes(30);
 
     /// <summary>Ensures that clusters starting concurrently build the toolbox image only once.</summary>
-    private static readonly Turn ToolboxLock = new();
+    private static readonly AsyncLock ToolboxLock = new();
 
     internal RegistryLogin Login { get; init; } = RegistryLogin.FromEnvironment;
 

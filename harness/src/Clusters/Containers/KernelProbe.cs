@@ -49,8 +49,8 @@ internal sealed class KernelProbe : IAsyncDisposable
     public async Task<MachineAbilities> AbilitiesAsync(
         CancellationToken cancellationToken) => await KernelFeatures.ProbeAsync(script => CanAsync(script, cancellationToken)) with
         {
-            ClockObstacle = await ContainerClock.ObstacleAsync(_engine, _id, cancellationToken),
-            PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.ObstacleAsync(_engine, _id, cancellationToken),
+            ClockObstacle = await ContainerClock.FindUnsupportedReasonAsync(_engine, _id, cancellationToken),
+            PowerObstacle = await VolumeProbe.ObstacleAsync() ?? await SameMachine.FindUnsupportedReasonAsync(_engine, _id, cancellationToken),
         };
 
     /// <summary>Returns the free bytes in Docker's storage, or null if unavailable.</summary>

@@ -17,12 +17,12 @@ internal sealed class LogCursor(EngineClient engine, string container, LogFile f
     public string? LastLine { get; private set; }
 
     /// <summary>The output since the latest start that would explain an exit.</summary>
-    public LifeOutput Output { get; private set; } = new();
+    public ExitOutput Output { get; private set; } = new();
 
     /// <summary>Copies the log until the container exits.</summary>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
-        (LastLine, Output) = (null, new LifeOutput());
+        (LastLine, Output) = (null, new ExitOutput());
         await foreach (var piece in engine.Containers.FollowLogAsync(container, _last, cancellationToken))
         {
             Add(piece.Bytes);

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Containers;
 /// <summary>Manages one node's iptables rules, <c>tc</c> queue and traffic counters. Changes are serialized.</summary>
 internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peers)
 {
-    private readonly Turn _turn = new();
+    private readonly AsyncLock _changeLock = new();
     private readonly Lock _countsLock = new();
     private readonly Dictionary<string, LinkFaults> _arriving = peers.ToDictionary(peer => peer.Node, _ => LinkFaults.None, StringComparer.Ordinal);
     private readonly Dictionary<string, LinkFaults> _leaving = peers.ToDictionary(peer => peer.Node, _ => LinkFaults.None, StringComparer.Ordinal);
@@ -33,14 +33,14 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
 
     public Task SetUpAsync(CancellationToken cancellationToken)
     {
-        toolbox.Rules = Again;
+        toolbox.Rules = CreateRestoreScript;
         return RestoreAsync(FilterRules.Setup(peers), cancellationToken);
     }
 
     /// <summary>Changes what happens to packets that arrive from a node.</summary>
-    public async Task ArrivingAsync(string from, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
+    public async Task ChangeInboundAsync(string from, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         var faults = change(_arriving[from]);
         if (faults == _arriving[from])
             return;
@@ -49,9 +49,9 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     }
 
     /// <summary>Changes what happens to packets that leave for a node.</summary>
-    public async Task LeavingAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
+    public async Task ChangeOutboundAsync(string to, Func<LinkFaults, LinkFaults> change, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         var before = _leaving[to];
         var after = change(before);
         _leaving[to] = after;
@@ -64,7 +64,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     /// <summary>Resets all TCP connections with a peer and returns their port pairs.</summary>
     public async Task<ImmutableHashSet<(int Low, int High)>> ResetAsync(string peer, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         var ended = EndedConnections.Parse(
             await toolbox.RunAsync(["ss", "-H", "-t", "-n", "-K", "dst", $"{Peer(peer).Address}"], cancellationToken));
         lock (_countsLock)
@@ -77,7 +77,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     /// </summary>
     public async Task SetIsolatedAsync(bool isIsolated, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         _isolatedFrom = isIsolated ? peers : [];
         await RestoreAsync(FilterRules.Isolation(_isolatedFrom), cancellationToken);
     }
@@ -85,7 +85,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     /// <summary>Removes all faults and updates the counters.</summary>
     public async Task HealAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         var shaped = _leaving.Values.Any(faults => faults.IsShaped);
         var duplicated = peers.Where(peer => _leaving[peer.Node].Doubled > 0).ToList();
         foreach (var peer in peers)
@@ -101,7 +101,7 @@ internal sealed class NodeFilter(Toolbox toolbox, IReadOnlyList<FilterPeer> peer
     /// <summary>
     /// Returns a script that recreates the rules in a restarted toolbox container, and carries the counters over.
     /// </summary>
-    private string Again()
+    private string CreateRestoreScript()
     {
         lock (_countsLock)
         {

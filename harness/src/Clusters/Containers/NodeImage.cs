@@ -71,8 +71,8 @@ internal sealed class NodeImage
     {
         var answers = await Task.WhenAll(
             With(PointProtocol.Variable, PointProtocol.PrintDigest)
-                .AskAsync("help", NodeCommandLine.HelpArguments, cancellationToken),
-            AskAsync("resync", NodeCommandLine.ResyncProbeArguments, cancellationToken));
+                .RunProbeAsync("help", NodeCommandLine.HelpArguments, cancellationToken),
+            RunProbeAsync("resync", NodeCommandLine.ResyncProbeArguments, cancellationToken));
         return new NodeCommandLine(answers[0].Output, resyncs: answers[1].ExitCode == 0);
     }
 
@@ -109,6 +109,6 @@ internal sealed class NodeImage
     public Task<CommandResult> RunAsync(string part, CreateContainerParameters container, TimeSpan limit, CancellationToken cancellationToken) =>
         new OneShot(_engine, _time).RunAsync(_labels.Name(part), container, limit, cancellationToken);
 
-    private Task<CommandResult> AskAsync(string part, ImmutableArray<string> arguments, CancellationToken cancellationToken) =>
+    private Task<CommandResult> RunProbeAsync(string part, ImmutableArray<string> arguments, CancellationToken cancellationToken) =>
         RunAsync(part, Container(arguments, "none", mounts: null), ProbeLimit, cancellationToken);
 }

@@ -10,7 +10,7 @@ internal static class SameMachine
 
     /// <summary>Returns why the containers are not accessible local processes, or null if they are.</summary>
     /// <param name="toolbox">A running toolbox container.</param>
-    public static async Task<string?> ObstacleAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken)
+    public static async Task<string?> FindUnsupportedReasonAsync(EngineClient engine, string toolbox, CancellationToken cancellationToken)
     {
         var inside = await engine.Containers.ExecAsync(toolbox, ["sh", "-c", Names], user: null, cancellationToken);
         var pid = await PidAsync(engine, toolbox, cancellationToken);

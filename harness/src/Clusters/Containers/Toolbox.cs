@@ -15,7 +15,7 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
     private const int Tries = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    private readonly Turn _turn = new();
+    private readonly AsyncLock _reviveLock = new();
 
     public string Node => node.Id;
 
@@ -69,7 +69,7 @@ internal sealed class Toolbox(EngineClient engine, ElastickvNode node, TimeProvi
     {
         if (node.HostScript is not { } script)
             return;
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _reviveLock.TakeAsync(cancellationToken);
         if ((await engine.Containers.InspectAsync(Id, cancellationToken)).State!.Running)
             return;
         await engine.Containers.StartAsync(Id, cancellationToken);

@@ -23,13 +23,13 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
     public override Task<CryptoKeyVersion> CreateCryptoKeyVersion(
         CreateCryptoKeyVersionRequest request, ServerCallContext context)
     {
-        Admit(context, request.Parent);
+        Authorize(context, request.Parent);
         return Task.FromResult(new CryptoKeyVersion { Name = NameVersion(Interlocked.Increment(ref _version)) });
     }
 
     public override Task<EncryptResponse> Encrypt(EncryptRequest request, ServerCallContext context)
     {
-        Admit(context, request.Name);
+        Authorize(context, request.Name);
         var version = Interlocked.Read(ref _version);
         var header = BitConverter.GetBytes(version);
         var response = new EncryptResponse
@@ -50,7 +50,7 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
 
     public override Task<DecryptResponse> Decrypt(DecryptRequest request, ServerCallContext context)
     {
-        Admit(context, request.Name);
+        Authorize(context, request.Name);
         Verify(request.Ciphertext, request.CiphertextCrc32C);
         Verify(request.AdditionalAuthenticatedData, request.AdditionalAuthenticatedDataCrc32C);
         try
@@ -82,7 +82,7 @@ internal sealed class GcpKmsEmulator(string token) : KeyManagementService.KeyMan
 
     private static string NameVersion(long version) => $"{KeyName}/cryptoKeyVersions/{version}";
 
-    private void Admit(ServerCallContext context, string key)
+    private void Authorize(ServerCallContext context, string key)
     {
         if (context.RequestHeaders.GetValue("authorization") != $"Bearer {token}")
             throw new RpcException(new Status(StatusCode.Unauthenticated, "the credentials are invalid"));

@@ -39,7 +39,7 @@ public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, 
     {
         var key = RandomNumberGenerator.GetBytes(KeyWrap.KeySize);
         var wrapped = Task.Run(() => _client.WrapAsync(key)).GetAwaiter().GetResult();
-        Remember([KeyValuePair.Create(Convert.ToBase64String(wrapped), key)]);
+        SaveKeys([KeyValuePair.Create(Convert.ToBase64String(wrapped), key)]);
         return new DataKey(id, wrapped);
     }
 
@@ -49,7 +49,7 @@ public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, 
     public async Task RecordKeysAsync(CancellationToken cancellationToken)
     {
         var files = await Task.WhenAll(Nodes.Select(node => node.ReadSidecarAsync(cancellationToken)));
-        Remember(await UnwrappedKeys.UnwrapAsync(_client, files.Select(SidecarContent.Parse).OfType<Sidecar>()));
+        SaveKeys(await UnwrappedKeys.UnwrapAsync(_client, files.Select(SidecarContent.Parse).OfType<Sidecar>()));
     }
 
     public Task StartAsync(CancellationToken cancellationToken) => cluster.StartAsync(cancellationToken);
@@ -60,7 +60,7 @@ public sealed class KeyServiceCluster(ICluster cluster, KeyServiceHost service, 
             await cluster.DisposeAsync();
     }
 
-    private void Remember(IEnumerable<KeyValuePair<string, byte[]>> keys)
+    private void SaveKeys(IEnumerable<KeyValuePair<string, byte[]>> keys)
     {
         lock (_lock)
             UnwrappedKeys.Add(Path.Combine(runDirectory, UnwrappedKeys.FileName), keys);

@@ -62,9 +62,9 @@ internal sealed class Link(string from, string to, TimeProvider time)
     /// <summary>Returns the number of delayed bytes, and resets it to zero.</summary>
     public long TakeDelayed() => Interlocked.Exchange(ref _delayed, 0);
 
-    public void WasHeld() => Interlocked.Increment(ref _held);
+    public void CountHeld() => Interlocked.Increment(ref _held);
 
-    public void WasReset() => Interlocked.Increment(ref _reset);
+    public void CountReset() => Interlocked.Increment(ref _reset);
 
     /// <summary>
     /// Waits until the link's cut, delay and rate limit allow the bytes to be forwarded. A healthy link returns

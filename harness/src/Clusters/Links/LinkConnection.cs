@@ -51,7 +51,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
     public void Reset()
     {
         if (!_reset)
-            forward.WasReset();
+            forward.CountReset();
         _reset = true;
         try
         {
@@ -73,7 +73,7 @@ internal sealed class LinkConnection(Socket opener, IPEndPoint target, Link forw
     {
         var isHeld = forward.IsCut || back.IsCut;
         if (isHeld)
-            (forward.IsCut ? forward : back).WasHeld();
+            (forward.IsCut ? forward : back).CountHeld();
         do
         {
             await forward.PassAsync(forward.Now, 0, cancellationToken);

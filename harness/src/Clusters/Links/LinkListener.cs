@@ -12,7 +12,7 @@ internal sealed class LinkListener : IAsyncDisposable
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(10);
 
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-    private readonly SemaphoreSlim _room = new(MaxConnections);
+    private readonly SemaphoreSlim _connectionSlots = new(MaxConnections);
     private readonly ConcurrentDictionary<LinkConnection, Task> _connections = new();
     private readonly CancellationTokenSource _end = new();
     private readonly IPEndPoint _target;
@@ -47,7 +47,7 @@ internal sealed class LinkListener : IAsyncDisposable
         await _accepting;
         await Task.WhenAll(_connections.Values);
         _socket.Dispose();
-        _room.Dispose();
+        _connectionSlots.Dispose();
         _end.Dispose();
     }
 
@@ -57,7 +57,7 @@ internal sealed class LinkListener : IAsyncDisposable
         {
             while (true)
             {
-                await _room.WaitAsync(_end.Token);
+                await _connectionSlots.WaitAsync(_end.Token);
                 await SpliceAsync(await AcceptAsync());
             }
         }
@@ -78,7 +78,7 @@ internal sealed class LinkListener : IAsyncDisposable
         if (await _route(opener) is not var (forward, back))
         {
             opener.Dispose();
-            _room.Release();
+            _connectionSlots.Release();
             return;
         }
 
@@ -103,7 +103,7 @@ internal sealed class LinkListener : IAsyncDisposable
         {
             _connections.TryRemove(connection, out _);
             connection.Dispose();
-            _room.Release();
+            _connectionSlots.Release();
         }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class MemoryFolder : IAsyncDisposable
     /// <summary>
     /// The minimum free space for using tmpfs, so that running out of it is not reported as a node failure.
     /// </summary>
-    public const long LeastFreeBytes = 3L << 30;
+    public const long MinFreeBytes = 3L << 30;
 
     private readonly TemporaryFolder _folder;
     private readonly string _link;
@@ -29,7 +29,7 @@ internal sealed class MemoryFolder : IAsyncDisposable
         TemporaryFolder folder;
         try
         {
-            if (new DriveInfo(TemporaryFolder.InMemory).AvailableFreeSpace < LeastFreeBytes)
+            if (new DriveInfo(TemporaryFolder.InMemory).AvailableFreeSpace < MinFreeBytes)
                 return null;
             folder = TemporaryFolder.CreateInMemory("nodes");
         }

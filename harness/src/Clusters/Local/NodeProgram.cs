@@ -46,15 +46,15 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
     }
 
     /// <summary>Starts a node process and appends its output to the log.</summary>
-    public async Task<NodeLife> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log)
+    public async Task<NodeExecution> StartAsync(ImmutableArray<string> arguments, string folder, LogFile log)
     {
-        var output = new LifeOutput();
+        var output = new ExitOutput();
         var process = await SpawnAsync(arguments, folder, line =>
         {
             log.Append(line.Span);
             output.Add(Encoding.UTF8.GetString(line.Span));
         });
-        return new NodeLife(process, output);
+        return new NodeExecution(process, output);
     }
 
     /// <summary>Returns a copy with <c>GOCOVERDIR</c> set, unless the user has set it for the nodes.</summary>
@@ -109,7 +109,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         var process = await SpawnAsync(arguments, folder, line =>
         {
             log?.Append(line.Span);
-            Keep(output, line);
+            AppendOutput(output, line);
         });
         try
         {
@@ -117,7 +117,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         }
         catch (TimeoutException)
         {
-            Keep(output, Encoding.UTF8.GetBytes($"elastickv-jepsen: killed after {limit.TotalSeconds} s"));
+            AppendOutput(output, Encoding.UTF8.GetBytes($"elastickv-jepsen: killed after {limit.TotalSeconds} s"));
         }
         finally
         {
@@ -173,7 +173,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         return process;
     }
 
-    private void Keep(StringBuilder output, ReadOnlyMemory<byte> line)
+    private void AppendOutput(StringBuilder output, ReadOnlyMemory<byte> line)
     {
         lock (output)
         {

@@ -260,7 +260,7 @@ public sealed class ProcessCluster : ICluster
         DataDirectory = folder.Data,
         KekFile = kekFile,
         SidecarPath = folder.Sidecar,
-        Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => View(id, peer, peerPorts))],
+        Members = [.. Ids(_options).Zip(_ports, (peer, peerPorts) => CreatePeerAddresses(id, peer, peerPorts))],
         Defect = _defect.Flag,
         Tuning = _options.Tuning with { FilesFolder = FilesFolder },
     };
@@ -269,7 +269,7 @@ public sealed class ProcessCluster : ICluster
     /// Returns the addresses at which one node reaches a member: real ports for itself, and new proxies for a peer if
     /// links are enabled.
     /// </summary>
-    private NodePeer View(string viewer, string peer, NodePorts ports)
+    private NodePeer CreatePeerAddresses(string viewer, string peer, NodePorts ports)
     {
         return new NodePeer(peer, Way(ports.Raft), Way(ports.Redis))
         {

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Local;
 
 /// <summary>Measures the resource usage of a node that is a local process.</summary>
 /// <param name="changes">Held while the disk is read, so that no fault unmounts it meanwhile.</param>
-internal sealed class ProcessMeter(ProcessNode node, NodeSettings settings, NodeFolder folder, Turn changes)
+internal sealed class ProcessMeter(ProcessNode node, NodeSettings settings, NodeFolder folder, AsyncLock changes)
     : NodeMeter(settings.Id, folder.RunDirectory)
 {
     private protected override Task<ResourceUse?> QueryProcessAsync(CancellationToken cancellationToken) =>

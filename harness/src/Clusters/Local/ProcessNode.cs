@@ -23,8 +23,8 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
     private readonly LogFile _log;
 
     // One change at a time: two starts, or a start and a kill, must not cross.
-    private readonly Turn _turn = new();
-    private volatile NodeLife? _life;
+    private readonly AsyncLock _changeLock = new();
+    private volatile NodeExecution? _life;
     private NodeExit? _earlierExit;
     private StartChange _change;
     private volatile bool _isWiped;
@@ -44,7 +44,7 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
         Admin = IPEndPoint.Parse(settings.Address);
         Metrics = IPEndPoint.Parse(settings.MetricsAddress);
         _log = new LogFile(folder.Log);
-        Meter = new ProcessMeter(this, settings, folder, _turn)
+        Meter = new ProcessMeter(this, settings, folder, _changeLock)
         {
             PprofEnabled = current.CommandLine.EnablesPprof(settings),
         };
@@ -99,26 +99,26 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
     private NodeProgram Program => Build.Program.WithDefaults(_folder.Variables)
         .With(_settings.Tuning.OptionsOf(Id).SelectMany(options => options.Variables));
 
-    private DiskFaults Disk => new(Id, _volume, _turn);
+    private DiskFaults Disk => new(Id, _volume, _changeLock);
 
-    private NodeLife? Living => _life is { Ended.IsCompleted: false } life ? life : null;
+    private NodeExecution? Living => _life is { Ended.IsCompleted: false } life ? life : null;
 
     public async Task<NodeStart> StartAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         var readiness = ReadinessOf(_change);
-        var life = await BeginAsync(cancellationToken);
-        return await FirstAnswer.OfAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
+        var life = await EnsureStartedAsync(cancellationToken);
+        return await StartupWait.WaitAsync(life.Ended, readiness.IsReadyAsync, limit, _time, cancellationToken);
     }
 
     public async Task<NodeStart> TryStartAsync(StartChange change, TimeSpan limit, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before changing how it starts");
         var kek = $"{_settings.KekFile}-of-{Id}";
         try
         {
             await TrialKek.PlaceAsync(kek, change, cancellationToken);
-            var changed = change.After(_change);
+            var changed = change.InheritFrom(_change);
             var settings = changed.Apply(_settings);
             var arguments =
                 Build.CommandLine.Start(change.HasOwnKek ? settings with { KekFile = kek } : settings, changed);
@@ -137,13 +137,13 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task ChangeStartAsync(StartChange change, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
-        _change = change.After(_change);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
+        _change = change.InheritFrom(_change);
     }
 
     public async Task WipeAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before deleting its files");
         _folder.Wipe();
         _isWiped = true;
@@ -151,7 +151,7 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task KillAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.KillAsync();
     }
@@ -161,7 +161,7 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task RestoreAsync(DiskImage image, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before replacing its files");
         await _folder.RestoreAsync(image, cancellationToken);
         await FlushAsync();
@@ -178,33 +178,33 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task StopAsync(TimeSpan grace, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.StopAsync(grace, _time, cancellationToken);
     }
 
     public async Task DumpAndKillAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.DumpAndKillAsync(_time);
     }
 
     public async Task PauseAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         Living?.Pause();
     }
 
     public async Task ResumeAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         Living?.Resume();
     }
 
     public async Task SetClockAsync(TimeSpan offset, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } life)
             await life.SetClockAsync(offset);
     }
@@ -220,20 +220,20 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task WriteSidecarAsync(byte[]? content, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         await _folder.WriteSidecarAsync(content, cancellationToken);
         await FlushAsync();
     }
 
     public async Task SetSidecarModeAsync(UnixFileMode mode, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         File.SetUnixFileMode(_folder.Sidecar, mode);
     }
 
     public async Task<CommandResult> ResyncSidecarAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         RequireStopped("stop it before rebuilding its sidecar");
         if (!Build.CommandLine.Abilities.ResyncsSidecar)
             throw new InvalidOperationException("this node has no command to rebuild a sidecar");
@@ -244,7 +244,7 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
 
     public async Task<DiskImage> CaptureAsync(string label, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         return await _capture.TakeAsync(Id, label, _folder.Root, Pid, cancellationToken);
     }
 
@@ -275,9 +275,9 @@ public sealed class ProcessNode : INode, IInstrumentedNode, IAsyncDisposable
     }
 
     /// <summary>Starts the process unless it is already running, and returns the current execution.</summary>
-    private async Task<NodeLife> BeginAsync(CancellationToken cancellationToken)
+    private async Task<NodeExecution> EnsureStartedAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _changeLock.TakeAsync(cancellationToken);
         if (Living is { } living)
             return living;
         var life = await Program.StartAsync(Build.CommandLine.Start(Settings, _change), _folder.Root, _log);

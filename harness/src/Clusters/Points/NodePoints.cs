@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Points;
 /// <summary>Arms one node's instrumentation points and tracks which have been executed. Thread-safe.</summary>
 internal sealed class NodePoints(PointTable table, IPointFile file)
 {
-    private readonly Turn _turn = new();
+    private readonly AsyncLock _fileLock = new();
     private readonly BitArray _executed = new(table.Points.Length);
     private ImmutableArray<Point> _armed = [];
 
@@ -24,7 +24,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
     /// <summary>Arms the node to kill itself at these points, replacing any earlier kill points.</summary>
     public async Task ArmKillAsync(ImmutableArray<Point> points, int hit, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _fileLock.TakeAsync(cancellationToken);
         await ExchangeAsync(
             [.. Set(_armed, Gate.Unseen), (PointProtocol.PassesWord, (byte)(hit - 1)), .. Set(points, Gate.Kill)],
             cancellationToken);
@@ -38,7 +38,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
     /// </summary>
     public async Task<Gate[]> SetAsync(IEnumerable<Point> points, Gate gate, CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _fileLock.TakeAsync(cancellationToken);
         return await ExchangeAsync([.. Set(points.Except(_armed), gate)], cancellationToken);
     }
 
@@ -54,7 +54,7 @@ internal sealed class NodePoints(PointTable table, IPointFile file)
     /// <summary>Returns a bitmap, by id, of the points that the node has executed across all restarts.</summary>
     public async Task<BitArray> ReadExecutedAsync(CancellationToken cancellationToken)
     {
-        using var turn = await _turn.TakeAsync(cancellationToken);
+        using var turn = await _fileLock.TakeAsync(cancellationToken);
         await ExchangeAsync([], cancellationToken);
         return new BitArray(_executed);
     }

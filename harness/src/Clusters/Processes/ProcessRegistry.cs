@@ -63,7 +63,7 @@ public sealed class ProcessRegistry : IDisposable
             var owner = OwnerOf(path);
             if (owner is { IsAlive: true })
                 continue;
-            reaped.AddRange(Leftovers(path).Where(End));
+            reaped.AddRange(Leftovers(path).Where(KillAndWait));
             if (owner is not null)
                 DebuggerFiles.RemoveOf(owner);
             File.Delete(path);
@@ -113,7 +113,7 @@ public sealed class ProcessRegistry : IDisposable
         }
     }
 
-    private static bool End(ProcessIdentity process)
+    private static bool KillAndWait(ProcessIdentity process)
     {
         if (!Signals.Send(process.Pid, Signal.Kill))
             return false;

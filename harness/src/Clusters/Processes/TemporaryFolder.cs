@@ -41,9 +41,9 @@ public sealed partial class TemporaryFolder : IDisposable
     public static int RemoveLeftovers() => new[] { System.IO.Path.GetTempPath(), InMemory }
         .Where(Directory.Exists)
         .SelectMany(root => Directory.EnumerateDirectories(root, $"{Prefix}*"))
-        .Where(IsLeft).ToList().Count(Remove);
+        .Where(IsOrphaned).ToList().Count(Remove);
 
-    private static bool IsLeft(string path) =>
+    private static bool IsOrphaned(string path) =>
         Name().Match(System.IO.Path.GetFileName(path)) is { Success: true } name
         && ProcessIdentity.Parse(name.Groups["pid"].Value, name.Groups["start"].Value) is { IsAlive: false };
 

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.Volumes;
 /// <summary>Injects faults into a node's volume, for both the process and Docker drivers.</summary>
 /// <param name="volume">Null if the node has none.</param>
 /// <param name="turn">The lock that serializes changes to the node.</param>
-internal sealed class DiskFaults(string node, NodeVolume? volume, Turn turn)
+internal sealed class DiskFaults(string node, NodeVolume? volume, AsyncLock turn)
 {
     private NodeVolume Volume => volume ?? throw new InvalidOperationException($"{node} has no dedicated file system");
 

@@ -50,7 +50,7 @@ internal sealed class NodeVolume : IAsyncDisposable
         var volume = new NodeVolume(mount);
         try
         {
-            await LoopDevice.UseAsync(image, device => volume.BeginAsync(device, folders));
+            await LoopDevice.UseAsync(image, device => volume.FormatAndMountAsync(device, folders));
             return volume;
         }
         catch
@@ -80,7 +80,7 @@ internal sealed class NodeVolume : IAsyncDisposable
         var files = 0;
         for (var piece = Size; piece >= Block; piece /= 2)
         {
-            while (TryTake(Path.Combine(Root, string.Create(CultureInfo.InvariantCulture, $"{Filler}{files}")), piece))
+            while (TryPreallocate(Path.Combine(Root, string.Create(CultureInfo.InvariantCulture, $"{Filler}{files}")), piece))
                 files++;
         }
     }
@@ -100,7 +100,7 @@ internal sealed class NodeVolume : IAsyncDisposable
     /// <summary>Removes the volume, leaving plain copies of its files in the bind-mounted folders.</summary>
     public async ValueTask DisposeAsync() => await VolumeLeftovers.TakeDownAsync(Root);
 
-    private static bool TryTake(string file, long size)
+    private static bool TryPreallocate(string file, long size)
     {
         try
         {
@@ -118,11 +118,11 @@ internal sealed class NodeVolume : IAsyncDisposable
     /// Formats and mounts the volume. Records the bind mounts before creating them, so that orphan cleanup can find
     /// them.
     /// </summary>
-    private async Task BeginAsync(string device, string[] folders)
+    private async Task FormatAndMountAsync(string device, string[] folders)
     {
         await SystemTool.RunAsync("mkfs.ext4", "-q", "-F", "-N", "4096", "-E", "nodiscard,lazy_itable_init=0,lazy_journal_init=1", device);
         await SystemTool.RunAsync("mount", "-t", "ext4", "-o", string.Create(CultureInfo.InvariantCulture, $"noatime,commit={CommitInterval}"), device, Root);
-        await File.WriteAllLinesAsync(VolumeLeftovers.ListOf(Root), folders);
+        await File.WriteAllLinesAsync(VolumeLeftovers.BindListOf(Root), folders);
         await PowerCut.PrepareAsync(Root);
         foreach (var folder in folders)
             await SystemTool.RunAsync("mount", "--bind", Directory.CreateDirectory(Path.Combine(Root, Path.GetFileName(folder))).FullName, folder);

@@ -17,10 +17,10 @@ public static partial class VolumeLeftovers
     {
         var mounted = await MountedAsync();
         foreach (var mount in mounted)
-            await AloneAsync(mount, () => TakeDownAsync(mount));
-        var devices = LoopDevice.All.Select(device => (device.Device, device.File, Mount: device.File.Split(".img")[0])).Where(device => IsLeft(device.Mount)).ToList();
+            await RemoveUnderLockAsync(mount, () => TakeDownAsync(mount));
+        var devices = LoopDevice.All.Select(device => (device.Device, device.File, Mount: device.File.Split(".img")[0])).Where(device => IsOrphaned(device.Mount)).ToList();
         foreach (var (device, file, mount) in devices)
-            await AloneAsync(mount, () => TakeBackAsync(device, file, mount));
+            await RemoveUnderLockAsync(mount, () => RemoveUnmountedAsync(device, file, mount));
         return mounted.Concat(devices.Select(device => device.Mount)).Distinct(StringComparer.Ordinal).Count();
     }
 
@@ -40,7 +40,7 @@ public static partial class VolumeLeftovers
     internal static string NextImageOf(string mount) => $"{mount}.img.next";
 
     /// <summary>Returns the path of the file that lists a volume's bind-mount targets.</summary>
-    internal static string ListOf(string mount) => Path.Combine(mount, ".shown");
+    internal static string BindListOf(string mount) => Path.Combine(mount, ".shown");
 
     /// <summary>
     /// Unmounts and deletes a volume, leaving plain copies in its bind-mounted folders. Can be rerun after an
@@ -50,7 +50,7 @@ public static partial class VolumeLeftovers
     {
         if (File.Exists(NextImageOf(mount)))
             await FinishCutAsync(mount);
-        foreach (var folder in File.Exists(ListOf(mount)) ? await File.ReadAllLinesAsync(ListOf(mount)) : [])
+        foreach (var folder in File.Exists(BindListOf(mount)) ? await File.ReadAllLinesAsync(BindListOf(mount)) : [])
         {
             if (Directory.Exists(Path.GetDirectoryName(folder)))
                 await LeaveFilesAsync(Path.Combine(mount, Path.GetFileName(folder)), folder);
@@ -67,7 +67,7 @@ public static partial class VolumeLeftovers
     internal static Task UnmountAsync(string place) => Repeat.TryAsync(
         async _ =>
         {
-            while ((await PlacesAsync()).Contains(place))
+            while ((await ListMountPointsAsync()).Contains(place))
                 await SystemTool.RunAsync("umount", place);
             return true;
         },
@@ -91,7 +91,7 @@ public static partial class VolumeLeftovers
     /// <summary>
     /// Removes a volume that is attached but not mounted, because the suite was killed while creating it.
     /// </summary>
-    private static async Task TakeBackAsync(string device, string file, string mount)
+    private static async Task RemoveUnmountedAsync(string device, string file, string mount)
     {
         try
         {
@@ -118,7 +118,7 @@ public static partial class VolumeLeftovers
     }
 
     /// <summary>Runs a removal under a lock file, since two suites may clean up concurrently.</summary>
-    private static async Task AloneAsync(string mount, Func<Task> remove) => await Repeat.TryAsync(
+    private static async Task RemoveUnderLockAsync(string mount, Func<Task> remove) => await Repeat.TryAsync(
         async _ =>
         {
             if (!Directory.Exists(mount))
@@ -131,11 +131,11 @@ public static partial class VolumeLeftovers
         failure => failure is IOException, Tries, Pause, TimeProvider.System, CancellationToken.None);
 
     /// <summary>Returns all mount points.</summary>
-    private static async Task<IEnumerable<string>> PlacesAsync() => (await File.ReadAllLinesAsync("/proc/self/mountinfo")).Select(line => Unescape(line.Split(' ')[4]));
+    private static async Task<IEnumerable<string>> ListMountPointsAsync() => (await File.ReadAllLinesAsync("/proc/self/mountinfo")).Select(line => Unescape(line.Split(' ')[4]));
 
-    private static async Task<List<string>> MountedAsync() => [.. (await PlacesAsync()).Where(IsLeft).Distinct(StringComparer.Ordinal)];
+    private static async Task<List<string>> MountedAsync() => [.. (await ListMountPointsAsync()).Where(IsOrphaned).Distinct(StringComparer.Ordinal)];
 
-    private static bool IsLeft(string place) =>
+    private static bool IsOrphaned(string place) =>
         Name().Match(Path.GetFileName(place)) is { Success: true } name
         && ProcessIdentity.Parse(name.Groups["pid"].Value, name.Groups["start"].Value) is { IsAlive: false };
 

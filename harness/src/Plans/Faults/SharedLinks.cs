@@ -15,7 +15,7 @@ internal sealed class SharedLinks
 
     private sealed class Link
     {
-        public Turn Lock { get; } = new();
+        public AsyncLock Lock { get; } = new();
 
         /// <summary>
         /// The condition that each active fault imposes. Keyed by reference, since two injections can be equal records.
@@ -63,7 +63,7 @@ internal sealed class SharedLinks
             var link = links.GetOrAdd((from, to), _ => new Link());
             using var turn = await link.Lock.TakeAsync(cancellationToken);
             link.Conditions[fault] = condition.Combine(link.Conditions.GetValueOrDefault(fault, LinkCondition.Clear));
-            await link.Combined.ImposeAsync(network, from, to, cancellationToken);
+            await link.Combined.ApplyAsync(network, from, to, cancellationToken);
         }
     }
 }

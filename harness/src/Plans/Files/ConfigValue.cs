@@ -26,7 +26,7 @@ internal static partial class ConfigValue
             return JsonValue.Create($"{node}");
         }
 
-        return node is JsonValue && Respell($"{node}", type, isTime) is { } other && IsReadable(other, type)
+        return node is JsonValue && Coerce($"{node}", type, isTime) is { } other && IsReadable(other, type)
             ? other
             : throw Mismatch(node, path, Describe(type));
     }
@@ -43,7 +43,7 @@ internal static partial class ConfigValue
         return new JsonException($"{(path.Length == 0 ? "it" : $"\"{path}\"")} must be {wanted}, not {found}.");
     }
 
-    private static JsonValue? Respell(string text, Type type, bool isTime)
+    private static JsonValue? Coerce(string text, Type type, bool isTime)
     {
         if (type == typeof(bool))
             return bool.TryParse(text, out var flag) ? JsonValue.Create(flag) : null;

@@ -8,7 +8,7 @@ internal static class PlanJsonError
     /// <summary>Returns a one-sentence explanation, with the JSON path if known.</summary>
     public static string Explain(JsonException exception)
     {
-        var message = Reason(WithoutPlace(exception.Message));
+        var message = Reason(WithoutLocation(exception.Message));
         return exception.Path is null or "$" ? message : $"at {exception.Path}: {message}";
     }
 
@@ -30,7 +30,7 @@ internal static class PlanJsonError
         string.Join(", ", message.Split('\'').Where((part, number) => number % 2 == 1 && !part.Contains('.', StringComparison.Ordinal)));
 
     /// <summary>Removes the path, line and byte position from a serializer message.</summary>
-    private static string WithoutPlace(string message)
+    private static string WithoutLocation(string message)
     {
         var end = message.IndexOf(" Path: ", StringComparison.Ordinal);
         return end < 0 ? message : message[..end];

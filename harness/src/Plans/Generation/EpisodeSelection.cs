@@ -21,7 +21,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     public const double PlannedShare = 0.92;
 
     /// <summary>The smallest factor by which episodes may be scaled to fit the time limit.</summary>
-    private const double LeastScale = 0.4;
+    private const double MinScale = 0.4;
 
     private readonly Chance _chance = new(settings.Nodes, random) { Groups = settings.GroupCount };
 
@@ -64,7 +64,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     private List<Episode>? SelectForEveryPhase(TimeSpan budget)
     {
         var anywhere = faults.Where(fault => fault.PlanBehindStep(_chance) is null).Select(PlanOnce).ToList();
-        var behind = BehindSteps.Plan(faults, _chance, budget - Cost(anywhere), settings);
+        var behind = AfterStepEpisodes.Plan(faults, _chance, budget - Cost(anywhere), settings);
         return behind.Count == 0 ? null : [.. anywhere, .. behind];
     }
 
@@ -111,13 +111,13 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
     }
 
     /// <summary>
-    /// Scales episodes down to the budget. Returns null if that needs a factor below <c>LeastScale</c>.
+    /// Scales episodes down to the budget. Returns null if that needs a factor below <c>MinScale</c>.
     /// </summary>
     private static List<Episode>? Shorten(List<Episode> episodes, TimeSpan budget)
     {
         var fixedPart = FixedPart(episodes);
         var scale = (budget - fixedPart) / (Cost(episodes) - fixedPart);
-        return double.IsNaN(scale) || scale >= LeastScale ? episodes.ConvertAll(episode => episode.Scale(Math.Min(1, scale))) : null;
+        return double.IsNaN(scale) || scale >= MinScale ? episodes.ConvertAll(episode => episode.Scale(Math.Min(1, scale))) : null;
     }
 
     private List<Episode> ShortenOrRefuse(List<Episode> episodes, TimeSpan budget)
@@ -125,7 +125,7 @@ internal sealed class EpisodeSelection(PlanSettings settings, ImmutableArray<Fau
         if (Shorten(episodes, budget) is { } shortened)
             return shortened;
         var fixedPart = FixedPart(episodes);
-        var needed = settings.TimeLimit + (fixedPart + (Cost(episodes) - fixedPart) * LeastScale - budget) / PlannedShare;
+        var needed = settings.TimeLimit + (fixedPart + (Cost(episodes) - fixedPart) * MinScale - budget) / PlannedShare;
         throw new PlanException(
             $"a time limit of {settings.TimeLimit.TotalSeconds:0} s is too short for {episodes.Count} kinds of faults: "
             + $"use --time-limit {Math.Ceiling(needed.TotalSeconds):0} or more, or fewer --faults.");

@@ -16,10 +16,10 @@ public static class FaultChoice
     private const double Share = 0.8;
 
     /// <summary>The maximum fraction of the time for episodes that follow rollout steps.</summary>
-    private const double BehindShare = 0.5;
+    private const double AfterStepShare = 0.5;
 
     /// <summary>The number of fault kinds that each seed prioritizes in the rotation.</summary>
-    private const int Turn = 4;
+    private const int KindsPerSeed = 4;
 
     /// <param name="settings">The settings, with every candidate fault.</param>
     /// <param name="faults">The fault catalogue.</param>
@@ -41,15 +41,15 @@ public static class FaultChoice
         var waiting = settings.Faults.ToArray();
         random.Shuffle(waiting);
         var wanted = waiting.Select(name => faults.Named(name)).ToImmutableArray();
-        var together = Together(wanted, new Chance(settings.Nodes, random.Fork()));
+        var together = FindCombinedFaults(wanted, new Chance(settings.Nodes, random.Fork()));
         var budget = EpisodeSelection.Budget(settings);
-        var behind = BehindSteps.Plan(wanted, chance, budget * BehindShare, settings);
+        var behind = AfterStepEpisodes.Plan(wanted, chance, budget * AfterStepShare, settings);
         var chosen = behind.SelectMany(episode => episode.Parts).Select(part => part.Fault.Name).ToHashSet(StringComparer.Ordinal);
         var left = (budget - EpisodeSelection.Cost(behind)) * Share;
         // The faults that no run should miss may also use the time that is kept free.
         var reserve = left * (1 - Share) / Share;
-        var turn = Enumerable.Range(0, Turn).Select(next => settings.Faults[(int)(((seed * Turn) + (ulong)next) % (ulong)settings.Faults.Length)]).ToHashSet(StringComparer.Ordinal);
-        var isMarked = wanted.Any(fault => turn.Contains(fault.Name) && MarksWholeRun(fault));
+        var turn = Enumerable.Range(0, KindsPerSeed).Select(next => settings.Faults[(int)(((seed * KindsPerSeed) + (ulong)next) % (ulong)settings.Faults.Length)]).ToHashSet(StringComparer.Ordinal);
+        var isMarked = wanted.Any(fault => turn.Contains(fault.Name) && SlowsWholeRun(fault));
         foreach (var fault in wanted.Where(fault => !chosen.Contains(fault.Name)).OrderBy(Place).ToList())
         {
             var cost = fault.PlanEpisode(chance).Length + EpisodeSelection.MeanGap;
@@ -70,17 +70,17 @@ public static class FaultChoice
             IsRequired(fault) ? -1
             : fault.InEveryPlan || fault.IsDueAfterCutover || together.Contains(fault.Name) ? 0
             : turn.Contains(fault.Name) ? 1
-            : isMarked || !MarksWholeRun(fault) ? 2 : 3;
+            : isMarked || !SlowsWholeRun(fault) ? 2 : 3;
     }
 
     /// <summary>
     /// Checks whether a fault slows down the whole run. Such faults rank last unless the seed's rotation includes one.
     /// </summary>
-    private static bool MarksWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
+    private static bool SlowsWholeRun(Fault fault) => fault.NeedsVolumes || fault.WipesNodes;
 
     /// <summary>
     /// Returns the names of the faults in combined episodes that must outlast an election, which find the most bugs.
     /// </summary>
-    private static HashSet<string> Together(ImmutableArray<Fault> faults, Chance chance) =>
+    private static HashSet<string> FindCombinedFaults(ImmutableArray<Fault> faults, Chance chance) =>
         [.. faults.Select(fault => fault.PlanTogether(chance, faults)).OfType<Episode>().Where(episode => episode.IsWhole).SelectMany(episode => episode.Parts).Select(part => part.Fault.Name)];
 }

@@ -15,8 +15,8 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
     public static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);
 
     /// <summary>The minimum offset between the starts of a fault and the rollout call that it overlaps.</summary>
-    private static readonly TimeSpan Closest = TimeSpan.FromMilliseconds(1);
-    private static readonly TimeSpan Farthest = TimeSpan.FromMilliseconds(30);
+    private static readonly TimeSpan MinOverlapOffset = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MaxOverlapOffset = TimeSpan.FromMilliseconds(30);
 
     private readonly PlanBuilder _plan = new();
     private ImmutableArray<string> _before = [];
@@ -68,13 +68,13 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
     private ImmutableArray<string> AddRolloutThenEpisode(string action, Episode episode, Trigger opening)
     {
         var rollout = _plan.Take(action, opening);
-        return AddEpisode(episode, new Trigger { During = rollout, Delay = Closely() }).Ends.Add(rollout);
+        return AddEpisode(episode, new Trigger { During = rollout, Delay = DrawOverlapOffset() }).Ends.Add(rollout);
     }
 
     private ImmutableArray<string> AddEpisodeThenRollout(string action, Episode episode, Trigger opening)
     {
         var (first, ends) = AddEpisode(episode, opening);
-        return ends.Add(_plan.Take(action, new Trigger { During = first, Delay = Closely() }));
+        return ends.Add(_plan.Take(action, new Trigger { During = first, Delay = DrawOverlapOffset() }));
     }
 
     private void AddQuiet(Slot slot)
@@ -108,5 +108,5 @@ internal sealed class StepWriter(PlanSettings settings, SeededRandom random)
             ? new Trigger { After = [fault], Entries = part.Entries }
             : new Trigger { After = [fault], Delay = PlanBuilder.Round(part.Lasts) };
 
-    private TimeSpan Closely() => random.Between(Closest, Farthest);
+    private TimeSpan DrawOverlapOffset() => random.Between(MinOverlapOffset, MaxOverlapOffset);
 }

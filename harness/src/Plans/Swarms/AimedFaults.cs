@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// <param name="faults">The candidate faults.</param>
 internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
 {
-    private const int MostKinds = 3;
+    private const int MaxKinds = 3;
 
     /// <summary>The possible probabilities of targeting an event. One is chosen for each event kind.</summary>
     private static readonly double[] Shares = [0, 0.3, 0.6];
@@ -20,14 +20,14 @@ internal sealed class AimedFaults(Draft draft, IEnumerable<Fault> faults)
     private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(0.6);
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(1);
 
-    private readonly List<Fault> _kinds = SwarmSettings.Some(faults.Where(IsQuick), MostKinds, draft.Random);
+    private readonly List<Fault> _kinds = SwarmSettings.PickSubset(faults.Where(IsQuick), MaxKinds, draft.Random);
     private readonly Dictionary<Moment, double> _shares = Enum.GetValues<Moment>().ToDictionary(moment => moment, _ => draft.Random.Pick(Shares));
 
     /// <summary>The ids of the heal steps of the added faults.</summary>
     public List<string> Ends { get; } = [];
 
     /// <summary>Adds faults that overlap some of the key operations. Call this after adding all key steps.</summary>
-    public void MeetKeySteps()
+    public void OverlapKeySteps()
     {
         var share = draft.Random.Pick(Shares);
         foreach (var (at, step) in draft.KeySteps.Skip(1).Where(_ => _kinds.Count > 0 && draft.Draw(share)))

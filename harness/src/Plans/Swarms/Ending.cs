@@ -31,7 +31,7 @@ internal sealed class Ending(Draft draft, SwarmOffer offer)
     {
         _previous = draft.AddWait(Last, "calm", new Trigger { At = draft.End, After = streams }, isQuiet: true);
         foreach (var episode in faults.Select(draft.PlanEpisode).Where(IsAllowed))
-            Expose(Add(episode));
+            AddDamageChecks(Add(episode));
         if (draft.KeySteps.Find(key => key.Step.Action == RolloutAction.RewrapKeys).Step is { } rewrap
             && offer.OnlyNextKek is { } restart)
         {
@@ -52,7 +52,7 @@ internal sealed class Ending(Draft draft, SwarmOffer offer)
     /// Adds steps that expose a fault's damage: a quiet period, captures, and a leadership transfer to the target. The
     /// target must catch up first, since a new leader would restart its replication.
     /// </summary>
-    private void Expose(DraftFault fault)
+    private void AddDamageChecks(DraftFault fault)
     {
         _previous = draft.AddWait(Last, $"{fault.Id}-quiet", new Trigger { After = [fault.EndId] }, isQuiet: true);
         ImmutableArray<string> victim = [FaultTarget.SameAs(fault.Id)];

@@ -29,7 +29,7 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
     /// <summary>
     /// How far a stream may run ahead of delayed key operations, so that its faults still overlap them.
     /// </summary>
-    private static readonly TimeSpan MostLead = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(1.5);
 
     private readonly double _quorumLossShare = draft.Random.Pick(QuorumLossShares);
 
@@ -39,13 +39,13 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         var streams = faults.GroupBy(fault => fault.Stream, StringComparer.Ordinal)
             .Select(kinds => new Stream([.. kinds], draft.Random.Pick(Paces)))
             .ToList();
-        streams.ForEach(stream => Rest(stream, StepWriter.WarmUp));
+        streams.ForEach(stream => ScheduleAfterPause(stream, StepWriter.WarmUp));
         while (streams.MinBy(stream => stream.Clock) is { } next && next.Clock < draft.End)
             Advance(next);
         return streams.SelectMany(stream => stream.Last);
     }
 
-    private void Rest(Stream stream, TimeSpan from) => stream.Clock = from + draft.Chance.Seconds(LeastPause.TotalSeconds, stream.Pace);
+    private void ScheduleAfterPause(Stream stream, TimeSpan from) => stream.Clock = from + draft.Chance.Seconds(LeastPause.TotalSeconds, stream.Pace);
 
     private void Advance(Stream stream)
     {
@@ -56,18 +56,18 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
             || (fault.After is { } needed && RolloutAction.Position(needed) >= stepsDone)
             || !draft.Moments.AllowsAfter(episode, stepsDone))
         {
-            Rest(stream, at);
+            ScheduleAfterPause(stream, at);
             return;
         }
 
         var rivals = fault.DisablesNodes ? ListDisabling(at, episode.Length) : [];
-        if (Place(fault, rivals, at) is not var (targets, mayCostQuorum))
+        if (ChooseTargets(fault, rivals, at) is not var (targets, mayCostQuorum))
         {
             stream.Clock = rivals.Min(other => other.To) + draft.Chance.Seconds(0.3, 1.5);
             return;
         }
 
-        var keyStep = draft.KeySteps.Where(step => step.At < at - MostLead).Select(step => step.Step.Id).LastOrDefault();
+        var keyStep = draft.KeySteps.Where(step => step.At < at - MaxLead).Select(step => step.Step.Id).LastOrDefault();
         var awaited = new[] { fault.After, FaultTarget.SameAsFault(targets[0]), keyStep }.OfType<string>();
         var when = new Trigger
         {
@@ -81,7 +81,7 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
         var added = draft.AddFault(at, episode, when, mayCostQuorum);
         stream.Last = [added.EndId, .. stacked.Add(episode, added)];
         aimed.Follow(added);
-        Rest(stream, added.To);
+        ScheduleAfterPause(stream, added.To);
     }
 
     /// <summary>Lists the faults expected to disable a node during the given interval.</summary>
@@ -92,7 +92,7 @@ internal sealed class FaultStreams(Draft draft, AimedFaults aimed, StackedFaults
     /// Chooses a fault's targets, given the concurrent faults that disable nodes. Returns null if it must wait for
     /// them.
     /// </summary>
-    private (ImmutableArray<string> Targets, bool MayCostQuorum)? Place(Fault fault, List<DraftFault> rivals, TimeSpan at)
+    private (ImmutableArray<string> Targets, bool MayCostQuorum)? ChooseTargets(Fault fault, List<DraftFault> rivals, TimeSpan at)
     {
         const double SameNodeShare = 0.25, AnyNodeShare = 0.3;
         var targets = fault is { DisablesNodes: true, Targets: [FaultTarget.Leader] } && draft.Draw(AnyNodeShare)

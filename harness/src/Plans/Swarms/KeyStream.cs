@@ -23,7 +23,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
     /// </summary>
     private const int SnapshotsToForget = 4;
 
-    private const int MostSteps = 20;
+    private const int MaxSteps = 20;
 
     /// <summary>The choices for the fraction of the plan that the rollout takes.</summary>
     private static readonly double[] RolloutShares = [0.1, 0.2, 0.3, 0.5];
@@ -91,7 +91,7 @@ internal sealed class KeyStream(Draft draft, SwarmOffer offer)
             .Where(_ => draft.Draw(Share))
             .ToList();
         var pace = draft.Random.Pick(Paces);
-        while (draft.KeySteps.Count < MostSteps && ListNext(actions) is { Count: > 0 } choices && (_clock += draft.Chance.Seconds(0, pace)) < draft.End)
+        while (draft.KeySteps.Count < MaxSteps && ListNext(actions) is { Count: > 0 } choices && (_clock += draft.Chance.Seconds(0, pace)) < draft.End)
         {
             var (action, key) = draft.Random.Pick(draft.Random.Pick(choices));
             if (action is RolloutAction.RewriteValues or RolloutAction.RetireStorage or RolloutAction.RetireRaft)

@@ -38,7 +38,7 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
     public Episode Extend(Episode episode, int stepsDone)
     {
         var first = episode.Parts[0];
-        if (!CanCarry(first) || !draft.Draw(_share))
+        if (!CanStackOn(first) || !draft.Draw(_share))
             return episode;
         var begins = draft.Chance.Seconds(0.05, 0.3);
         var lasts = (draft.ElectionTimeout * 2) + ClientTimeout + draft.TimeOfEntries(Entries);
@@ -78,7 +78,7 @@ internal sealed class StackedFaults(Draft draft, SwarmOffer offer)
     /// Checks whether other faults can be stacked on this one: it must be a lasting pause, or clock, disk or link
     /// fault, on one node.
     /// </summary>
-    private static bool CanCarry(EpisodePart part) =>
+    private static bool CanStackOn(EpisodePart part) =>
         part.Lasts > TimeSpan.Zero && part.Fault.Targets.Length == 1
         && (Isolates(part.Fault)
             || part.Fault is { DisablesNodes: false, Group: FaultGroup.Clock or FaultGroup.Disk or FaultGroup.Network });

@@ -34,7 +34,7 @@ public static class SwarmGenerator
         var keys = new KeyStream(draft, offer);
         keys.Write([.. faults[true]]);
         var aimed = new AimedFaults(draft, faults[false].Append(offer.Kill).OfType<Fault>().Distinct());
-        aimed.MeetKeySteps();
+        aimed.OverlapKeySteps();
         var upgrades = UpgradeStream.Write(draft, offer);
         var stacked = new StackedFaults(draft, offer);
         var streams = new FaultStreams(draft, aimed, stacked).Write(faults[false]).ToList();

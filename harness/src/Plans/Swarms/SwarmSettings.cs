@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Swarms;
 /// </summary>
 public static class SwarmSettings
 {
-    private const int MostWorkloads = 4, MostKindsPerStream = 3, MostAlone = 2, Captures = 5, ClientsPerNode = 3;
+    private const int MostWorkloads = 4, MostKindsPerStream = 3, MaxExclusiveFaults = 2, Captures = 5, ClientsPerNode = 3;
 
     /// <summary>
     /// The rate and value size that make snapshots exceed elastickv's 16 MiB chunk even in the shortest plan.
@@ -96,7 +96,7 @@ public static class SwarmSettings
     {
         const int BulkyOneIn = 25, ShortestSeconds = 16, LongestSeconds = 28;
         var (nodes, load, log) = (cluster.Nodes, random.Pick(Loads), random.Pick(Logs));
-        var workloads = Some(offer.Workloads, MostWorkloads, random)
+        var workloads = PickSubset(offer.Workloads, MostWorkloads, random)
             .Concat(cluster.GroupCount > 1 ? offer.GroupWorkloads : [])
             .Union(offer.StandingWorkloads, StringComparer.Ordinal);
         var settings = cluster with
@@ -147,8 +147,8 @@ public static class SwarmSettings
         // Groups and key services are rare, so what needs them is always taken.
         var plain = settings with { Groups = null, KekService = null };
         var special = possible[true].Where(fault => fault.ObstacleWith(plain) is not null).ToList();
-        return streams.Take(count).SelectMany(stream => Some(stream, MostKindsPerStream, random))
-            .Concat(special.Count > 0 ? special : Some(possible[true], MostAlone, random))
+        return streams.Take(count).SelectMany(stream => PickSubset(stream, MostKindsPerStream, random))
+            .Concat(special.Count > 0 ? special : PickSubset(possible[true], MaxExclusiveFaults, random))
             .Select(fault => fault.Name);
     }
 
@@ -168,7 +168,7 @@ public static class SwarmSettings
     }
 
     /// <summary>Returns a random subset of 1 to <c>most</c> items.</summary>
-    internal static List<T> Some<T>(IEnumerable<T> items, int most, SeededRandom random)
+    internal static List<T> PickSubset<T>(IEnumerable<T> items, int most, SeededRandom random)
     {
         var all = items.ToList();
         random.Shuffle(all);

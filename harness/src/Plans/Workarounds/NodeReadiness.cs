@@ -19,7 +19,7 @@ internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
     /// </summary>
     private static readonly TimeSpan TimeoutUnderLoad = TimeSpan.FromSeconds(2);
 
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
 
     public ImmutableArray<string> All => [.. scene.Cluster.Nodes.Select(node => node.Id)];
@@ -74,24 +74,24 @@ internal sealed class NodeReadiness(FaultScene scene, Func<string, bool> isHurt)
     }
 
     public Task<bool> TryWriteAsync(INode leader, CancellationToken stop) =>
-        scene.Control.TryWriteAsync(leader, 1, scene.Profile.ScaleTimeout(AskTimeout), stop);
+        scene.Control.TryWriteAsync(leader, 1, scene.Profile.ScaleTimeout(RequestTimeout), stop);
 
     /// <summary>
     /// Returns the running nodes that are missing from the writer registry. Empty while storage encryption is off.
     /// </summary>
     public async Task<ImmutableArray<string>> FindUnregisteredAsync(INode leader, CancellationToken stop) =>
         SidecarContent.Parse(await leader.ReadSidecarAsync(stop)) is { StorageEnvelopeActive: true }
-            ? await FindFailingAsync(Running, node => scene.Control.IsRegisteredAsync(leader, node, AskTimeout, stop))
+            ? await FindFailingAsync(Running, node => scene.Control.IsRegisteredAsync(leader, node, RequestTimeout, stop))
             : [];
 
     /// <summary>Returns the nodes that do not apply the leader's current log within a second.</summary>
     public async Task<ImmutableArray<string>> FindLaggingAsync(INode leader, List<INode> nodes, CancellationToken stop)
     {
-        var position = await scene.Control.GetPositionAsync(leader, AskTimeout, stop);
+        var position = await scene.Control.GetPositionAsync(leader, RequestTimeout, stop);
         var target = Math.Max(position.Logged, position.Committed);
         return await FindFailingAsync(nodes, node => Repeat.UntilAsync(
-            async token => (await scene.Control.FindPositionAsync(node, AskTimeout, token))?.Applied >= target,
-            PollInterval, AskTimeout, scene.Time, stop));
+            async token => (await scene.Control.FindPositionAsync(node, RequestTimeout, token))?.Applied >= target,
+            PollInterval, RequestTimeout, scene.Time, stop));
     }
 
     private static async Task<ImmutableArray<string>> FindFailingAsync(List<INode> nodes, Func<INode, Task<bool>> check)

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 /// </summary>
 internal sealed class RegisterBeforeRotation() : WorkaroundHooks(Workaround.RegisterBeforeRotation)
 {
-    private readonly Turn _turn = new();
+    private readonly AsyncLock _turn = new();
     private readonly HashSet<uint> _done = [];
 
     /// <summary>

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Harness.Plans.Workarounds;
 internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.TransferWhenStalled)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// How long a follower must stall before a transfer. The wait grows with each ineffective transfer, since a large
@@ -73,7 +73,7 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
         {
             await Task.Delay(PollInterval, Run.Time, stop);
             var nodes = Run.Cluster.Nodes.Where(node => node.State == NodeState.Running).ToList();
-            var positions = await Task.WhenAll(nodes.Select(node => control.FindPositionAsync(node, AskTimeout, stop)));
+            var positions = await Task.WhenAll(nodes.Select(node => control.FindPositionAsync(node, RequestTimeout, stop)));
             var samples = nodes.Zip(positions, (node, position) => (Node: node, Position: position)).ToList();
             if (samples.FindAll(sample => sample.Position?.Leads == true) is not [(var leader, { } leads)])
                 continue;
@@ -90,10 +90,10 @@ internal sealed class TransferWhenStalled() : WorkaroundHooks(Workaround.Transfe
     {
         try
         {
-            var members = await control.GetMembersAsync(leader, AskTimeout, stop);
+            var members = await control.GetMembersAsync(leader, RequestTimeout, stop);
             if (members.FirstOrDefault(member => member.Id == successor.Id && !member.IsLearner) is not { } voter)
                 return Used with { Failure = $"{successor.Id} is not a voter" };
-            await control.TransferLeadershipAsync(leader, voter, AskTimeout, stop);
+            await control.TransferLeadershipAsync(leader, voter, RequestTimeout, stop);
             return Used;
         }
         catch (GrpcException failure)

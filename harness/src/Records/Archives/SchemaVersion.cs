@@ -9,7 +9,7 @@ internal static class SchemaVersion
 
     /// <param name="takeLock">Takes the lock that prevents concurrent migrations.</param>
     /// <exception cref="ArchiveException">A newer build made the tables.</exception>
-    public static async Task BringUpToDateAsync(SqlSession session, SqlDialect dialect, Func<Task> takeLock)
+    public static async Task MigrateAsync(SqlSession session, SqlDialect dialect, Func<Task> takeLock)
     {
         var steps = Steps();
         // A current schema needs no lock, so read-only users can proceed.

@@ -9,7 +9,7 @@ internal static class SituationTable
     /// <summary>
     /// The number of recent runs counted. Older ones are ignored, so that their situations are retried on newer builds.
     /// </summary>
-    private const long Remembered = 1_000;
+    private const long MaxRuns = 1_000;
 
     /// <summary>
     /// The query that counts runs per situation. Seeds are stored as text, so they are compared by length first.
@@ -31,7 +31,7 @@ internal static class SituationTable
             row => (new Situation(row.GetString(0), row.GetString(1), row.GetString(2), row.GetString(3)), (int)row.GetInt64(4)),
             ("folder", $"{name}/%"),
             ("seed", belowSeed.ToString(CultureInfo.InvariantCulture)),
-            ("most", Remembered));
+            ("most", MaxRuns));
         return rows.ToDictionary();
     }
 }

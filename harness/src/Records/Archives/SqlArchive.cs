@@ -62,7 +62,7 @@ public abstract class SqlArchive : IArchive
             await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
             var session = new SqlSession(connection, transaction, cancellationToken);
             await EnterAsync(session);
-            await SchemaVersion.BringUpToDateAsync(session, Dialect, () => LockAsync(session));
+            await SchemaVersion.MigrateAsync(session, Dialect, () => LockAsync(session));
             var result = await work(session);
             await transaction.CommitAsync(cancellationToken);
             return result;

@@ -25,7 +25,7 @@ internal static class CampaignPolicy
     /// <summary>
     /// Annotates each attempt that has violations with the checks completed by attempts on the same kind of cluster.
     /// </summary>
-    public static ImmutableArray<CampaignOutcome> Relate(Campaign campaign, ImmutableArray<CampaignOutcome> attempts)
+    public static ImmutableArray<CampaignOutcome> AddDecidedElsewhere(Campaign campaign, ImmutableArray<CampaignOutcome> attempts)
     {
         var decided = attempts.Where(attempt => attempt.Judgement is not null)
             .GroupBy(attempt => attempt.Cluster, StringComparer.Ordinal)

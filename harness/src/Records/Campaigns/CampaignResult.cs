@@ -20,11 +20,11 @@ public sealed record CampaignResult(Campaign Campaign, ImmutableArray<CampaignOu
     private static readonly ConditionalWeakTable<CampaignResult, List<StageReport>> KnownReports = [];
 
     /// <summary>Every attempt, in the order of time.</summary>
-    public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.Relate(Campaign, Outcomes);
+    public ImmutableArray<CampaignOutcome> Outcomes { get; init; } = CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes);
 
     /// <summary>The attempt that counts, for each run that was carried out.</summary>
     public ImmutableArray<CampaignOutcome> Final { get; } =
-        CampaignPolicy.SelectFinal(CampaignPolicy.Relate(Campaign, Outcomes));
+        CampaignPolicy.SelectFinal(CampaignPolicy.AddDecidedElsewhere(Campaign, Outcomes));
 
     /// <summary>Why a merged campaign is not whole, such as a missing shard. Any of it makes the verdict unknown.</summary>
     internal ImmutableArray<string> Incomplete { get; init; } = [];

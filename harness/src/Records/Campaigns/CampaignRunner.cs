@@ -52,7 +52,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             while (true)
             {
                 var left = isLimited ? budget - time.GetElapsedTime(began) : TimeSpan.MaxValue;
-                var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !IsHopeless(outcomes);
+                var hasRoom = running.Count < Jobs && !end.IsCancellationRequested && !HasOnlySuiteErrors(outcomes);
                 if (hasRoom && Next(campaign, outcomes, [.. running.Values], left, grace) is { } run)
                 {
                     begun.Add(run.Id);
@@ -66,7 +66,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                 var ended = await Task.WhenAny(running.Keys);
                 running.Remove(ended);
                 if (await ended is { } outcome)
-                    Record(Within(campaign, outcome), outcomes);
+                    Record(ApplyCampaignPolicy(campaign, outcome), outcomes);
             }
         }
         finally
@@ -85,10 +85,10 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
     private TimeSpan Remaining(TimeSpan budget, List<CampaignOutcome> recorded) =>
         TimeSpan.FromSeconds(Math.Max(0, budget.TotalSeconds - (recorded.Sum(run => run.Entry.Seconds) / Jobs)));
 
-    private static CampaignOutcome Within(Campaign campaign, CampaignOutcome outcome) =>
+    private static CampaignOutcome ApplyCampaignPolicy(Campaign campaign, CampaignOutcome outcome) =>
         outcome with { AcceptsKnown = campaign.AcceptsKnown, KnownIssues = campaign.KnownIssues, Waivers = campaign.Waivers };
 
-    private static bool IsHopeless(List<CampaignOutcome> outcomes) => outcomes.Count >= MaxFailures && outcomes.TrueForAll(outcome => outcome.Judgement is null);
+    private static bool HasOnlySuiteErrors(List<CampaignOutcome> outcomes) => outcomes.Count >= MaxFailures && outcomes.TrueForAll(outcome => outcome.Judgement is null);
 
     private void Record(CampaignOutcome outcome, List<CampaignOutcome> outcomes)
     {
@@ -104,7 +104,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         Campaign campaign, List<CampaignOutcome> outcomes, List<CampaignRun> running, TimeSpan left,
         TimeSpan grace)
     {
-        var attempts = CampaignPolicy.Relate(campaign, [.. outcomes])
+        var attempts = CampaignPolicy.AddDecidedElsewhere(campaign, [.. outcomes])
             .ToLookup(outcome => outcome.Run.Id, StringComparer.Ordinal);
         var missed = CampaignGap.Of(campaign, outcomes)
             .Where(gap => campaign.IsComplete && gap is { IsWaived: false, Item.Reason: UntestedReason.NotReached })
@@ -129,7 +129,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             var spent = outcomes.Select(outcome => (outcome.Run, outcome.Entry.Seconds))
                 .Concat(running.Select(run => (run, _times.Expect(run.Plan).TotalSeconds)));
             return NightOrder.Next(
-                NightOrder.UntestedFirst(candidates, outcomes, running), spent, Steer(campaign, outcomes));
+                NightOrder.UntestedFirst(candidates, outcomes, running), spent, ReportFrequentCauses(campaign, outcomes));
         }
 
         var next = candidates
@@ -153,7 +153,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
                     item.Reason == UntestedReason.NotReached && missed.Contains(item.Name));
     }
 
-    private List<FrequentCause> Steer(Campaign campaign, List<CampaignOutcome> outcomes)
+    private List<FrequentCause> ReportFrequentCauses(Campaign campaign, List<CampaignOutcome> outcomes)
     {
         var frequent = FrequentCause.FindAll(outcomes, campaign.Runs);
         foreach (var reason in frequent.Select(cause => cause.Describe()).Where(_announced.Add))
@@ -170,7 +170,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
             var judged = await carryOut(run, end);
             var took = time.GetElapsedTime(began);
             if (judged.Verdict.Verdict == Verdict.Valid)
-                DiskRemoval.Of(judged.Folder);
+                DiskRemoval.Remove(judged.Folder);
             return new CampaignOutcome(run, new CampaignEntry(run.Id, took.TotalSeconds, judged.Folder.Root, Error: null), judged.Verdict);
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
@@ -190,7 +190,7 @@ public sealed class CampaignRunner(Func<CampaignRun, CancellationToken, Task<Jud
         foreach (var entry in journal.All)
         {
             if (campaign.Runs.FirstOrDefault(run => run.Id == entry.Id) is { } run && entry.Folder is { } folder && File.Exists(new RunFolder(folder).Verdict))
-                outcomes.Add(Within(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));
+                outcomes.Add(ApplyCampaignPolicy(campaign, new CampaignOutcome(run, entry, Read(new RunFolder(folder).Verdict))));
         }
 
         return outcomes;

@@ -15,25 +15,25 @@ public sealed class CampaignTimes
     private const double MaxDelaySeconds = 0.04;
 
     /// <summary>The typical overhead of a run: setup, healing, final reads, capture and checks.</summary>
-    private static readonly TimeSpan UsualRest = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan DefaultOverhead = TimeSpan.FromSeconds(15);
 
     // A generated plan leaves much more to check than a scenario, so each kind has its own mean.
-    private readonly List<double> _generated = [UsualRest.TotalSeconds];
-    private readonly List<double> _scenarios = [UsualRest.TotalSeconds];
+    private readonly List<double> _generated = [DefaultOverhead.TotalSeconds];
+    private readonly List<double> _scenarios = [DefaultOverhead.TotalSeconds];
 
     /// <summary>How long one write takes on the node; zero if that was not measured.</summary>
     internal TimeSpan WriteLatency { get; set; }
 
     /// <summary>Estimates a run's duration without any measurements of this machine.</summary>
-    public static TimeSpan Usual(Plan plan) => PlanTimes.Estimate(plan) + UsualRest;
+    public static TimeSpan Usual(Plan plan) => PlanTimes.Estimate(plan) + DefaultOverhead;
 
-    public TimeSpan Expect(Plan plan) => Estimate(plan) + TimeSpan.FromSeconds(RestsOf(plan).Average());
+    public TimeSpan Expect(Plan plan) => Estimate(plan) + TimeSpan.FromSeconds(OverheadsOf(plan).Average());
 
     public void Learn(Plan plan, TimeSpan took)
     {
         // A delay that was overestimated for one plan does not shorten the others.
         var planned = Math.Clamp(took.TotalSeconds, PlanTimes.Estimate(plan).TotalSeconds, Estimate(plan).TotalSeconds);
-        RestsOf(plan).Add(took.TotalSeconds - planned);
+        OverheadsOf(plan).Add(took.TotalSeconds - planned);
     }
 
     /// <summary>
@@ -47,5 +47,5 @@ public sealed class CampaignTimes
         return PlanTimes.Estimate(plan) + TimeSpan.FromSeconds(delay * writes);
     }
 
-    private List<double> RestsOf(Plan plan) => plan.Scenario is null ? _generated : _scenarios;
+    private List<double> OverheadsOf(Plan plan) => plan.Scenario is null ? _generated : _scenarios;
 }

@@ -31,7 +31,7 @@ internal sealed record CauseRecord(string What, string Mechanism)
     /// Checks whether this cause is a recurrence of a baseline cause. While a known issue is still listed, an
     /// unaccepted cause never matches one that the issue accepted.
     /// </summary>
-    public bool Continues(CauseRecord earlier, Campaign campaign)
+    public bool IsRecurrenceOf(CauseRecord earlier, Campaign campaign)
     {
         var isStillListed = earlier.IsAccepted
             && campaign.KnownIssues.Any(issue => IssueReference.Names(earlier.Known, issue));

@@ -48,7 +48,7 @@ internal sealed record FrequentCause(string Name, ImmutableSortedSet<string> Sus
     /// <summary>
     /// Checks whether a generated plan has all the suspect features. Plans with only some help to narrow them down.
     /// </summary>
-    public bool Threatens(Plan plan) => plan.Scenario is null && Suspects.IsSubsetOf(ListFeatures(plan));
+    public bool IsLikelyIn(Plan plan) => plan.Scenario is null && Suspects.IsSubsetOf(ListFeatures(plan));
 
     public string Describe() => Suspects.IsEmpty
         ? $"'{Name}' keeps showing in all kinds of random plans; scenarios get more of the time"

@@ -21,7 +21,7 @@ public static class NightOrder
     private const double DenseShare = 0.2;
 
     /// <summary>The number of attempts after which an untested feature stops being prioritized.</summary>
-    private const int MostTries = 4;
+    private const int MaxTries = 4;
 
     /// <summary>
     /// Orders scenarios round-robin, least recently run first. Generated plans keep their relative order.
@@ -50,7 +50,7 @@ public static class NightOrder
         var tried = outcomes.SelectMany(outcome => Planned(outcome.Run)).ToList();
         var covered = tried
             .CountBy(name => name, StringComparer.Ordinal)
-            .Where(tries => tries.Value >= MostTries)
+            .Where(tries => tries.Value >= MaxTries)
             .Select(tries => tries.Key)
             .Concat(outcomes.SelectMany(CampaignGap.Tested))
             .Concat(running.SelectMany(Planned))
@@ -97,7 +97,7 @@ public static class NightOrder
         var share = waiting.Any() || heads.Exists(run => CountThreats(run) > 0) ? ReducedShare : GeneratedShare;
         return heads.MinBy(run => seconds[IsGenerated(run)].Sum() / (IsGenerated(run) ? share : 1 - share));
 
-        int CountThreats(CampaignRun run) => frequent.Count(cause => cause.Threatens(run.Plan));
+        int CountThreats(CampaignRun run) => frequent.Count(cause => cause.IsLikelyIn(run.Plan));
     }
 
     private static bool IsGenerated(CampaignRun run) => run.Plan.Scenario is null;

@@ -15,10 +15,10 @@ public sealed class EarlyFindings
 {
     private static readonly ImmutableArray<IChecker> Checkers = [new RefusalChecker(), new AdminChecker()];
 
-    private static readonly ImmutableArray<string> Telling = [RunEventKind.NodeStart, RunEventKind.NodeExit, RunEventKind.ForbiddenCall];
+    private static readonly ImmutableArray<string> RelevantEventKinds = [RunEventKind.NodeStart, RunEventKind.NodeExit, RunEventKind.ForbiddenCall];
 
     private readonly List<RunEvent> _timeline = [];
-    private readonly HashSet<string> _told = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
 
     /// <summary>
     /// Adds an event and returns the messages of newly proven violations. Events that have not happened yet are not
@@ -27,7 +27,7 @@ public sealed class EarlyFindings
     public ImmutableArray<string> Add(RunEvent happened)
     {
         _timeline.Add(happened);
-        if (!Telling.Contains(happened.Kind) || _timeline.Exists(earlier => earlier.Data is StoreFull))
+        if (!RelevantEventKinds.Contains(happened.Kind) || _timeline.Exists(earlier => earlier.Data is StoreFull))
             return [];
 
         // If no node starts at all, the input is wrong, and nothing was found.
@@ -41,7 +41,7 @@ public sealed class EarlyFindings
                 .SelectMany(checker => checker.Check(run, CancellationToken.None).Findings)
                 .Where(finding => finding.Time is not null && !finding.IsDoubt)
                 .Select(finding => finding.Message)
-                .Where(_told.Add)
+                .Where(_reported.Add)
         ];
     }
 }

@@ -95,13 +95,13 @@ public static class RunJudge
             Recoveries = RecoveryTimes.Measure(record, again.RequestOf),
             Situations = ReachedSituations.Of(run.Plan, run.Timeline),
         };
-        verdict = KnownCauses.KeepOldRule(verdict, run.KnownIssues, record);
+        verdict = KnownCauses.ApplyLegacyAcceptance(verdict, run.KnownIssues, record);
         verdict = verdict with
         {
             AcceptsKnown = run.AcceptsKnown ?? run.Subject.AcceptsKnown,
             Causes = [.. verdict.Causes.Select(cause => StaleReadProof.AddTo(cause, run.History))],
         };
-        return UnfixedCauses.NameReturned(verdict, run.FixedIssues, () =>
+        return UnfixedCauses.LabelRegressions(verdict, run.FixedIssues, () =>
             Evaluate(run with { KnownIssues = run.ListedIssues }, workload, record, parts, cancellationToken));
 
         // A full store puts a result of its own before those of the checkers.

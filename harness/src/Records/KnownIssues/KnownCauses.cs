@@ -82,7 +82,7 @@ public static class KnownCauses
     /// Applies release f87a7f5's rule to entries or runs from that release: a checker's inconclusive findings are
     /// accepted along with its known violations.
     /// </summary>
-    internal static RunVerdict KeepOldRule(RunVerdict verdict, ImmutableArray<KnownIssue> issues, RunRecord run)
+    internal static RunVerdict ApplyLegacyAcceptance(RunVerdict verdict, ImmutableArray<KnownIssue> issues, RunRecord run)
     {
         var checkers = (
             from cause in verdict.Causes

@@ -151,7 +151,7 @@ public sealed record KnownIssue(string Id, string Link)
         && cause.Parts.Where(part => part.Mechanism == MechanismCatalogue.NameIn(cause.Signature ?? ""))
             .SelectMany(part => part.Messages)
             .Prepend(cause.First.Message)
-            .Any(message => !pattern.IsMatch(message) && ReleasedWording.Spell(message).Any(pattern.IsMatch));
+            .Any(message => !pattern.IsMatch(message) && ReleasedWording.ListOldWordings(message).Any(pattern.IsMatch));
 
     /// <summary>Checks whether a scenario is the issue's reproduction or is named after its id.</summary>
     internal bool IsProvokedBy(string? scenario) =>

@@ -15,7 +15,7 @@ public sealed record Quarantine
     /// <summary>
     /// The checkers that cannot be quarantined, because they test neither consistency nor availability.
     /// </summary>
-    private static readonly ImmutableArray<string> AlwaysDeciding =
+    private static readonly ImmutableArray<string> NeverQuarantined =
     [
         "canary-scan", "readable-keys", "bytes", "nonces", "writer-registry", "sidecars", "key-operations",
         "refusals", "admin", "rollout", "coverage", "stats", "compaction", "error-codes", "replies",
@@ -37,7 +37,7 @@ public sealed record Quarantine
     public ImmutableArray<string> Scenarios { get; init; } = [];
 
     /// <summary>Whether a checker may be quarantined. Those of cleartext and nonces, for example, may not.</summary>
-    public static bool CanName(string checker) => !AlwaysDeciding.Contains(checker);
+    public static bool CanName(string checker) => !NeverQuarantined.Contains(checker);
 
     internal bool AppliesTo(Plan plan, ImmutableArray<RunEvent> timeline) =>
         plan.Settings.GroupCount >= (MinGroups ?? 0)
@@ -52,7 +52,7 @@ public sealed record Quarantine
             throw new FormatException("the quarantine lacks \"checkers\": list those that the bug spoils");
         if (Checkers.Concat(Workloads).Concat(Faults).Concat(Scenarios).Any(string.IsNullOrWhiteSpace))
             throw new FormatException("the quarantine has an empty name: complete or remove it");
-        if (Checkers.FirstOrDefault(AlwaysDeciding.Contains) is { } checker)
+        if (Checkers.FirstOrDefault(NeverQuarantined.Contains) is { } checker)
         {
             throw new FormatException($"{checker} cannot be quarantined, only checks of consistency and availability: "
                 + "describe its findings under \"explains\"");

@@ -12,7 +12,7 @@ internal static class ReleasedWording
     private static readonly Lazy<List<List<(string[] Today, string Released)>>> Releases = new(Read);
 
     /// <summary>Returns the message as each release had it.</summary>
-    public static IEnumerable<string> Spell(string message) => Releases.Value.Select(phrases =>
+    public static IEnumerable<string> ListOldWordings(string message) => Releases.Value.Select(phrases =>
         phrases.Aggregate(message, (text, phrase) => Reword(text, phrase.Today, phrase.Released)));
 
     /// <summary>

@@ -14,7 +14,7 @@ internal static class UnfixedCauses
     /// <param name="verdict">The result without the entries of fixed bugs.</param>
     /// <param name="fixedBugs">Those entries.</param>
     /// <param name="checkWithAll">Checks the run with every entry.</param>
-    public static RunVerdict NameReturned(
+    public static RunVerdict LabelRegressions(
         RunVerdict verdict, ImmutableArray<KnownIssue> fixedBugs, Func<RunVerdict> checkWithAll)
     {
         if (fixedBugs.IsEmpty || verdict.Verdict != Verdict.Invalid || verdict.Causes.All(CauseIdentity.IsCovered))
@@ -41,7 +41,7 @@ internal static class UnfixedCauses
     }
 
     /// <summary>Marks the bug that <c>repro</c> targets as not accepted, so that it fails the run.</summary>
-    public static RunVerdict NameSought(RunVerdict verdict, KnownIssue sought) => verdict with
+    public static RunVerdict LabelReproTarget(RunVerdict verdict, KnownIssue sought) => verdict with
     {
         Causes =
         [

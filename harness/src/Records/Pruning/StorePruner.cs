@@ -57,7 +57,7 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
         }
     }
 
-    private static string? FindEvidence(RunFolder run)
+    private static string? FindReasonToKeep(RunFolder run)
     {
         if (!File.Exists(run.Verdict))
             return "not checked yet (--include-invalid removes it)";
@@ -87,7 +87,7 @@ public sealed class StorePruner(string root, PrunePolicy policy, DateTimeOffset 
             var spared = held is null ? "it is in use"
                 : run.Label == _store.Latest?.Label ? "it is the latest run"
                 : needed.Contains(run.Label) ? "an unfinished campaign needs it"
-                : RunActivity.Find(run, now) ?? (policy.IncludesInvalid ? null : FindEvidence(run));
+                : RunActivity.Find(run, now) ?? (policy.IncludesInvalid ? null : FindReasonToKeep(run));
             if (spared is null && !policy.IsDryRun)
                 RunStore.Remove(run);
             return new PruneDecision(run, bytes, IsRemoved: spared is null, spared);

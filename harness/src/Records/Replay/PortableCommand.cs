@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Harness.Records.Replay;
 /// <summary>Removes machine-specific paths from a replay command.</summary>
 internal static partial class PortableCommand
 {
-    private static readonly string[] TakeAFile =
+    private static readonly string[] FileOptionNames =
         ["scenario", "repro", "--plan", "--node-binary", "--upgrade-from", "--against", "--known-issues"];
 
     /// <summary>
@@ -20,7 +20,7 @@ internal static partial class PortableCommand
         return string.Join(' ', words.Select((word, place) => place switch
         {
             0 when word.Contains('/', StringComparison.Ordinal) => "elastickv-jepsen",
-            > 0 when TakeAFile.Contains(words[place - 1], StringComparer.Ordinal) => MakeRelative(word, checkout),
+            > 0 when FileOptionNames.Contains(words[place - 1], StringComparer.Ordinal) => MakeRelative(word, checkout),
             _ => word,
         }));
     }

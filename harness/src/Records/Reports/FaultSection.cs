@@ -23,12 +23,12 @@ internal static class FaultSection
                 yield return line;
         }
 
-        foreach (var kind in NotDone(timeline))
+        foreach (var kind in ListSkipped(timeline))
             yield return kind;
     }
 
     /// <summary>Counts the faults skipped as unsupported or ineffective, by fault and reason.</summary>
-    private static IEnumerable<string> NotDone(ImmutableArray<RunEvent> timeline) => timeline
+    private static IEnumerable<string> ListSkipped(ImmutableArray<RunEvent> timeline) => timeline
         .Where(happened => happened is { Kind: RunEventKind.Note, Name: RunNote.FaultUnavailable or RunNote.FaultWithoutEffect })
         .Select(happened => happened.Data).OfType<FaultSkipped>()
         .GroupBy(skipped => $"{skipped.Fault}: {skipped.Reason}", StringComparer.Ordinal)

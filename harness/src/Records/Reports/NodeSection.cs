@@ -11,9 +11,9 @@ internal static class NodeSection
     private const int MaxDetail = 200;
 
     public static IEnumerable<string> Lines(ImmutableArray<RunEvent> timeline) =>
-        timeline.Where(IsTelling).Take(MaxLines).Select(happened => $"{EventText.Time(happened)}  {EventText.Nodes(happened)}  {happened.Name}: {Shorten(happened.Detail)}");
+        timeline.Where(IsNoteworthy).Take(MaxLines).Select(happened => $"{EventText.Time(happened)}  {EventText.Nodes(happened)}  {happened.Name}: {Shorten(happened.Detail)}");
 
-    private static bool IsTelling(RunEvent happened) => happened.Kind switch
+    private static bool IsNoteworthy(RunEvent happened) => happened.Kind switch
     {
         RunEventKind.NodeStart => happened.Data is not NodeStarted { Result: StartResult.Ready }
             || happened.Name is not (StartReason.First or StartReason.Restart),

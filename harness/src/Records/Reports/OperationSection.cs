@@ -16,7 +16,7 @@ internal static class OperationSection
             yield return $"{function.Key,-6} {Outcomes(function)}";
         foreach (var node in history.GroupBy(operation => operation.Node, StringComparer.Ordinal).OrderBy(node => node.Key, StringComparer.Ordinal))
             yield return $"through {node.Key}: {Outcomes(node)}";
-        var errors = history.Where(operation => operation.Error is not null).GroupBy(operation => Shape(operation.Error!), StringComparer.Ordinal);
+        var errors = history.Where(operation => operation.Error is not null).GroupBy(operation => NormalizeError(operation.Error!), StringComparer.Ordinal);
         foreach (var error in errors.OrderByDescending(error => error.Count()).Take(MaxErrors))
             yield return string.Create(CultureInfo.InvariantCulture, $"{error.Count(),6} × {error.Key}");
     }
@@ -32,7 +32,7 @@ internal static class OperationSection
     private static int Count(IEnumerable<Operation> operations, OperationType type) => operations.Count(operation => operation.Type == type);
 
     /// <summary>Normalizes an error for grouping by replacing its numbers with <c>#</c> and truncating it.</summary>
-    private static string Shape(string error)
+    private static string NormalizeError(string error)
     {
         var text = string.Concat(error.Select(letter => char.IsAsciiDigit(letter) ? '#' : letter));
         while (text.Contains("##", StringComparison.Ordinal))

@@ -44,7 +44,7 @@ public static class RunDigest
             .. Label("Look at:", open.SelectMany(cause => KnownIssueSection.FindSource(run, cause)).Take(1), 2),
             .. FormatSection.Digest(verdict),
             .. Label("Read with:", outcome == Verdict.Valid ? [] : FormatSection.Assumptions(run), 2),
-            .. Fold(run, folded),
+            .. FormatKnownCauses(run, folded),
             .. Label("Excused:", overview.Outcome.NewCauses.IsEmpty ? FindExcused(verdict) : [], 2),
             .. Label("No match:", KnownIssueSection.NotExcused(run, verdict), 2),
             .. Label("Fixed?", KnownIssueSection.MayBeFixed(run, verdict), 1),
@@ -96,7 +96,7 @@ public static class RunDigest
     /// <summary>
     /// Formats the first known causes on one line each with an untruncated link, and the rest as ids.
     /// </summary>
-    private static IEnumerable<string> Fold(StoredRun run, ImmutableArray<Cause> known)
+    private static IEnumerable<string> FormatKnownCauses(StoredRun run, ImmutableArray<Cause> known)
     {
         const int ShortestTitle = 50;
         var issues = known.Select(cause => IssueReference.Parse(cause.Known!, run.KnownIssues)).ToList();

@@ -20,7 +20,7 @@ internal static class CampaignCards
 
     private static CampaignCard Read(CampaignFolder campaign, Dictionary<string, RunCard> verdicts)
     {
-        var order = TopLevel.Read(campaign.Order, "campaign", "shard");
+        var order = TopLevelJson.Read(campaign.Order, "campaign", "shard");
         var folder = new RunFolder(campaign.Root);
         return new CampaignCard(
             folder.Label, Text(order, "campaign"), Text(order, "shard"), folder.Started, campaign.IsOver,
@@ -36,7 +36,7 @@ internal static class CampaignCards
     /// </summary>
     private static CampaignCardResult? ReadResult(CampaignFolder campaign)
     {
-        var stored = TopLevel.Read(campaign.Verdict, "verdict", "headline", "advice");
+        var stored = TopLevelJson.Read(campaign.Verdict, "verdict", "headline", "advice");
         string[] reports = [CampaignPage.Name, PromiseReport.PageName, "cost.svg", "summary.txt"];
         try
         {

@@ -53,8 +53,8 @@ internal sealed class RunCards(RunStore store)
 
     private static RunCard Read(RunFolder run)
     {
-        var plan = TopLevel.Read(run.Plan, "seed", "settings", "scenario");
-        var verdict = TopLevel.Read(run.Verdict, "verdict", "causes");
+        var plan = TopLevelJson.Read(run.Plan, "seed", "settings", "scenario");
+        var verdict = TopLevelJson.Read(run.Verdict, "verdict", "causes");
         var settings = plan.GetValueOrDefault("settings");
         ImmutableArray<CardCause> causes = [.. Items(verdict.GetValueOrDefault("causes")).Select(Cause)];
 

@@ -25,7 +25,7 @@ public sealed class StoreServer : IAsyncDisposable
         builder.WebHost.UseKestrelCore().ConfigureKestrel(options => options.Listen(IPAddress.Loopback, port));
         builder.Services.AddRoutingCore();
         var application = builder.Build();
-        application.Use(LocalVisitors.GuardAsync);
+        application.Use(LocalHostGuard.GuardAsync);
         new StoreRoutes(store, archive).Map(application);
         await application.StartAsync();
         return new StoreServer(application);

@@ -21,10 +21,10 @@ internal static class Reductions
     /// <param name="shown">When the failure appeared, relative to the workload's start; null if unknown.</param>
     public static IEnumerable<Plan> Of(Plan plan, TimeSpan? shown)
     {
-        var all = LastFaults(plan, shown).Select(fewer => WithoutCaptures(Tighten(fewer)))
-            .Append(WithoutCaptures(Tighten(plan)))
-            .Append(Tighten(plan))
-            .Append(Hasten(plan))
+        var all = LastFaults(plan, shown).Select(fewer => WithoutCaptures(RemoveStartTimes(fewer)))
+            .Append(WithoutCaptures(RemoveStartTimes(plan)))
+            .Append(RemoveStartTimes(plan))
+            .Append(HalveStartTimes(plan))
             .Concat(WithoutParts(plan))
             .Concat(LastFaults(plan, shown))
             .Concat(LessRollout(plan))
@@ -94,14 +94,14 @@ internal static class Reductions
     private static Plan WithoutCaptures(Plan plan) => PlanCut.Without(plan, step => step is CaptureStep);
 
     /// <summary>Removes the steps' absolute start times.</summary>
-    private static Plan Tighten(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step with { When = step.When with { At = null } })] };
+    private static Plan RemoveStartTimes(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step with { When = step.When with { At = null } })] };
 
     /// <summary>Halves the absolute start times after the warm-up.</summary>
-    private static Plan Hasten(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step.When.At > WarmUp ? step with { When = step.When with { At = Whole(step.When.At.Value / 2) } } : step)] };
+    private static Plan HalveStartTimes(Plan plan) => plan with { Steps = [.. plan.Steps.Select(step => step.When.At > WarmUp ? step with { When = step.When with { At = RoundToMilliseconds(step.When.At.Value / 2) } } : step)] };
 
     private static Plan ShorterFaults(Plan plan) => plan with
     {
-        Steps = [.. plan.Steps.Select(step => step is FaultEndStep && step.When.Delay / 2 >= LeastDelay ? step with { When = step.When with { Delay = Whole(step.When.Delay / 2) } } : step)],
+        Steps = [.. plan.Steps.Select(step => step is FaultEndStep && step.When.Delay / 2 >= LeastDelay ? step with { When = step.When with { Delay = RoundToMilliseconds(step.When.Delay / 2) } } : step)],
     };
 
     private static IEnumerable<Plan> FewerClients(Plan plan)
@@ -125,5 +125,5 @@ internal static class Reductions
     }
 
     /// <summary>Rounds to whole milliseconds, the precision of plan files.</summary>
-    private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
+    private static TimeSpan RoundToMilliseconds(TimeSpan time) => TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds));
 }

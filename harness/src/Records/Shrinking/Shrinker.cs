@@ -35,7 +35,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     /// <summary>The part of the budget that the search may take; the rest is for the measurement.</summary>
     private const double SearchShare = 0.75;
 
-    private readonly FruitlessPlans _fruitless = new();
+    private readonly NonReproducingPlans _nonReproducing = new();
 
     private readonly Dictionary<string, Queue<Showing>> _recorded = journal.Entries
         .GroupBy(showing => showing.Plan, StringComparer.Ordinal).ToDictionary(showings => showings.Key, showings => new Queue<Showing>(showings), StringComparer.Ordinal);
@@ -73,7 +73,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
             observer.Shrunk(smaller);
         }
 
-        var result = await SettleAsync(plan, found, all.Token);
+        var result = await ChooseReliableAsync(plan, found, all.Token);
         return result with { IsCutShort = _isCutShort, IsReproduced = _isReproduced };
     }
 
@@ -81,7 +81,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     /// Returns the smallest plan that reproduces reliably, or else the most reliable one measured. Also tries more
     /// clients, for failures that need an operation in flight.
     /// </summary>
-    private async Task<ShrinkResult> SettleAsync(Plan plan, Stack<Plan> found, CancellationToken end)
+    private async Task<ShrinkResult> ChooseReliableAsync(Plan plan, Stack<Plan> found, CancellationToken end)
     {
         var best = await MeasureAsync(found.TryPop(out var smallest) ? smallest : plan, end);
         while (best.Shown < Reliable && !end.IsCancellationRequested && found.TryPop(out var larger))
@@ -109,7 +109,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
     /// </summary>
     private async Task<(Plan Plan, TimeSpan? Shown)?> NextAsync(Plan plan, TimeSpan? shown, HashSet<string> tried, CancellationToken end)
     {
-        foreach (var smaller in Reductions.Of(plan, shown).Where(smaller => tried.Add(Digest(smaller)) && !_fruitless.Cover(smaller)))
+        foreach (var smaller in Reductions.Of(plan, shown).Where(smaller => tried.Add(Digest(smaller)) && !_nonReproducing.Subsumes(smaller)))
         {
             Showing? last = null;
             for (var number = 0; number < Confirmations && (last is null || last.IsShown); number++)
@@ -121,7 +121,7 @@ public sealed class Shrinker(Func<Plan, CancellationToken, Task<Showing>> run, J
 
             if (last!.IsShown)
                 return (smaller, last.Seconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null);
-            _fruitless.Add(smaller);
+            _nonReproducing.Add(smaller);
         }
 
         return null;

@@ -19,7 +19,7 @@ internal static class ExpectedSituations
     {
         var times = PlanTimes.Of(plan);
         var ends = plan.Steps.OfType<FaultEndStep>().ToDictionary(end => end.Fault, end => times[end.Id].TotalSeconds, StringComparer.Ordinal);
-        var course = new Course();
+        var course = new SituationTimeline();
         foreach (var step in plan.Steps)
         {
             var time = times[step.Id].TotalSeconds;
@@ -35,7 +35,7 @@ internal static class ExpectedSituations
         return course.ToSituations();
     }
 
-    private static void AddFault(Course course, FaultBeginStep step, double from, double to, int nodes)
+    private static void AddFault(SituationTimeline course, FaultBeginStep step, double from, double to, int nodes)
     {
         var fault = step.Fault;
         var hitsLeader = fault.Targets.Contains(FaultTarget.Leader) || fault.Targets.Length == nodes

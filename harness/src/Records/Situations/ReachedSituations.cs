@@ -21,7 +21,7 @@ internal static class ReachedSituations
             .Select(result => result.Step)
             .ToHashSet(StringComparer.Ordinal);
         var begun = new Dictionary<string, (double Time, bool HitsLeader)>(StringComparer.Ordinal);
-        var course = new Course();
+        var course = new SituationTimeline();
         string? leader = null;
         foreach (var happened in timeline)
         {
@@ -52,7 +52,7 @@ internal static class ReachedSituations
     }
 
     /// <summary>Returns the phase that a step starts, or null if it starts none that is new.</summary>
-    public static string? FindNewPhase(Course course, string action) =>
+    public static string? FindNewPhase(SituationTimeline course, string action) =>
         RolloutAction.InOrder.Contains(action) && RolloutPhase.Of(action) is { } phase && !course.Phases.Exists(known => known.Phase == phase)
             ? phase
             : null;

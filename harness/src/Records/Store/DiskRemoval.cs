@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Harness.Records.Store;
 /// </summary>
 internal static class DiskRemoval
 {
-    public static void Of(RunFolder folder)
+    public static void Remove(RunFolder folder)
     {
         foreach (var disks in (string[])[folder.Captures, folder.Nodes])
         {

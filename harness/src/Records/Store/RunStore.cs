@@ -48,7 +48,7 @@ public sealed partial class RunStore(string root)
         {
             Directory.CreateDirectory(root);
             using var held = Lock();
-            var folder = new RunFolder(Path.GetFullPath(Path.Combine(root, Free(name, now))));
+            var folder = new RunFolder(Path.GetFullPath(Path.Combine(root, FindUnusedName(name, now))));
             Directory.CreateDirectory(folder.Root);
             StoreLocation.HideFromGit(root, folder);
             return folder;
@@ -82,7 +82,7 @@ public sealed partial class RunStore(string root)
     /// </summary>
     internal static void Remove(RunFolder folder)
     {
-        DiskRemoval.Of(folder);
+        DiskRemoval.Remove(folder);
         foreach (var entry in new DirectoryInfo(folder.Root).GetFiles().Where(file => file.Name is not ("plan.json" or "verdict.json")))
             entry.Delete();
         Discard(folder);
@@ -93,7 +93,7 @@ public sealed partial class RunStore(string root)
         Directory.Exists(folder) ? new DirectoryInfo(folder).EnumerateDirectories().Where(found => found.LinkTarget is null).Select(found => found.FullName).Order(StringComparer.Ordinal) : [];
 
     /// <summary>Returns an unused <c>NAME/TIME</c> path, adding a numeric suffix if necessary.</summary>
-    private string Free(string name, DateTimeOffset now)
+    private string FindUnusedName(string name, DateTimeOffset now)
     {
         var time = now.UtcDateTime.ToString(RunFolder.TimeFormat, CultureInfo.InvariantCulture);
         for (var number = 1; ; number++)

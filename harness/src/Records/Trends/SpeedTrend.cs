@@ -22,10 +22,10 @@ public sealed record SpeedTrend(string? Commit, string Phase, string Function, i
             alike.Key.Function,
             alike.Count(),
             seconds > 0 ? alike.Sum(speed => speed.Ok) / seconds : 0,
-            Middle(alike.Select(speed => speed.Median)),
-            Middle(alike.Select(speed => speed.Percentile99)));
+            MedianOf(alike.Select(speed => speed.Median)),
+            MedianOf(alike.Select(speed => speed.Percentile99)));
 
-    private static double? Middle(IEnumerable<double?> numbers)
+    private static double? MedianOf(IEnumerable<double?> numbers)
     {
         var sorted = numbers.OfType<double>().Order().ToList();
         return sorted.Count == 0 ? null : sorted[sorted.Count / 2];

@@ -44,7 +44,7 @@ internal sealed class AvoidanceGate(
     public async Task<Admission> EnterAsync(FaultBeginStep step, Action postponed, CancellationToken cancellationToken)
     {
         if (PlanCoverage.FindAvoidance(plan.Settings, step.Fault) is { } avoidance)
-            return new Admission($"never injected{PlanCoverage.Because(avoidance)}");
+            return new Admission($"never injected{PlanCoverage.FormatIssueSuffix(avoidance)}");
 
         var awaited = new HashSet<AvoidanceWindow>();
         while (true)
@@ -58,7 +58,7 @@ internal sealed class AvoidanceGate(
                 foreach (var expired in windows.Where(HasExpired))
                     expired.Settling = settle(expired.Rule);
                 var open = windows.FindAll(window => window.Settling is not { IsCompletedSuccessfully: true, Result: true });
-                var rivals = FindRivals(step.Fault, windows);
+                var rivals = FindConflictingFaults(step.Fault, windows);
                 if (open.Count == 0 && rivals.Count == 0)
                 {
                     _running[step.Id] = (step.Fault, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -122,7 +122,7 @@ internal sealed class AvoidanceGate(
     /// <summary>
     /// Returns the heal tasks of active faults that must not overlap this one, in plans with concurrent faults.
     /// </summary>
-    private List<Task> FindRivals(Fault fault, List<AvoidanceWindow> windows) =>
+    private List<Task> FindConflictingFaults(Fault fault, List<AvoidanceWindow> windows) =>
     [
         .. from running in _running.Values
            where plan.Policy.BudgetsFaults

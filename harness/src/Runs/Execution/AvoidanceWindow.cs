@@ -15,7 +15,7 @@ internal sealed class AvoidanceWindow(Avoidance avoidance, AvoidedFault rule)
     public bool Applies => Replaces is not { IsRefused: false };
 
     /// <summary>The explanation reported when the window excludes a fault.</summary>
-    public string Reason => $"{rule.DescribeWindow()}{PlanCoverage.Because(avoidance)}";
+    public string Reason => $"{rule.DescribeWindow()}{PlanCoverage.FormatIssueSuffix(avoidance)}";
 
     /// <summary>Whether the window's first rollout step has started.</summary>
     public bool HasOpened { get; set; } = rule.From is null;

@@ -19,7 +19,7 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
 
     private static readonly TimeSpan LeastTimeout = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The entries between two snapshots.</summary>
     public int SnapshotCount { get; init; }
@@ -67,7 +67,7 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
             leader ??= await scene.Control.FindLeaderAsync(TimeSpan.Zero, cancellationToken);
             var isSlow = soFar < scene.Time.GetElapsedTime(start).TotalSeconds * EntriesPerSecond;
             if (isSlow && leader is not null
-                && !await scene.Control.TryWriteAsync(leader, 1, AskTimeout, cancellationToken))
+                && !await scene.Control.TryWriteAsync(leader, 1, RequestTimeout, cancellationToken))
             {
                 leader = null;
             }
@@ -180,11 +180,11 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
     {
         try
         {
-            if (await scene.Control.FindLeaderAsync(AskTimeout, cancellationToken) is not { } leader)
+            if (await scene.Control.FindLeaderAsync(RequestTimeout, cancellationToken) is not { } leader)
                 return false;
             var nodes = scene.Cluster.Nodes.Where(node => node.State != NodeState.Stopped);
             var answers = await Task.WhenAll(
-                nodes.Select(node => scene.Control.IsRegisteredAsync(leader, node, AskTimeout, cancellationToken)));
+                nodes.Select(node => scene.Control.IsRegisteredAsync(leader, node, RequestTimeout, cancellationToken)));
             return answers.All(isRegistered => isRegistered);
         }
         catch (GrpcException)
@@ -204,7 +204,7 @@ internal sealed class ClusterWaits(FaultScene scene, EventWatch events, int rate
 
     private Task<LogPosition?[]> PositionsAsync(CancellationToken cancellationToken) => Task.WhenAll(scene.Cluster.Nodes
         .Where(node => node.State == NodeState.Running)
-        .Select(node => scene.Control.FindPositionAsync(node, AskTimeout, cancellationToken)));
+        .Select(node => scene.Control.FindPositionAsync(node, RequestTimeout, cancellationToken)));
 
     private Task<bool> UntilAsync(Func<CancellationToken, Task<bool>> holds, CancellationToken cancellationToken) =>
         Repeat.UntilAsync(holds, PollInterval, Timeout, scene.Time, cancellationToken);

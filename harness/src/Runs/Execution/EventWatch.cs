@@ -12,7 +12,7 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
 {
     private const int TailLines = 200;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Waits until the log has grown by <paramref name="count"/> committed entries.</summary>
     public async Task ForEntriesAsync(int count, CancellationToken cancellationToken)
@@ -26,7 +26,7 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
     /// <summary>Waits until a running node is leader and a new entry is committed.</summary>
     public async Task ForLeaderAsync(CancellationToken cancellationToken)
     {
-        await UntilAsync(stop => control.FindLeaderAsync(AskLimit, stop), leader => leader is not null, cancellationToken);
+        await UntilAsync(stop => control.FindLeaderAsync(RequestTimeout, stop), leader => leader is not null, cancellationToken);
         await ForEntriesAsync(1, cancellationToken);
     }
 
@@ -41,7 +41,7 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
     private async Task<ulong> CommittedAsync(CancellationToken cancellationToken)
     {
         var answers = await UntilAsync(
-            stop => Task.WhenAll(cluster.Nodes.Where(node => node.State == NodeState.Running).Select(node => AskAsync(node, stop))),
+            stop => Task.WhenAll(cluster.Nodes.Where(node => node.State == NodeState.Running).Select(node => FindCommitIndexAsync(node, stop))),
             all => all.Max() is not null,
             cancellationToken);
         return answers.Max()!.Value;
@@ -51,8 +51,8 @@ public sealed class EventWatch(ICluster cluster, IClusterControl control, TimePr
         Repeat.UntilAsync(ask, willDo, PollInterval, Timeout.InfiniteTimeSpan, time, cancellationToken);
 
     /// <summary>Returns a node's commit index, or null if it does not respond.</summary>
-    private async Task<ulong?> AskAsync(INode node, CancellationToken cancellationToken) =>
-        (await control.FindPositionAsync(node, AskLimit, cancellationToken))?.Committed;
+    private async Task<ulong?> FindCommitIndexAsync(INode node, CancellationToken cancellationToken) =>
+        (await control.FindPositionAsync(node, RequestTimeout, cancellationToken))?.Committed;
 
     private async Task<HashSet<string>> LinesAsync(string text, CancellationToken cancellationToken)
     {

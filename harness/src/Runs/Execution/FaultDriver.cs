@@ -41,7 +41,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
     /// <summary>Whether a fault is being injected or healed.</summary>
     internal bool IsBusy => Volatile.Read(ref _busy) > 0;
 
-    internal TargetResolver Targets => new(Scene.Cluster, Scene.Control, HurtBy) { Profile = Scene.Profile };
+    internal TargetResolver Targets => new(Scene.Cluster, Scene.Control, NodesAffectedBy) { Profile = Scene.Profile };
 
     /// <summary>
     /// Injects a fault, or records why it was skipped. Calls <paramref name="begun"/> after resolving the targets, just
@@ -68,7 +68,7 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
 
         var fault = step.Fault with { Nodes = nodes };
         _begun[step.Id] = fault;
-        if (PlanCoverage.FindObstacle(fault, Scene.Cluster.Machine, Scene.Cluster.Abilities, Scene.Profile) is { } obstacle)
+        if (PlanCoverage.FindUnsupportedReason(fault, Scene.Cluster.Machine, Scene.Cluster.Abilities, Scene.Profile) is { } obstacle)
         {
             if (obstacle.Reason == UntestedReason.Unavailable)
                 Skip(step, nodes, RunNote.FaultUnavailable, FaultOutcome.Unavailable, obstacle.Why);
@@ -200,5 +200,5 @@ public sealed class FaultDriver(FaultScene scene, Timeline timeline)
         }
     }
 
-    private ImmutableArray<string> HurtBy(string id) => (Find(id) ?? _avoided.GetValueOrDefault(id))?.Nodes ?? [];
+    private ImmutableArray<string> NodesAffectedBy(string id) => (Find(id) ?? _avoided.GetValueOrDefault(id))?.Nodes ?? [];
 }

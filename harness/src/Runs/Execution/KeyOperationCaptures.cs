@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Execution;
 /// <summary>Captures the disks on which the result of a rewrite, a rewrap or a retirement is checked.</summary>
 internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver captures, ClusterWaits waits)
 {
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly HashSet<string> _captured = new(StringComparer.Ordinal);
@@ -36,9 +36,9 @@ internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver cap
 
             // An older snapshot can bring old rows back, so confirm the rewrite both before and after the capture.
             if (!faults.IsHeldDown(node.Id) && await HasAppliedAsync(node, committed, stop)
-                && await VouchesAsync(node, promise, stop)
+                && await ConfirmsRewriteAsync(node, promise, stop)
                 && await captures.TakePausedAsync(label, node, stop)
-                && await VouchesAsync(node, promise, stop))
+                && await ConfirmsRewriteAsync(node, promise, stop))
             {
                 taken.Add(node.Id);
                 _captured.Add(step.Action);
@@ -62,15 +62,15 @@ internal sealed class KeyOperationCaptures(FaultDriver faults, CaptureDriver cap
 
     private async Task<bool> HasAppliedAsync(INode node, ulong? index, CancellationToken stop) =>
         faults.Scene.Keeper.IsBack(node) && await Repeat.UntilAsync(
-            async token => (await faults.Scene.Control.FindPositionAsync(node, AskTimeout, token))?.Applied >= index,
-            PollInterval, AskTimeout, faults.Scene.Time, stop);
+            async token => (await faults.Scene.Control.FindPositionAsync(node, RequestTimeout, token))?.Applied >= index,
+            PollInterval, RequestTimeout, faults.Scene.Time, stop);
 
-    private async Task<bool> VouchesAsync(INode node, KeyPromise promise, CancellationToken stop)
+    private async Task<bool> ConfirmsRewriteAsync(INode node, KeyPromise promise, CancellationToken stop)
     {
         try
         {
             return promise != KeyPromise.Rewritten
-                || (await faults.Scene.Control.RewriteAsync(node, AskTimeout, stop)).Finished;
+                || (await faults.Scene.Control.RewriteAsync(node, RequestTimeout, stop)).Finished;
         }
         catch (GrpcException)
         {

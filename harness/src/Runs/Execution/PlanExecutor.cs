@@ -144,7 +144,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
                     await captures.TakeAsync(capture, progress.Begin);
                     break;
                 case WaitStep { Quiet: true } when isDue:
-                    await BeQuietAsync(step, run);
+                    await RunQuietPeriodAsync(step, run);
                     break;
                 case WaitStep { Quiet: true } when !stop.IsCancellationRequested:
                     new QuietPeriod(step.Id, faults, _waits).Skip(run.Optional.ExplainNotDue(step));
@@ -176,7 +176,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
     /// Runs a fault-free recovery period. If the cluster does not recover, ends the plan and leaves it for the final
     /// checks.
     /// </summary>
-    private async Task BeQuietAsync(Step step, Context run)
+    private async Task RunQuietPeriodAsync(Step step, Context run)
     {
         _awaited[step.Id] = "the cluster to recover in a quiet period";
         if (await new QuietPeriod(step.Id, faults, _waits).PassAsync(run.Interruption.Stop))
@@ -267,7 +267,7 @@ public sealed class PlanExecutor(Plan plan, FaultDriver faults, CaptureDriver ca
         var isUnlikely = _hasStepFailed || (!plan.Policy.BudgetsFaults && !LostNodes.IsEmpty);
         var limit = faults.Scene.Profile.ElectionTimeout(isUnlikely ? RolloutLimitAfterFailure : RolloutLimit);
         var isDone = await WithinBudgetAsync(
-            () => rollout.TakeAsync(step, limit, progress.Begin, () => run.Obligations.IsOwedAsync(step, stop), stop),
+            () => rollout.TakeAsync(step, limit, progress.Begin, () => run.Obligations.MustBeAcceptedAsync(step, stop), stop),
             stop);
         isDone |= step.Action == RolloutAction.EnableRaftEnvelope && rollout.LogIsClear;
         _hasStepFailed = !isDone && (plan.Policy.DropsLateSteps || RolloutAction.OptionalCall(step.Action) is null);

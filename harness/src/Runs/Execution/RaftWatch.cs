@@ -19,7 +19,7 @@ internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retai
 
     /// <summary>The polling interval while a step is waiting for an event.</summary>
     private static readonly TimeSpan FastPollInterval = TimeSpan.FromMilliseconds(10);
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MomentTimeout = TimeSpan.FromSeconds(8);
 
     private readonly Lock _lock = new();
@@ -77,7 +77,7 @@ internal sealed class RaftWatch(FaultScene scene, Timeline timeline, ulong retai
         while (true)
         {
             var position = node.State == NodeState.Running
-                ? await scene.Control.FindPositionAsync(node, AskTimeout, cancellationToken)
+                ? await scene.Control.FindPositionAsync(node, RequestTimeout, cancellationToken)
                 : null;
             lock (_lock)
             {

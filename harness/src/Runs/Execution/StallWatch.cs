@@ -9,13 +9,13 @@ internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, T
     /// The stall timeout as a multiple of the wait timeout. It exceeds 1 because an expired wait may heal the blocking
     /// fault.
     /// </summary>
-    private const double Waits = 1.75;
+    private const double TimeoutFactor = 1.75;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private int _milestones;
 
-    public TimeSpan Timeout => waits.Timeout * Waits;
+    public TimeSpan Timeout => waits.Timeout * TimeoutFactor;
 
     /// <summary>Resets the stall timer because an awaited condition was met.</summary>
     public void NoteProgress() => Interlocked.Increment(ref _milestones);
@@ -30,7 +30,7 @@ internal sealed class StallWatch(ClusterWaits waits, Func<bool> isProgressDue, T
             var (start, wasDue) = (time.GetTimestamp(), isProgressDue());
             await Task.Delay(PollInterval, time, cancellationToken);
             var committed = await waits.CommittedAsync(cancellationToken) ?? 0;
-            if (Interlocked.Exchange(ref _milestones, 0) > 0 || committed >= mark + (ulong)(waits.Progress * Waits))
+            if (Interlocked.Exchange(ref _milestones, 0) > 0 || committed >= mark + (ulong)(waits.Progress * TimeoutFactor))
                 (mark, stalled) = (Math.Max(mark, committed), TimeSpan.Zero);
             else if (wasDue && isProgressDue())
                 stalled += time.GetElapsedTime(start);

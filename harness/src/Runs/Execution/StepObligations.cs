@@ -18,7 +18,7 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
     /// </summary>
     private const int SnapshotsToForget = 4;
 
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
 
     private readonly List<RolloutStep> _done = [];
     private bool _hasFailed;
@@ -36,7 +36,7 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
     /// <summary>
     /// Checks whether a step is legal and the cluster healthy, so that a refusal would be a violation.
     /// </summary>
-    public async Task<bool> IsOwedAsync(RolloutStep step, CancellationToken stop) =>
+    public async Task<bool> MustBeAcceptedAsync(RolloutStep step, CancellationToken stop) =>
         IsLegal(step) && IsCalm
         && (step.RetiredKey is null || await ReplaceSnapshotsAsync(stop))
         && await waits.ForAppliedAsync((int)waits.Progress, stop)
@@ -93,8 +93,8 @@ internal sealed class StepObligations(Plan plan, FaultDriver faults, ClusterWait
         var (nodes, control) = (faults.Scene.Cluster.Nodes, faults.Scene.Control);
         try
         {
-            var states = await Task.WhenAll(nodes.Select(node => SidecarState.OfAsync(control, node, AskTimeout, stop)));
-            var reports = await Task.WhenAll(nodes.Select(node => control.GetCapabilityAsync(node, AskTimeout, stop)));
+            var states = await Task.WhenAll(nodes.Select(node => SidecarState.OfAsync(control, node, RequestTimeout, stop)));
+            var reports = await Task.WhenAll(nodes.Select(node => control.GetCapabilityAsync(node, RequestTimeout, stop)));
             return states.DistinctBy(state => (state?.ActiveStorageId, state?.ActiveRaftId)).Count() == 1
                 && (step.Action != RolloutAction.RewrapKeys || reports.All(report => !report.NextKekId.IsEmpty));
         }

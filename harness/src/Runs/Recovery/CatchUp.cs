@@ -26,7 +26,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     /// </summary>
     private static readonly TimeSpan StandstillLimit = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The Raft group being checked; null in a single-group cluster.</summary>
@@ -55,11 +55,11 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
         await Repeat.UntilAsync(
             async stop =>
             {
-                var position = await control.FindPositionAsync(node, AskLimit, stop);
+                var position = await control.FindPositionAsync(node, RequestTimeout, stop);
 
                 // Time beyond one pause and one request is a stall of the suite, in which the node may not have run either.
                 var now = time.GetTimestamp();
-                var watched = TimeSpan.FromTicks(Math.Min(time.GetElapsedTime(polled, now).Ticks, (Pause + AskLimit).Ticks));
+                var watched = TimeSpan.FromTicks(Math.Min(time.GetElapsedTime(polled, now).Ticks, (Pause + RequestTimeout).Ticks));
                 var hasMoved = (position?.Applied, position?.Logged, position?.Snapshot) != (last?.Applied, last?.Logged, last?.Snapshot);
                 idle = hasMoved ? TimeSpan.Zero : idle + watched;
                 standstill = position is { Follows: true } seen && seen.Applied == last?.Applied ? standstill + watched : TimeSpan.Zero;
@@ -94,7 +94,7 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
     {
         try
         {
-            var members = await control.GetMembersAsync(node, AskLimit, cancellationToken);
+            var members = await control.GetMembersAsync(node, RequestTimeout, cancellationToken);
             return string.Join(", ", members.Select(member => member.IsLearner ? $"{member.Id} (learner)" : member.Id).Order(StringComparer.Ordinal));
         }
         catch (GrpcException)
@@ -105,5 +105,5 @@ public sealed class CatchUp(ICluster cluster, IClusterControl control, Timeline 
 
     /// <summary>Returns the leader's commit index, or null if no leader responds.</summary>
     private async Task<ulong?> CommittedAsync(CancellationToken cancellationToken) =>
-        await control.FindLeaderAsync(LeaderLimit, cancellationToken) is { } leader ? (await control.FindPositionAsync(leader, AskLimit, cancellationToken))?.Committed : null;
+        await control.FindLeaderAsync(LeaderLimit, cancellationToken) is { } leader ? (await control.FindPositionAsync(leader, RequestTimeout, cancellationToken))?.Committed : null;
 }

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 /// <param name="isFutile">Whether the majority is permanently lost.</param>
 internal sealed class GroupMembership(IClusterControl control, Func<bool> isFutile, TimeProvider time)
 {
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
@@ -30,7 +30,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
     public Task<Outcome> RemoveAsync(string id, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
         id,
         member => member is null,
-        leader => control.RemoveMemberAsync(leader, id, AskLimit, cancellationToken),
+        leader => control.RemoveMemberAsync(leader, id, RequestTimeout, cancellationToken),
         limit,
         cancellationToken);
 
@@ -39,7 +39,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         id,
         member => member is not null,
         leader => control.AddMemberAsync(
-            leader, new Member(id, node.MembershipAddress ?? _addresses[node.Id], asLearner), AskLimit, cancellationToken),
+            leader, new Member(id, node.MembershipAddress ?? _addresses[node.Id], asLearner), RequestTimeout, cancellationToken),
         limit,
         cancellationToken);
 
@@ -47,7 +47,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
     public Task<Outcome> PromoteAsync(string id, TimeSpan limit, CancellationToken cancellationToken) => ReachAsync(
         id,
         member => member is { IsLearner: false },
-        leader => control.PromoteAsync(leader, id, AskLimit, cancellationToken),
+        leader => control.PromoteAsync(leader, id, RequestTimeout, cancellationToken),
         limit,
         cancellationToken);
 
@@ -75,7 +75,7 @@ internal sealed class GroupMembership(IClusterControl control, Func<bool> isFuti
         {
             if (await control.FindLeaderAsync(LeaderLimit, cancellationToken) is not { } leader)
                 return new Outcome("there is no leader", LeaderlessLimit);
-            var members = await control.GetMembersAsync(leader, AskLimit, cancellationToken);
+            var members = await control.GetMembersAsync(leader, RequestTimeout, cancellationToken);
             foreach (var member in members)
                 _addresses[member.Id] = member.Address;
             if (isReached(members.FirstOrDefault(member => member.Id == id)))

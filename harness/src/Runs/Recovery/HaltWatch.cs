@@ -18,11 +18,11 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
     /// The number of consecutive failed connections that indicates a halt. A busy node responds late, but keeps its
     /// port open.
     /// </summary>
-    private const int Patience = 6;
+    private const int MaxFailedPolls = 6;
     private const int TailLines = 200;
     private static readonly string[] FatalWords = ["halt", "engine shutting down", "engine stopped"];
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(10);
 
     /// <summary>Watches every node until cancelled.</summary>
@@ -35,7 +35,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
         {
             await Task.Delay(PollInterval, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             closed = !keeper.IsAtWork(node) && node.State == NodeState.Running && await IsClosedAsync(node, cancellationToken) ? closed + 1 : 0;
-            if (closed < Patience || keeper.IsAtWork(node) || node.State != NodeState.Running)
+            if (closed < MaxFailedPolls || keeper.IsAtWork(node) || node.State != NodeState.Running)
                 continue;
             closed = 0;
 
@@ -58,7 +58,7 @@ public sealed class HaltWatch(ICluster cluster, IClusterControl control, NodeKee
     {
         try
         {
-            await control.GetPositionAsync(node, AskLimit, cancellationToken);
+            await control.GetPositionAsync(node, RequestTimeout, cancellationToken);
             return false;
         }
         catch (GrpcException exception)

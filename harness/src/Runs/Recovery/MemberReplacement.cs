@@ -22,7 +22,7 @@ internal sealed class MemberReplacement(
     TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a learner that has caught up may still be without the keys.</summary>
     private static readonly TimeSpan KeyLimit = TimeSpan.FromSeconds(5);
@@ -31,7 +31,7 @@ internal sealed class MemberReplacement(
     private static readonly TimeSpan StepDownLimit = TimeSpan.FromSeconds(10);
 
     private readonly GroupMembership _group = new(control, () => starter.IsMajorityLost, time);
-    private readonly Turn _removal = new();
+    private readonly AsyncLock _removal = new();
 
     /// <summary>
     /// Removes, stops and wipes a node, provided that the others have recovered. Returns whether it was removed.
@@ -146,9 +146,9 @@ internal sealed class MemberReplacement(
         await Repeat.UntilAsync(HasCaughtUpAsync, Pause, limit, time, cancellationToken);
 
         async Task<bool> HasCaughtUpAsync(CancellationToken stop) => node.State == NodeState.Stopped
-            || (await control.FindLeaderAsync(AskLimit, stop) is { } leader
-                && await control.FindPositionAsync(leader, AskLimit, stop) is { } ahead
-                && await control.FindPositionAsync(node, AskLimit, stop) is { Applied: > 0 } own
+            || (await control.FindLeaderAsync(RequestTimeout, stop) is { } leader
+                && await control.FindPositionAsync(leader, RequestTimeout, stop) is { } ahead
+                && await control.FindPositionAsync(node, RequestTimeout, stop) is { Applied: > 0 } own
                 && own.Applied >= ahead.Snapshot);
     }
 
@@ -168,8 +168,8 @@ internal sealed class MemberReplacement(
             try
             {
                 return node.Node.State != NodeState.Running
-                    || !(await control.GetPositionAsync(node.Node, AskLimit, stop)).Leads
-                    || (await control.GetMembersAsync(node.Node, AskLimit, stop)).Any(one => one.Id == node.Status.RaftId);
+                    || !(await control.GetPositionAsync(node.Node, RequestTimeout, stop)).Leads
+                    || (await control.GetMembersAsync(node.Node, RequestTimeout, stop)).Any(one => one.Id == node.Status.RaftId);
             }
             catch (GrpcException)
             {
@@ -220,7 +220,7 @@ internal sealed class MemberReplacement(
         {
             if (node.Node.State == NodeState.Stopped)
                 return false;
-            if (await control.FindLeaderAsync(AskLimit, stop) is not { } leader)
+            if (await control.FindLeaderAsync(RequestTimeout, stop) is not { } leader)
                 return null;
 
             // Check the oldest key, since a newcomer can learn later ones from the log alone.
@@ -228,8 +228,8 @@ internal sealed class MemberReplacement(
             var own = SidecarContent.Parse(await node.Node.ReadSidecarAsync(stop));
             if (leaders is not { Keys.Count: > 0 } || own?.Keys.ContainsKey(leaders.Keys.Keys.First()) == true)
                 return true;
-            target ??= (await control.FindPositionAsync(leader, AskLimit, stop))?.Committed;
-            applied = (await control.FindPositionAsync(node.Node, AskLimit, stop))?.Applied ?? applied;
+            target ??= (await control.FindPositionAsync(leader, RequestTimeout, stop))?.Committed;
+            applied = (await control.FindPositionAsync(node.Node, RequestTimeout, stop))?.Applied ?? applied;
             if (applied >= target)
                 caughtUp ??= time.GetTimestamp();
             return caughtUp is { } since && time.GetElapsedTime(since) >= KeyLimit ? false : null;

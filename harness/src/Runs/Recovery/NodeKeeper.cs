@@ -17,13 +17,13 @@ namespace Elastickv.Jepsen.Harness.Runs.Recovery;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeKeeper : INodeKeeper
 {
-    private const int LeastToReplace = 3;
+    private const int MinNodesToReplace = 3;
 
     /// <summary>How long a group may take to remove a lost node; it may have lost too many to do so.</summary>
     private static readonly TimeSpan ReplaceLimit = TimeSpan.FromSeconds(15);
 
     /// <summary>The shorter removal timeout used when no majority is running.</summary>
-    private static readonly TimeSpan ReplaceLimitOfFew = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ReplaceLimitWithoutQuorum = TimeSpan.FromSeconds(2);
 
     private readonly ICluster _cluster;
     private readonly Timeline _timeline;
@@ -228,7 +228,7 @@ public sealed class NodeKeeper : INodeKeeper
             return false;
         if (await RunAsync(node, limit, cancellationToken))
             return true;
-        return !_starter.IsMajorityLost && _nodes.Count >= LeastToReplace && await RepairLostAsync(node, limit, cancellationToken);
+        return !_starter.IsMajorityLost && _nodes.Count >= MinNodesToReplace && await RepairLostAsync(node, limit, cancellationToken);
     }
 
     private Task<bool> RunAsync(SupervisedNode node, TimeSpan limit, CancellationToken cancellationToken) => node.Status switch
@@ -258,7 +258,7 @@ public sealed class NodeKeeper : INodeKeeper
             "given-up",
             [node.Node.Id],
             "it refuses to start although no fault is active on it, so it is being replaced");
-        var most = _nodes.Count(other => other.Node.State == NodeState.Running) > _nodes.Count / 2 ? ReplaceLimit : ReplaceLimitOfFew;
+        var most = _nodes.Count(other => other.Node.State == NodeState.Running) > _nodes.Count / 2 ? ReplaceLimit : ReplaceLimitWithoutQuorum;
         return await _members.RemoveAsync(node, limit < most ? limit : most, cancellationToken)
             && await _members.StartAsync(node, limit, cancellationToken);
     }

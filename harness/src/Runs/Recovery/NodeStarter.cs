@@ -30,9 +30,9 @@ internal sealed class NodeStarter(
 
     /// <summary>Applies the workarounds for a start, unless a fault has changed the node's files.</summary>
     public Task PrepareAsync(SupervisedNode node, CancellationToken cancellationToken) =>
-        node.HasOwnFiles && node.Node.State == NodeState.Stopped
+        node.HasUntamperedFiles && node.Node.State == NodeState.Stopped
             ? workarounds.BeforeStartAsync(
-                node.Node, other => nodes.First(kept => kept.Node.Id == other.Id).HasOwnFiles, cancellationToken)
+                node.Node, other => nodes.First(kept => kept.Node.Id == other.Id).HasUntamperedFiles, cancellationToken)
             : Task.CompletedTask;
 
     /// <summary>Starts a node, records the outcome, and returns whether it became ready.</summary>
@@ -52,13 +52,13 @@ internal sealed class NodeStarter(
             return false;
         }
 
-        if (start is { Ready: false, Exit: not null } && node.HasOwnFiles)
+        if (start is { Ready: false, Exit: not null } && node.HasUntamperedFiles)
             await workarounds.AfterRefusalAsync(node.Node, CancellationToken.None);
         Record(node.Node, reason, start);
         if (start.Ready)
             node.Apply(status => status.Start());
         else if (start.Exit is not null)
-            Worsen(node, status => status.Refuse());
+            ApplyFailure(node, status => status.Refuse());
         if (start.Ready && followsKill)
             await Points.CaptureAsync(node.Node, cancellationToken);
         return start.Ready;
@@ -83,7 +83,7 @@ internal sealed class NodeStarter(
             timeline.Record(RunEventKind.Note, RunNote.ChangedByRefusal, [node.Id]);
     }
 
-    public void GiveUp(SupervisedNode node) => Worsen(node, status => status.GiveUp());
+    public void GiveUp(SupervisedNode node) => ApplyFailure(node, status => status.GiveUp());
 
     public void Record(INode node, string reason, NodeStart start)
     {
@@ -101,7 +101,7 @@ internal sealed class NodeStarter(
         timeline.RecordData(RunEventKind.NodeStart, reason, [node.Id], started);
     }
 
-    private void Worsen(SupervisedNode node, Func<NodeStatus, NodeStatus> transition)
+    private void ApplyFailure(SupervisedNode node, Func<NodeStatus, NodeStatus> transition)
     {
         node.Apply(transition);
         if (node.Status.Health == Health.Lost && IsMajorityLost)

@@ -21,7 +21,7 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
     /// <summary>The maximum number of pre-repair captures, each of which may be as large as a node's disk.</summary>
     private const int MaxCaptures = 20, MaxExitsOfNode = 3;
 
-    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The sidecar that was last taken from each node, until it is compared with the registry.</summary>
     private readonly ConcurrentDictionary<SupervisedNode, SidecarObserved> _taken = new();
@@ -31,7 +31,7 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
     public async Task KeepSidecarAsync(SupervisedNode node, byte[]? content, CancellationToken cancellationToken)
     {
         _taken.TryRemove(node, out _);
-        if (content is null || !node.HasOwnFiles)
+        if (content is null || !node.HasUntamperedFiles)
             return;
         if (SidecarContent.Parse(content) is { } sidecar)
             _taken[node] = SidecarObserved.Of(node.Status.RaftId, sidecar);
@@ -50,7 +50,7 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
         {
             if (_taken.TryRemove(node, out var own)
                 && await control.FindLeaderAsync(TimeSpan.Zero, cancellationToken) is { } leader
-                && await control.ResyncSidecarAsync(leader, own.RaftId, AskTimeout, cancellationToken) is { } known)
+                && await control.ResyncSidecarAsync(leader, own.RaftId, RequestTimeout, cancellationToken) is { } known)
             {
                 var epochs = new EpochsKept(own.Epochs, known.WriterRegistryForCaller.ToImmutableSortedDictionary());
                 timeline.RecordData(RunEventKind.Note, EpochsKept.Note, [node.Node.Id], epochs);
@@ -76,7 +76,7 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
         node.NeedsCapture = false;
         var isEmpty = node.Status.Membership == Membership.Joining
             && await DataFile.FindSnapshotIndexAsync(node.Node, CancellationToken.None) == 0;
-        if (isEmpty || !node.HasOwnFiles)
+        if (isEmpty || !node.HasUntamperedFiles)
             return;
         var number = _captures.AddOrUpdate(prefix, 1, (_, count) => count + 1);
         var label = string.Create(CultureInfo.InvariantCulture, $"{prefix}-{number}");

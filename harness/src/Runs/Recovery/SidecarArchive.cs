@@ -23,9 +23,9 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a fault waits for a node to apply the entries that its sidecar covers.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(3);
 
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     private readonly ConcurrentDictionary<string, ImmutableList<SidecarCopy>> _copies = new(StringComparer.Ordinal);
 
@@ -34,21 +34,21 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            await Task.WhenAll(cluster.Nodes.Select(node => LookAsync(node, cancellationToken)));
+            await Task.WhenAll(cluster.Nodes.Select(node => PollAsync(node, cancellationToken)));
             await Task.Delay(PollInterval, clock.Time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     public async Task SettleAsync(INode node, CancellationToken cancellationToken)
     {
-        await LookAsync(node, cancellationToken);
+        await PollAsync(node, cancellationToken);
         if (CopiesOf(node.Id) is [_, .., var newest])
             await SettleAsync(node, newest.AppliedIndex, cancellationToken);
     }
 
     public async Task<bool> SettleFirstAsync(INode node, CancellationToken cancellationToken)
     {
-        await LookAsync(node, cancellationToken);
+        await PollAsync(node, cancellationToken);
         return CopiesOf(node.Id) is [var first, ..] && await SettleAsync(node, first.AppliedIndex, cancellationToken);
     }
 
@@ -81,13 +81,13 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
     /// <summary>
     /// Archives the node's current sidecar, and queries its applied index if any copy is unconfirmed.
     /// </summary>
-    private async Task LookAsync(INode node, CancellationToken cancellationToken)
+    private async Task PollAsync(INode node, CancellationToken cancellationToken)
     {
         Add(node.Id, await node.ReadSidecarAsync(cancellationToken));
         if (node.State != NodeState.Running || CopiesOf(node.Id).TrueForAll(copy => copy.Applied is not null))
             return;
         // If the node does not respond, the next poll retries.
-        if (await control.FindPositionAsync(node, AskLimit, cancellationToken) is { } position)
+        if (await control.FindPositionAsync(node, RequestTimeout, cancellationToken) is { } position)
             Confirm(node.Id, position.Applied);
     }
 
@@ -95,10 +95,10 @@ public sealed class SidecarArchive(IClusterControl control, RunClock clock) : IS
     private Task<bool> SettleAsync(INode node, ulong index, CancellationToken cancellationToken) => Repeat.UntilAsync(
         async stop =>
         {
-            await LookAsync(node, stop);
+            await PollAsync(node, stop);
             return CopiesOf(node.Id).Exists(copy => copy.AppliedIndex == index && IsSettled(copy));
         },
-        PollInterval / 4, Patience, clock.Time, cancellationToken);
+        PollInterval / 4, SettleTimeout, clock.Time, cancellationToken);
 
     /// <summary>Whether two sidecars differ in nothing but their applied index and their epochs.</summary>
     private static bool HaveSameSteps(SidecarCopy first, SidecarCopy second) =>

@@ -27,7 +27,7 @@ internal sealed class SidecarRepair(
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>How long to wait for a leader from which to rebuild a sidecar.</summary>
     private static readonly TimeSpan RebuildLimit = TimeSpan.FromSeconds(10);
@@ -234,7 +234,7 @@ internal sealed class SidecarRepair(
                 return starter.IsMajorityLost;
             try
             {
-                if (await control.ResyncSidecarAsync(leader, node.Status.RaftId, AskLimit, stop) is { } known
+                if (await control.ResyncSidecarAsync(leader, node.Status.RaftId, RequestTimeout, stop) is { } known
                     && await leader.ReadSidecarAsync(stop) is { } leaders)
                 {
                     rebuilt = SidecarRebuild.Create(leaders, own, known.WriterRegistryForCaller, known.LeaderLatestAppliedIndex);

@@ -15,7 +15,7 @@ internal sealed class SupervisedNode(INode node)
     public INode Node => node;
 
     /// <summary>Held while the node is started, stopped or replaced.</summary>
-    public Turn Lock { get; } = new();
+    public AsyncLock Lock { get; } = new();
 
     public NodeStatus Status => Volatile.Read(ref _status);
 
@@ -36,7 +36,7 @@ internal sealed class SupervisedNode(INode node)
     public bool NeedsCapture { get; set; }
 
     /// <summary>Whether the node's files are unmodified by faults.</summary>
-    public bool HasOwnFiles => !HasDamagedDisk && Status.Tampering is null;
+    public bool HasUntamperedFiles => !HasDamagedDisk && Status.Tampering is null;
 
     public void Apply(Func<NodeStatus, NodeStatus> transition) => ImmutableInterlocked.Update(ref _status, transition);
 

@@ -18,7 +18,7 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
     /// <summary>The registration timeout: three 5 s attempts plus a margin.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(17);
     private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan AskLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     /// <param name="behind">The nodes that failed to catch up, which are not waited for.</param>
@@ -58,9 +58,9 @@ public sealed class WriterRegistrations(ICluster cluster, IClusterControl contro
             return null;
         try
         {
-            if (await control.IsRegisteredAsync(leader, node, AskLimit, cancellationToken))
+            if (await control.IsRegisteredAsync(leader, node, RequestTimeout, cancellationToken))
                 return true;
-            var state = await control.GetSidecarStateAsync(leader, AskLimit, cancellationToken);
+            var state = await control.GetSidecarStateAsync(leader, RequestTimeout, cancellationToken);
             return state.StorageEnvelopeActive || state.RaftEnvelopeCutoverIndex != 0 ? false : null;
         }
         catch (GrpcException exception)

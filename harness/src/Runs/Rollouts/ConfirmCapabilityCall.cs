@@ -19,9 +19,9 @@ internal sealed class ConfirmCapabilityCall(ICluster cluster, IClusterControl co
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>
         Task.FromResult(
             new PreparedCall(
-                $"{cluster.Nodes.Count} members are encryption-capable", (_, time, stop) => AskAsync(time, stop)));
+                $"{cluster.Nodes.Count} members are encryption-capable", (_, time, stop) => ConfirmAllAsync(time, stop)));
 
-    private async Task AskAsync(TimeSpan limit, CancellationToken cancellationToken)
+    private async Task ConfirmAllAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         var reports = await Task.WhenAll(cluster.Nodes.Select(node => control.GetCapabilityAsync(node, limit, cancellationToken)));
         foreach (var (node, report) in cluster.Nodes.Zip(reports))

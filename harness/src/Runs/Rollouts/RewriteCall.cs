@@ -16,9 +16,9 @@ internal sealed class RewriteCall(ICluster cluster, IClusterControl control) : I
     public bool HasTakenEffect(SidecarStateReport? state) => false;
 
     public Task<PreparedCall> PrepareAsync(INode leader, SidecarStateReport? state, TimeSpan limit, CancellationToken cancellationToken) =>
-        Task.FromResult(new PreparedCall($"{cluster.Nodes.Count} members have rewritten their values", (_, time, stop) => AskAsync(time, stop)));
+        Task.FromResult(new PreparedCall($"{cluster.Nodes.Count} members have rewritten their values", (_, time, stop) => RewriteAllAsync(time, stop)));
 
-    private async Task AskAsync(TimeSpan limit, CancellationToken cancellationToken)
+    private async Task RewriteAllAsync(TimeSpan limit, CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(cluster.Nodes.Select(node => control.RewriteAsync(node, limit, cancellationToken)));
         foreach (var (node, answer) in cluster.Nodes.Zip(answers))

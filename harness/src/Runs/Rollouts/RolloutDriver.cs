@@ -123,7 +123,7 @@ public sealed class RolloutDriver(
     /// Checks whether an Unimplemented response is final. It is not for the capability check, which queries other nodes
     /// too, or for a rollout call on a pre-upgrade leader.
     /// </summary>
-    private static bool SpeaksForBuild(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
+    private static bool IsUnimplementedFinal(INode leader, string action) => RolloutAction.Afterwards.Contains(action)
         || (action != RolloutAction.ConfirmCapability && !leader.IsOnPreviousBuild);
 
     /// <summary>
@@ -168,7 +168,7 @@ public sealed class RolloutDriver(
             var (error, note) = await AttemptAsync(call, leader, factor, begun, stop);
             if (error is null)
                 return new RolloutEnded(RolloutResult.Done) { Note = note, StorageKey = call.StorageKey, RaftKey = call.RaftKey };
-            if (error == GrpcStatus.Unimplemented && SpeaksForBuild(leader, call.Action))
+            if (error == GrpcStatus.Unimplemented && IsUnimplementedFinal(leader, call.Action))
             {
                 LogIsClear |= call.Action == RolloutAction.EnableRaftEnvelope;
                 return new RolloutEnded(RolloutResult.Unsupported);

@@ -26,7 +26,7 @@ public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog 
     private static readonly TimeSpan LimitWithoutWrites = TimeSpan.FromSeconds(4.5);
 
     /// <summary>The time limit when no majority is running, enough for one attempt that should fail.</summary>
-    private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LimitWithoutQuorum = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     internal RequestPolicy? Policy { get; init; }
@@ -77,7 +77,7 @@ public sealed class FinalReads(ICluster cluster, IWorkload workload, HistoryLog 
     {
         _ when takesWrites => Limit * (Policy?.Backpressure.TimeoutFactor ?? 1),
         0 => TimeSpan.Zero,
-        var running => running <= cluster.Nodes.Count / 2 ? LimitOfFew : LimitWithoutWrites,
+        var running => running <= cluster.Nodes.Count / 2 ? LimitWithoutQuorum : LimitWithoutWrites,
     };
 
     private async Task ReadAsync(

@@ -40,7 +40,7 @@ internal sealed class LeaderView(IClusterControl control, TimeSpan pollInterval,
     }
 
     /// <summary>Clears the cached leader until the next poll completes.</summary>
-    public void Forget()
+    public void Invalidate()
     {
         lock (_lock)
             _leader = null;

@@ -18,7 +18,7 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
     /// <summary>The shorter time limit used when no majority is running after healing.</summary>
-    private static readonly TimeSpan LimitOfFew = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan LimitWithoutQuorum = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FreshKeyDelay = TimeSpan.FromSeconds(4);
 
@@ -41,7 +41,7 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
         if (areFew)
             timeline.Record(
                 RunEventKind.Note, RunNote.NoMajority, $"only {running} of {cluster.Nodes.Count} nodes were running");
-        var limit = running == 0 ? TimeSpan.Zero : areFew ? LimitOfFew : Limit;
+        var limit = running == 0 ? TimeSpan.Zero : areFew ? LimitWithoutQuorum : Limit;
         using var overrun = new CancellationTokenSource(limit + Overrun, time);
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(overrun.Token, cancellationToken);
 
@@ -63,7 +63,7 @@ public sealed class LivenessProbe(ICluster cluster, IWorkload workload, HistoryL
         {
             if (!IsDown(node))
                 downSince = time.GetTimestamp();
-            if (time.GetElapsedTime(downSince) < LimitOfFew)
+            if (time.GetElapsedTime(downSince) < LimitWithoutQuorum)
                 return false;
             timeline.Record(RunEventKind.Note, RunNote.StillDown, [node.Id], "it could not be kept running");
             return true;

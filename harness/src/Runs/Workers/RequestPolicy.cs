@@ -92,7 +92,7 @@ internal sealed class RequestPolicy
         if (completion.Type == OperationType.Ok && kind.Writes)
             Backpressure.AddAcknowledgedWrite(completion.Latency);
         if (completion.Type == OperationType.Info && NeedsLeader(kind))
-            Leader.Forget();
+            Leader.Invalidate();
         RecordDrops();
     }
 

@@ -20,7 +20,7 @@ public sealed class ProcessClockTests
     {
         var (tries, ended) = (new List<bool>(), new TaskCompletionSource());
 
-        await ProcessClock.SetPatientlyAsync(
+        await ProcessClock.SetWithRetryAsync(
             anew =>
             {
                 tries.Add(anew);
@@ -55,7 +55,7 @@ public sealed class ProcessClockTests
     [Test]
     public async Task The_clock_of_a_static_program_of_Go_is_set()
     {
-        if (ProcessClock.Obstacle is { } obstacle)
+        if (ProcessClock.UnsupportedReason is { } obstacle)
             Assert.Ignore(obstacle);
         using var folder = new TestFolder();
         using var program = await GoProgram.StartAsync(folder);
@@ -63,7 +63,7 @@ public sealed class ProcessClockTests
 
         Signals.Send(program.Pid, Signal.Stop);
         ProcessIdentity.WaitUntilStopped(program.Pid);
-        ProcessClock.Take(program.Pid).Set(TimeSpan.FromHours(-1));
+        ProcessClock.Attach(program.Pid).Set(TimeSpan.FromHours(-1));
         Signals.Send(program.Pid, Signal.Continue);
 
         Assert.That(await program.DifferenceAsync(), Is.EqualTo(TimeSpan.FromHours(-1)).Within(Slack));

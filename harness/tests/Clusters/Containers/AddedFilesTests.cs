@@ -39,7 +39,7 @@ public sealed class AddedFilesTests
             await added.CollectAsync(id, default);
             added.MoveTo(folder.At("capture"));
 
-            Assert.That(added.Unseen, Is.Null);
+            Assert.That(added.CollectionError, Is.Null);
             Assert.That(
                 Directory.GetFiles(folder.Path, "*", SearchOption.AllDirectories),
                 Is.EquivalentTo(expected.Select(path => folder.At($"capture/elsewhere/1/{path}"))));

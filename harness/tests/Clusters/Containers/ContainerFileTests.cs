@@ -48,7 +48,7 @@ public class ContainerFileTests
         await ReadAsync();
         Holds("two", "2026-01-01T00:00:00Z");
 
-        _file.Forget();
+        _file.Invalidate();
 
         Assert.That(await ReadAsync(), Is.EqualTo("two"));
     }

@@ -79,7 +79,7 @@ public sealed class VolumeLeftoversTests
         await SystemTool.RunAsync("mount", _device, _mount);
         Directory.CreateDirectory(Path.Combine(_mount, "data"));
         await File.WriteAllTextAsync(Path.Combine(_mount, "data", "file"), "here");
-        await File.WriteAllTextAsync(VolumeLeftovers.ListOf(_mount), shown);
+        await File.WriteAllTextAsync(VolumeLeftovers.BindListOf(_mount), shown);
         return shown;
     }
 

@@ -36,7 +36,7 @@ internal sealed class CollisionChecker(
             var pairs = isDense || !races.IsEmpty ? CollisionPair.ListAll(part.Workload, avoid, races) : [];
             var unsent = ListUntestedRows(part.Workload, pairs, requests);
             untested.AddRange(unsent);
-            doubts.AddRange(unsent.Where(row => row.Reason == UntestedReason.NotReached).Select(CreateDoubt));
+            doubts.AddRange(unsent.Where(row => row.Reason == UntestedReason.NotReached).Select(CreateInconclusive));
             var writes = requests.FindAll(request => request is { IsOk: true, Writes: true });
             if (writes.Count == 0)
                 continue;
@@ -47,7 +47,7 @@ internal sealed class CollisionChecker(
             if (!isDense || pairs.Count == 0)
                 continue;
             var wanted = pairs.Select(pair => pair.Name).Distinct().ToList();
-            var missed = wanted.Except(ListMet(requests, part.Workload).Select(one => one.Name)).ToList();
+            var missed = wanted.Except(ListOverlappedPairs(requests, part.Workload).Select(one => one.Name)).ToList();
             counts[PairCounts.Pairs(name)] = wanted.Count;
             counts[PairCounts.Met(name)] = wanted.Count - missed.Count;
             if (missed.Count > 0)
@@ -81,7 +81,7 @@ internal sealed class CollisionChecker(
             return [];
         var (added, planned) = (new AddedPairs(pairs), pairs.SelectMany(pair => pair.Rows).ToHashSet());
         var answered =
-            from meeting in ListMet(requests, workload)
+            from meeting in ListOverlappedPairs(requests, workload)
             let pair = added.Find(meeting.Group)
             where pair?.Name == meeting.Name && (meeting.AreBothOk || pair.Rows.Length == 1)
             from row in pair.Rows
@@ -98,7 +98,7 @@ internal sealed class CollisionChecker(
         ];
     }
 
-    private static Finding CreateDoubt(Untested row) =>
+    private static Finding CreateInconclusive(Untested row) =>
         new(CoverageKinds.RaceNotReached, $"{row.Name}: {row.Why}.") { IsDoubt = true, Subject = row.Name };
 
     private Finding? FindTooFew(ImmutableSortedDictionary<string, long>.Builder counts)
@@ -119,7 +119,7 @@ internal sealed class CollisionChecker(
     /// Lists the request pairs that overlapped with at least one success, since the other may be rejected as a
     /// conflict.
     /// </summary>
-    private static IEnumerable<Meeting> ListMet(List<Request> requests, MixedWorkload workload) =>
+    private static IEnumerable<Meeting> ListOverlappedPairs(List<Request> requests, MixedWorkload workload) =>
         from both in FindOverlaps(requests.FindAll(request => Round.SubjectOf(request.Sent.Key) is not null))
         where both.First.IsOk || both.Second.IsOk
         let name = PairName.Of(

@@ -86,10 +86,10 @@ internal sealed class Round(string group, CollisionPair pair, NameSet names, Col
             "a" => names.A,
             "b" => names.B,
             "c" => names.C,
-            "value" when tools.Random.Next(AwkwardValueOneIn) == 0 => tools.Random.Pick(Awkward.Texts),
+            "value" when tools.Random.Next(AwkwardValueOneIn) == 0 => tools.Random.Pick(EdgeCases.Texts),
             "value" or "canary" => tools.Value(slot, count++),
             "id" => string.Create(CultureInfo.InvariantCulture, $"{slot.Index}-{count++}"),
-            "size" => Math.Max(CanaryCodec.TextLength, tools.Random.Pick(Awkward.Sizes))
+            "size" => Math.Max(CanaryCodec.TextLength, tools.Random.Pick(EdgeCases.Sizes))
                 .ToString(CultureInfo.InvariantCulture),
             "receipt" => _receipt!,
             _ => throw new ArgumentException($"a request has the unknown placeholder {placeholder}", nameof(step)),

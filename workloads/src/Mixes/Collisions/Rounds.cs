@@ -18,7 +18,7 @@ internal sealed class Rounds
     private const int MaxIdle = 64;
 
     /// <summary>The number of rounds sampled for rereading at the end of the run.</summary>
-    private const int Sample = 100;
+    private const int FinalReadCount = 100;
 
     /// <summary>
     /// Extra weights for pairs of identical requests, which conflict most often, and for the few pairs with swapped
@@ -54,7 +54,7 @@ internal sealed class Rounds
         _deck = [.. pairs, .. pairs.SelectMany(pair => Enumerable.Repeat(pair, WeightOf(pair) - 1))];
         _left = pairs.Count;
         var unused = avoid.SelectMany(avoided => avoided.Names).Concat(_table.IllegalNames).ToList();
-        _names = [.. Awkward.ListSets(unused).SelectMany(set => Enumerable.Repeat(set, set.Weight))];
+        _names = [.. EdgeCases.ListSets(unused).SelectMany(set => Enumerable.Repeat(set, set.Weight))];
     }
 
     public IEnumerable<Invocation> FinalReads => _reads;
@@ -126,9 +126,9 @@ internal sealed class Rounds
         _idle.Remove(round);
         if (round.LastRead is not { } read)
             return;
-        if (_reads.Count < Sample)
+        if (_reads.Count < FinalReadCount)
             _reads.Add(read);
-        else if (_tools.Random.Next(Sample + ++_finished) is < Sample and var place)
+        else if (_tools.Random.Next(FinalReadCount + ++_finished) is < FinalReadCount and var place)
             _reads[place] = read;
     }
 }

@@ -40,7 +40,7 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
             return RespExchange.NotSent.Unconnected(notConnected, either.IsCancellationRequested);
         if (!settings.Reconnects && _watch!.HasHungUp)
         {
-            var reason = Lose("connection closed by the server while idle");
+            var reason = MarkLost("connection closed by the server while idle");
             return new RespExchange.NotSent(reason) { Failure = Failure.ClosedWhileIdle };
         }
 
@@ -54,11 +54,11 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         }
         catch (RedisConnectionException e) when (!settings.Reconnects && e.FailureType == ConnectionFailureType.UnableToResolvePhysicalConnection)
         {
-            return new RespExchange.NotSent(Lose("no connection to send it on"));
+            return new RespExchange.NotSent(MarkLost("no connection to send it on"));
         }
         catch (Exception e) when (LibraryFailure.Is(e))
         {
-            return new RespExchange.NoAnswer(Lose(LibraryFailure.Describe(e)))
+            return new RespExchange.NoAnswer(MarkLost(LibraryFailure.Describe(e)))
             {
                 Failure = e is OperationCanceledException or TimeoutException ? Failure.TimedOut : Failure.Lost,
             };
@@ -122,7 +122,7 @@ internal sealed class MultiplexedClient(IPEndPoint server, MultiplexerSettings s
         return RespReply.Array(items.MoveToImmutable());
     }
 
-    private string Lose(string reason)
+    private string MarkLost(string reason)
     {
         IsLost = true;
         return reason;

@@ -9,12 +9,12 @@ internal sealed class MultiplexerSettings
     /// <summary>
     /// Commands to disable in the library's handshake, because nodes lack them. SUBSCRIBE has crashed elastickv.
     /// </summary>
-    private static readonly HashSet<string> Unknown =
+    private static readonly HashSet<string> DisabledCommands =
     [
         "INFO", "CONFIG", "CLUSTER", "ECHO", "SUBSCRIBE", "UNSUBSCRIBE", "PSUBSCRIBE", "PUBLISH", "HELLO", "CLIENT", "SENTINEL", "ROLE", "TIME",
     ];
 
-    private static readonly CommandMap Known = CommandMap.Create(Unknown, available: false);
+    private static readonly CommandMap Known = CommandMap.Create(DisabledCommands, available: false);
 
     private MultiplexerSettings(bool reconnects) => Reconnects = reconnects;
 

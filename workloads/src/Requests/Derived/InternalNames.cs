@@ -9,7 +9,7 @@ internal static class InternalNames
 {
     private static readonly string[] Prefixes =
     [
-        .. Awkward.InternalPrefixes.Select(Encoding.ASCII.GetString), "!lst|itm|", "!lst|claim|", "!lst|meta|d|",
+        .. EdgeCases.InternalPrefixes.Select(Encoding.ASCII.GetString), "!lst|itm|", "!lst|claim|", "!lst|meta|d|",
         "!hs|meta|", "!st|meta|", "!zs|meta|", "!zs|mem|", "!stream|entry|",
     ];
 
@@ -33,7 +33,7 @@ internal static class InternalNames
     /// Creates a two-group topology that assigns the internal data prefixes at random, to expose rows routed by their
     /// own name instead of their user key.
     /// </summary>
-    public static Route DrawBorders(SeededRandom random)
+    public static Route CreateRandomRanges(SeededRandom random)
     {
         var starts = new SortedDictionary<string, int>(StringComparer.Ordinal) { [""] = 1 };
         foreach (var prefix in Prefixes.Append("t").Append("u"))

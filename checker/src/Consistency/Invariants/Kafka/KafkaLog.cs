@@ -55,7 +55,7 @@ internal sealed class KafkaLog(OperationValue key)
     /// Returns a polled message with a higher offset than <c>sent</c>, preferably one polled by the sending call, or
     /// null.
     /// </summary>
-    public KafkaMessage? PolledBehind(in KafkaMessage sent)
+    public KafkaMessage? PolledAfter(in KafkaMessage sent)
     {
         if (_lastOfCall.TryGetValue(sent.Call, out var own) && own.Offset > sent.Offset)
             return own;

@@ -14,7 +14,7 @@ internal sealed class KafkaLogs : IInvariant
     /// The violation kinds that other calls cannot explain away, so their proofs can be minimized, possibly to one
     /// call.
     /// </summary>
-    public static readonly IReadOnlyCollection<string> Lasting =
+    public static readonly IReadOnlyCollection<string> MinimizableKinds =
         [HistoryKinds.InconsistentOffsets, HistoryKinds.Duplicate];
 
     private readonly Dictionary<OperationValue, KafkaLog> _logs = [];
@@ -27,8 +27,8 @@ internal sealed class KafkaLogs : IInvariant
             AddPolled(table, i, observations);
         cancellationToken.ThrowIfCancellationRequested();
         foreach (var log in _logs.Values)
-            JudgeLosses(log, table, observations);
-        JudgeOrders(table, observations, cancellationToken);
+            CheckLosses(log, table, observations);
+        CheckOrders(table, observations, cancellationToken);
     }
 
     private void AddSent(CallTable table, int number, Observations observations)
@@ -42,7 +42,7 @@ internal sealed class KafkaLogs : IInvariant
             return;
         }
 
-        if (!KafkaSteps.AreAll(call))
+        if (!KafkaSteps.AreWellFormed(call))
         {
             observations.Unprovable(call.Key, HistoryKinds.NotInModel,
                 $"{CallText.Of(call)} has steps other than [send k v] and [poll].");
@@ -60,7 +60,7 @@ internal sealed class KafkaLogs : IInvariant
     private void AddPolled(CallTable table, int number, Observations observations)
     {
         var call = table[number];
-        if (!call.IsOk || !KafkaSteps.IsMessaging(call) || !KafkaSteps.AreAll(call))
+        if (!call.IsOk || !KafkaSteps.IsMessaging(call) || !KafkaSteps.AreWellFormed(call))
             return;
         foreach (var message in KafkaSteps.Polled(number, call))
         {
@@ -68,7 +68,7 @@ internal sealed class KafkaLogs : IInvariant
             var log = LogOf(message.Key);
             log.Poll(message);
             Place(message, table, observations);
-            JudgeSource(log, message, call, table, observations);
+            CheckSource(log, message, call, table, observations);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class KafkaLogs : IInvariant
             return;
         var (one, two) = (table[other.Call], table[message.Call]);
         if (other.Value == message.Value && LogOf(message.Key).Resent.Contains(message.Value))
-            DoubtResent(message, observations);
+            ReportResent(message, observations);
         else if (other.Value == message.Value)
             observations.Violation(HistoryKinds.Duplicate,
                 $"duplicate message: {CallText.InFull(message.Value)} is in log {CallText.InFull(message.Key)} at "
@@ -92,10 +92,10 @@ internal sealed class KafkaLogs : IInvariant
                 one, two);
     }
 
-    private static void DoubtResent(in KafkaMessage message, Observations observations) => observations.Doubt(
+    private static void ReportResent(in KafkaMessage message, Observations observations) => observations.Inconclusive(
         HistoryKinds.WrittenTwice, $"{CallText.OfValue(message.Value)} was sent more than once to log {CallText.OfValue(message.Key)}.");
 
-    private static void JudgeSource(KafkaLog log, in KafkaMessage message, in Call poll, CallTable table, Observations observations)
+    private static void CheckSource(KafkaLog log, in KafkaMessage message, in Call poll, CallTable table, Observations observations)
     {
         if (!log.Sent.TryGetValue(message.Value, out var sent))
             observations.Violation(
@@ -104,7 +104,7 @@ internal sealed class KafkaLogs : IInvariant
                     + "was never sent.",
                 poll);
         else if (log.Resent.Contains(message.Value))
-            DoubtResent(message, observations);
+            ReportResent(message, observations);
         else if (sent.Call == message.Call)
             observations.Violation(HistoryKinds.PrecommittedRead,
                 $"#{poll.Index} polled {CallText.InFull(message.Value)} from log {CallText.InFull(log.Key)}, its own "
@@ -125,14 +125,14 @@ internal sealed class KafkaLogs : IInvariant
     /// Reports each acknowledged but unpolled message: as lost if a higher offset was polled, otherwise as
     /// inconclusive.
     /// </summary>
-    private static void JudgeLosses(KafkaLog log, CallTable table, Observations observations)
+    private static void CheckLosses(KafkaLog log, CallTable table, Observations observations)
     {
         foreach (var (value, sent) in log.Sent)
         {
             if (!table[sent.Call].IsOk || log.Polled.ContainsKey(value))
                 continue;
             observations.Count("unseen");
-            if (log.PolledBehind(sent) is { } polled)
+            if (log.PolledAfter(sent) is { } polled)
             {
                 var (writer, reader) = (table[sent.Call], table[polled.Call]);
                 observations.Violation(
@@ -144,14 +144,14 @@ internal sealed class KafkaLogs : IInvariant
             }
             else
             {
-                observations.Doubt(HistoryKinds.Unseen,
+                observations.Inconclusive(HistoryKinds.Unseen,
                     $"{CallText.InFull(value)} was sent to log {CallText.InFull(log.Key)} by #{table[sent.Call].Index} "
                         + "and never polled: have the consumers poll every message at the end of the test.");
             }
         }
     }
 
-    private void JudgeOrders(CallTable table, Observations observations, CancellationToken cancellationToken)
+    private void CheckOrders(CallTable table, Observations observations, CancellationToken cancellationToken)
     {
         var isSubscribed = table.Any(call => call.Function is FunctionName.Subscribe);
         var senders = new Dictionary<int, KafkaOrder>();
@@ -162,7 +162,7 @@ internal sealed class KafkaLogs : IInvariant
             cancellationToken.ThrowIfCancellationRequested();
             if (call.Function is FunctionName.Assign or FunctionName.Subscribe)
                 OrderOf(consumers, call.Process, "polled").Forget();
-            if (!call.IsOk || !KafkaSteps.IsMessaging(call) || !KafkaSteps.AreAll(call))
+            if (!call.IsOk || !KafkaSteps.IsMessaging(call) || !KafkaSteps.AreWellFormed(call))
                 continue;
             OrderOf(senders, call.Process, "sent").Follow(KafkaSteps.Sent(i, call), table, observations);
             if (!isSubscribed)

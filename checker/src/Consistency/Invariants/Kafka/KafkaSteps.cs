@@ -35,7 +35,7 @@ internal static class KafkaSteps
     }
 
     /// <summary>Checks whether every step of a call is a well-formed send or poll.</summary>
-    public static bool AreAll(in Call call)
+    public static bool AreWellFormed(in Call call)
     {
         for (var i = 0; i < call.Value.Count; i++)
         {

@@ -20,24 +20,24 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
             var lives = key.Where(call => IsWrite(call, observations) && call.Outcome != OperationType.Fail).Select(call => new ValueLife(call)).ToList();
             foreach (var read in key.Where(call => call is { IsRead: true, IsOk: true }))
             {
-                if (!clocks.Hold(read))
+                if (!clocks.AreReliableFor(read))
                 {
                     clocks.Skip(observations);
                     if (!read.Value.IsNil)
-                        JudgeSeen(read, lives, observations, isTimed: false);
+                        CheckPresent(read, lives, observations, isTimed: false);
                     continue;
                 }
 
                 observations.Reads++;
                 observations.Count(read.Value.IsNil ? "seen-ended" : "seen-alive");
                 if (read.Value.IsNil)
-                    JudgeGone(read, lives, observations);
+                    CheckAbsent(read, lives, observations);
                 else
-                    JudgeSeen(read, lives, observations, isTimed: true);
+                    CheckPresent(read, lives, observations, isTimed: true);
             }
         }
 
-        clocks.Doubt(observations);
+        clocks.ReportInconclusive(observations);
     }
 
     private static bool IsWrite(in Call call, Observations observations)
@@ -47,7 +47,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         return !call.IsRead;
     }
 
-    private static void JudgeSeen(in Call read, List<ValueLife> lives, Observations observations, bool isTimed)
+    private static void CheckPresent(in Call read, List<ValueLife> lives, Observations observations, bool isTimed)
     {
         var value = read.Value;
         var end = read.End;
@@ -59,7 +59,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)}, although {CallText.Of(last.Write)} "
                     + "had replaced it.",
                 seen.Write, last.Write, read);
-        else if (isTimed && seen.IsOverFor(read))
+        else if (isTimed && seen.IsExpiredFor(read))
             Report(HistoryKinds.ServedAfterEnd,
                 $"{CallText.Of(read)} saw the value of {CallText.Of(seen.Write)} after its TTL of {seen.Milliseconds} "
                     + "ms had expired.",
@@ -69,7 +69,7 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
         {
             var key = calls[^1].Key;
             if (lives.Count(life => life.Value == value) > 1)
-                observations.Doubt(HistoryKinds.WrittenTwice, $"key {key}: {CallText.OfValue(value)} was written more than once.");
+                observations.Inconclusive(HistoryKinds.WrittenTwice, $"key {key}: {CallText.OfValue(value)} was written more than once.");
             else
                 observations.Violation(kind, $"key {key}: {message}", calls);
         }
@@ -78,14 +78,14 @@ internal sealed class ExpiringValues(long? clocksUntil) : IInvariant
     /// <summary>
     /// Checks a read that found no value: some write that could be the latest must have been able to expire.
     /// </summary>
-    private static void JudgeGone(in Call read, List<ValueLife> lives, Observations observations)
+    private static void CheckAbsent(in Call read, List<ValueLife> lives, Observations observations)
     {
         if (LastBefore(read, lives) is not { } last)
             return;
         foreach (var life in lives)
         {
             // Any write not definitely overwritten may be the current one.
-            if (!life.Write.Precedes(last.Write) && !life.IsGoingOnFor(read, last.Write.InvokeTime) && life.Write.InvokeTime <= read.CompleteTime)
+            if (!life.Write.Precedes(last.Write) && !life.IsLiveFor(read, last.Write.InvokeTime) && life.Write.InvokeTime <= read.CompleteTime)
                 return;
         }
 

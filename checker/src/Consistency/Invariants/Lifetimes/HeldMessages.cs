@@ -18,7 +18,7 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
         var receipts = new Dictionary<(string? Queue, OperationValue Message), List<Call>>();
         foreach (var call in table.Where(call => call is { Function: FunctionName.Receive or FunctionName.Drain, IsOk: true }))
         {
-            if (!clocks.Hold(call))
+            if (!clocks.AreReliableFor(call))
             {
                 clocks.Skip(observations);
                 continue;
@@ -37,7 +37,7 @@ internal sealed class HeldMessages(long? clocksUntil) : IInvariant
 
         if (observations.HasViolations)
             FindUnknown(table, observations);
-        clocks.Doubt(observations);
+        clocks.ReportInconclusive(observations);
     }
 
     /// <summary>

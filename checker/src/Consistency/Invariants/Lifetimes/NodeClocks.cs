@@ -10,7 +10,7 @@ internal sealed class NodeClocks(CallTable table, long? until)
     private readonly bool _hasTimes = table.Any(call => call.InvokeTime != 0);
 
     /// <summary>Checks whether the history has timestamps and the call completed before any clock fault.</summary>
-    public bool Hold(in Call call) => _hasTimes && call.CompleteTime < (until ?? long.MaxValue);
+    public bool AreReliableFor(in Call call) => _hasTimes && call.CompleteTime < (until ?? long.MaxValue);
 
     /// <summary>Counts a call whose timing is not checked because a clock had been set.</summary>
     public void Skip(Observations observations)
@@ -23,15 +23,15 @@ internal sealed class NodeClocks(CallTable table, long? until)
     /// Records an inconclusive finding if timing could not be checked, or if violations assume that no clock was
     /// changed.
     /// </summary>
-    public void Doubt(Observations observations)
+    public void ReportInconclusive(Observations observations)
     {
         if (!_hasTimes && table.Count > 0)
-            observations.Doubt(HistoryKinds.NoTimes, "The history has no timestamps, so lifetimes cannot be checked.");
+            observations.Inconclusive(HistoryKinds.NoTimes, "The history has no timestamps, so lifetimes cannot be checked.");
         else if (until < long.MaxValue && observations.Reads == 0)
-            observations.Doubt(HistoryKinds.ClocksSet,
+            observations.Inconclusive(HistoryKinds.ClocksSet,
                 "A node's clock was changed before any time-dependent result was observed.");
         else if (until is null && observations.HasViolations)
-            observations.Doubt(HistoryKinds.ClocksUnknown,
+            observations.Inconclusive(HistoryKinds.ClocksUnknown,
                 "There is no timeline.jsonl next to the history, so the check assumes that no node's clock was "
                     + "changed.");
     }

@@ -24,9 +24,9 @@ internal sealed class ValueLife(Call write)
     /// Checks whether the value had definitely expired when a read began. An indeterminate write never has, since it
     /// may take effect later.
     /// </summary>
-    public bool IsOverFor(in Call read) => write.IsOk && read.InvokeTime - write.CompleteTime > (Milliseconds * NanosecondsPerMillisecond) + TouchedClocks.Tolerance;
+    public bool IsExpiredFor(in Call read) => write.IsOk && read.InvokeTime - write.CompleteTime > (Milliseconds * NanosecondsPerMillisecond) + TouchedClocks.Tolerance;
 
     /// <summary>Checks whether the value cannot have expired by the time a read completed.</summary>
     /// <param name="since">A further lower bound on when the TTL started, in nanoseconds of the run.</param>
-    public bool IsGoingOnFor(in Call read, long since) => read.CompleteTime - Math.Max(write.InvokeTime, since) < (Milliseconds * NanosecondsPerMillisecond) - TouchedClocks.Tolerance;
+    public bool IsLiveFor(in Call read, long since) => read.CompleteTime - Math.Max(write.InvokeTime, since) < (Milliseconds * NanosecondsPerMillisecond) - TouchedClocks.Tolerance;
 }

@@ -22,7 +22,7 @@ internal sealed class CoreFinder(Func<Partition, bool> isInvalid, Func<Call, boo
             return partition;
         var values = new HashSet<OperationValue>();
         foreach (ref readonly var call in partition.Calls)
-            values.Add(RegisterCalls.Left(call));
+            values.Add(RegisterCalls.ValueAfter(call));
         var needed = Minimiser.Minimise(values.ToList(), some => Keep(partition, values, [.. some]) is { } rest && isInvalid(rest), isOver);
         return Keep(partition, values, [.. needed])!;
     }
@@ -35,7 +35,7 @@ internal sealed class CoreFinder(Func<Partition, bool> isInvalid, Func<Call, boo
         var kept = new List<PartitionCall>();
         foreach (ref readonly var call in partition.Calls)
         {
-            if (!values.Contains(RegisterCalls.Left(call)))
+            if (!values.Contains(RegisterCalls.ValueAfter(call)))
                 continue;
             if (call.Function == FunctionCode.Cas && CasPair.Of(call.Value).Old is var old && all.Contains(old) && !values.Contains(old))
                 return null;

@@ -14,7 +14,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     /// The timeout of each sub-check. Shrinking stops after <c>MostUnanswered</c> inconclusive ones, since the rest are
     /// as hard.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan SubcheckTimeout = TimeSpan.FromMilliseconds(300);
     private const int MostUnanswered = 2;
     private int _unanswered;
 
@@ -31,7 +31,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
             core = finder.WithoutReads(core, end);
         var (needed, origins) = calls.Find(core, end);
         var found = model.DecideFast(calls.Only(core, needed), budget)?.Finding;
-        var pattern = SpeaksOnlyOf(core, needed, found) ? found : null;
+        var pattern = InvolvesOnly(core, needed, found) ? found : null;
 
         // If the proof is too long to show, keep only the calls that the fast procedure's finding names.
         var isAbridged = needed.Count > ShownCalls.MaxCalls && pattern is not null;
@@ -59,7 +59,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
         };
     }
 
-    private static bool SpeaksOnlyOf(Partition core, List<int> calls, Finding? finding)
+    private static bool InvolvesOnly(Partition core, List<int> calls, Finding? finding)
     {
         var indices = calls.Select(call => core.Full(call).Index).ToHashSet();
         return finding?.Operations.All(indices.Contains) ?? false;
@@ -86,7 +86,7 @@ internal sealed class LinearizabilityExplainer(LinearizableModel model, SearchBu
     {
         if (IsOver())
             return Verdict.Unknown;
-        var verdict = model.Decide(partition, budget.ShortenTo(Patience)).Verdict;
+        var verdict = model.Decide(partition, budget.ShortenTo(SubcheckTimeout)).Verdict;
         _unanswered += verdict == Verdict.Unknown ? 1 : 0;
         return verdict;
     }

@@ -14,7 +14,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Explanations;
 internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdict> decide, Func<bool> isOver, SearchBudget budget)
 {
     /// <summary>The number of calls above which the search for the writes of observed values is skipped.</summary>
-    private const int MostOrigins = 40;
+    private const int MaxOrigins = 40;
 
     /// <summary>
     /// Returns the essential calls in invocation order, and the calls that wrote the values they observed.
@@ -69,7 +69,7 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
     private List<int> Origins(Partition core, List<int> needed)
     {
         var others = Enumerable.Range(0, core.Count).Except(needed).Where(call => !model.IsReadOnly(core.Full(call))).ToList();
-        return others.Count > MostOrigins || needed.Count > MostOrigins
+        return others.Count > MaxOrigins || needed.Count > MaxOrigins
             ? []
             : Minimiser.Minimise(others, some => needed.TrueForAll(call => Decide(core, needed.FindAll(other => other != call), [.. some, call]) == Verdict.Valid), isOver);
     }
@@ -78,12 +78,12 @@ internal sealed class NeededCalls(LinearizableModel model, Func<Partition, Verdi
         Decide(core, certain, Enumerable.Range(0, core.Count)) == Verdict.Invalid;
 
     /// <summary>Returns the partition with every call outside <c>certain</c> made indeterminate.</summary>
-    public Partition Only(Partition core, List<int> certain) => Forget(core, certain, Enumerable.Range(0, core.Count));
+    public Partition Only(Partition core, List<int> certain) => MakeIndeterminate(core, certain, Enumerable.Range(0, core.Count));
 
     private Verdict Decide(Partition core, List<int> certain, IEnumerable<int> forgotten) =>
-        decide(Forget(core, certain, forgotten));
+        decide(MakeIndeterminate(core, certain, forgotten));
 
-    private Partition Forget(Partition core, List<int> certain, IEnumerable<int> forgotten)
+    private Partition MakeIndeterminate(Partition core, List<int> certain, IEnumerable<int> forgotten)
     {
         var known = certain.ToHashSet();
         var calls = known.Union(forgotten).Order().Select(call => known.Contains(call) ? core.Calls[call] : core.Calls[call].Unfinished()).ToArray();

@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
 /// One key of a key-value store with <c>get</c>, <c>put v</c> and <c>append v</c>, as in the MIT labs: appending joins texts, and a missing
 /// key reads as the empty text.
 /// </summary>
-public sealed class KeyValueModel : IModel<string>, IForesight<string>
+public sealed class KeyValueModel : IModel<string>, ILookahead<string>
 {
     public string Name => "kv";
 
@@ -34,21 +34,21 @@ public sealed class KeyValueModel : IModel<string>, IForesight<string>
 
     public bool IsObservation(in Call call) => IsReadOnly(call);
 
-    public bool Accepts(in Call call) => Knows(call);
+    public bool Accepts(in Call call) => Supports(call);
 
     public long BytesOf(string state) => 32 + (2L * state.Length);
 
     /// <summary>Checks whether the state is a prefix of the observed text, since appends only extend it.</summary>
-    bool IForesight<string>.LeadsTo(string state, in Call observation) => TextOf(observation.Value).StartsWith(state, StringComparison.Ordinal);
+    bool ILookahead<string>.LeadsTo(string state, in Call observation) => TextOf(observation.Value).StartsWith(state, StringComparison.Ordinal);
 
-    bool IForesight<string>.Resets(in Call call, in Call observation) =>
+    bool ILookahead<string>.Resets(in Call call, in Call observation) =>
         call.Function is FunctionName.Put or FunctionName.Write && TextOf(observation.Value).StartsWith(TextOf(call.Value), StringComparison.Ordinal);
 
     internal static bool IsGet(in Call call) => call.Function is FunctionName.Get or FunctionName.Read;
 
     internal static bool IsAppend(in Call call) => call.Function is FunctionName.Append;
 
-    internal static bool Knows(in Call call) =>
+    internal static bool Supports(in Call call) =>
         call.Value.Count < 0 && call.Function is FunctionName.Get or FunctionName.Read or FunctionName.Put or FunctionName.Write or FunctionName.Append;
 
     internal static string TextOf(OperationValue value) => value.IsNil ? "" : value.ToString();

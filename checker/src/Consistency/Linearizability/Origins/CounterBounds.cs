@@ -25,7 +25,7 @@ internal sealed class CounterBounds(long initial = 0) : IOrigins
             Add(call, amount, amount > 0 ? _certainlyAdded : _certainlyTaken, amount > 0 ? _possiblyAdded : _possiblyTaken);
     }
 
-    public bool Explain(in Call call)
+    public bool CanExplain(in Call call)
     {
         if (!call.IsRead && !(call.Function is FunctionName.Incr && call.Value.Integer is not null))
             return true;

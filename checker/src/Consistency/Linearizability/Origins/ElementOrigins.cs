@@ -13,7 +13,7 @@ internal sealed class ElementOrigins : IOrigins
             _elements.Add(call.Value);
     }
 
-    public bool Explain(in Call call)
+    public bool CanExplain(in Call call)
     {
         if (call.Function is FunctionName.Dequeue or FunctionName.Receive)
             return call.Value.IsNil || _elements.Contains(call.Value);

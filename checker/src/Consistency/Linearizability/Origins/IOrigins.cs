@@ -9,7 +9,7 @@ internal interface IOrigins
     void Add(in Call call);
 
     /// <summary>Checks whether every value that a completed call saw is initial or could have been written.</summary>
-    bool Explain(in Call call);
+    bool CanExplain(in Call call);
 
     /// <summary>Returns the lower bound if a call saw a counter value below it; otherwise null.</summary>
     long? FindShortfall(in Call call) => null;

@@ -17,7 +17,7 @@ internal sealed class MultiRegisterOrigins(OperationValue initial, bool nilIsUnk
         }
     }
 
-    public bool Explain(in Call call)
+    public bool CanExplain(in Call call)
     {
         for (var i = 0; i < call.Value.Count; i++)
         {

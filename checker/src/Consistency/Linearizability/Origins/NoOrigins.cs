@@ -11,5 +11,5 @@ internal sealed class NoOrigins : IOrigins
     {
     }
 
-    public bool Explain(in Call call) => true;
+    public bool CanExplain(in Call call) => true;
 }

@@ -25,7 +25,7 @@ internal sealed class OriginProcedure(Func<IOrigins> create, Func<Call, bool> ac
 
         for (var i = 0; i < partition.Count; i++)
         {
-            if (partition.Calls[i].IsOk && partition.Full(i) is var call && !origins.Explain(call))
+            if (partition.Calls[i].IsOk && partition.Full(i) is var call && !origins.CanExplain(call))
                 return new PartitionOutcome(Verdict.Invalid, Name, Describe(partition, call, origins));
         }
 

@@ -16,7 +16,7 @@ internal sealed class RegisterOrigins(OperationValue initial) : IOrigins
             _written.Add(CasPair.Of(call.Value).New);
     }
 
-    public bool Explain(in Call call) => call.Function switch
+    public bool CanExplain(in Call call) => call.Function switch
     {
         FunctionName.Read => _written.Contains(call.Value),
         FunctionName.Cas => _written.Contains(CasPair.Of(call.Value).Old),

@@ -18,7 +18,7 @@ internal sealed class TextOrigins : IOrigins
         _lengths.Add(piece.Length);
     }
 
-    public bool Explain(in Call call)
+    public bool CanExplain(in Call call)
     {
         var text = KeyValueModel.TextOf(call.Value);
         return call.Function is not (FunctionName.Get or FunctionName.Read)

@@ -26,7 +26,7 @@ internal sealed class QueueProcedure(bool inOrder = true) : IProcedure
     {
         if (inOrder && QueueOrder.FindInversion(elements) is { } inversion)
             return QueueFinding.OutOfOrder(partition, inversion.First, inversion.Second);
-        var stretches = OccupiedStretches.Of(elements);
+        var stretches = NonEmptyIntervals.Of(elements);
         foreach (var dequeue in empty)
         {
             ref readonly var call = ref partition.Calls[dequeue];

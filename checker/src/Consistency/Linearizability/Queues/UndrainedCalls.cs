@@ -44,7 +44,7 @@ internal sealed class UndrainedCalls
         if (Merge(all.Where(call => call is { Function: FunctionName.Drain, IsOk: true })) is not { Count: > 0 } drains)
             return null;
         var undrained = new UndrainedCalls(all, drains);
-        return undrained.Settle(all) && undrained.Unfold() is { } calls ? PartitionOf(partition.Key, calls) : null;
+        return undrained.GuessOutcomes(all) && undrained.ExpandDrains() is { } calls ? PartitionOf(partition.Key, calls) : null;
     }
 
     /// <summary>
@@ -86,7 +86,7 @@ internal sealed class UndrainedCalls
     /// <summary>
     /// Guesses an outcome for each indeterminate call. Returns false if the guesses do not fit the history.
     /// </summary>
-    private bool Settle(Call[] all)
+    private bool GuessOutcomes(Call[] all)
     {
         var missing = new Queue<Call>();
         var lastDrain = _drains[^1].Start;
@@ -122,7 +122,7 @@ internal sealed class UndrainedCalls
     /// <summary>
     /// Expands each drain into dequeues and renumbers all events. Returns null if another call overlaps a drain.
     /// </summary>
-    private Call[]? Unfold()
+    private Call[]? ExpandDrains()
     {
         var calls = _calls.Concat(_drains).ToList();
         var events = new List<(int Position, bool IsEnd, int Call)>(calls.Count * 2);

@@ -34,13 +34,13 @@ internal sealed class CallsBetween
     }
 
     /// <summary>The number of calls examined so far, used to bound the cost.</summary>
-    public long Looks { get; private set; }
+    public long Examined { get; private set; }
 
     /// <summary>Checks whether the register can have changed from one value to another between two calls.</summary>
     /// <param name="from">The value that the first one left or saw.</param>
     /// <param name="to">The value that the second one saw.</param>
     /// <param name="first">-1 for the initial state.</param>
-    public bool CanBring(OperationValue from, OperationValue to, int first, int second)
+    public bool CanTransition(OperationValue from, OperationValue to, int first, int second)
     {
         if (from == to)
             return true;
@@ -49,13 +49,13 @@ internal sealed class CallsBetween
         _reached.Add(from);
         foreach (var call in _optional)
         {
-            if (_calls[call].Start < _calls[second].End && Takes(call, to))
+            if (_calls[call].Start < _calls[second].End && RecordEffect(call, to))
                 return true;
         }
 
         for (var call = first < 0 ? 0 : _firstOpen[first]; call < _calls.Length && _calls[call].Start < _calls[second].End; call++)
         {
-            if (call != first && call != second && _calls[call].IsOk && (first < 0 || _calls[call].End > _calls[first].Start) && Takes(call, to))
+            if (call != first && call != second && _calls[call].IsOk && (first < 0 || _calls[call].End > _calls[first].Start) && RecordEffect(call, to))
                 return true;
         }
 
@@ -63,9 +63,9 @@ internal sealed class CallsBetween
     }
 
     /// <summary>Records a call's possible effect. Returns true if it is a plain write of the wanted value.</summary>
-    private bool Takes(int call, OperationValue wanted)
+    private bool RecordEffect(int call, OperationValue wanted)
     {
-        Looks++;
+        Examined++;
         ref readonly var taken = ref _calls[call];
         if (taken.Function == FunctionCode.Write)
         {
@@ -92,7 +92,7 @@ internal sealed class CallsBetween
                     _reached.Add(change.New);
             }
 
-            Looks += _changes.Count;
+            Examined += _changes.Count;
         }
 
         return _reached.Contains(wanted);

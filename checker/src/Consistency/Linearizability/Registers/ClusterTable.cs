@@ -55,7 +55,7 @@ internal sealed class ClusterTable
 
     private bool TryAddWriter(int call)
     {
-        if (!_byValue.TryAdd(RegisterCalls.Left(_partition.Calls[call])))
+        if (!_byValue.TryAdd(RegisterCalls.ValueAfter(_partition.Calls[call])))
             return false;
         _clusters[_count++] = new Cluster(call);
         return true;

@@ -19,7 +19,7 @@ internal static class RegisterCalls
     }
 
     /// <summary>The value that a call leaves in the register.</summary>
-    public static OperationValue Left(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).New : call.Value;
+    public static OperationValue ValueAfter(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).New : call.Value;
 
     /// <summary>Returns the value that a read returned or a compare-and-set expected.</summary>
     public static OperationValue Seen(in PartitionCall call) => call.Function == FunctionCode.Cas ? CasPair.Of(call.Value).Old : call.Value;

@@ -14,7 +14,7 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
     public const string Name = "stale-values";
 
     /// <summary>The average number of calls examined per call at which the procedure gives up.</summary>
-    private const long LooksACall = 2_000;
+    private const long MaxExaminedPerCall = 2_000;
 
     public PartitionOutcome? Decide(Partition partition, SearchBudget budget)
     {
@@ -23,15 +23,15 @@ internal sealed class StaleProcedure(OperationValue initial) : IProcedure
             return null;
         var between = new CallsBetween(calls);
         var witnesses = LastToBegin(calls);
-        for (var read = 0; read < calls.Length && between.Looks <= LooksACall * calls.Length; read++)
+        for (var read = 0; read < calls.Length && between.Examined <= MaxExaminedPerCall * calls.Length; read++)
         {
             if (read % 1024 == 0)
                 budget.CancellationToken.ThrowIfCancellationRequested();
             if (!calls[read].IsOk || calls[read].Function == FunctionCode.Write)
                 continue;
             var witness = witnesses[read];
-            var before = witness < 0 ? initial : RegisterCalls.Left(calls[witness]);
-            if (!between.CanBring(before, RegisterCalls.Seen(calls[read]), witness, read))
+            var before = witness < 0 ? initial : RegisterCalls.ValueAfter(calls[witness]);
+            if (!between.CanTransition(before, RegisterCalls.Seen(calls[read]), witness, read))
                 return new PartitionOutcome(Verdict.Invalid, Name, Describe(partition, witness, read));
         }
 

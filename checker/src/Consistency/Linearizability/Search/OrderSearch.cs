@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Search;
 
 /// <summary>
 /// Searches for a linearization depth first with memoization: Wing and Gong's algorithm with Lowe's improvements.
-/// <see cref="Foresight{TState}"/> and <see cref="FewestOptional"/> prune dead branches.
+/// <see cref="SearchLookahead{TState}"/> and <see cref="FewestOptional"/> prune dead branches.
 /// </summary>
 /// <remarks>
 /// Three reductions preserve completeness. A legal read is linearized at once, since it changes nothing. Among
@@ -17,7 +17,7 @@ internal sealed class OrderSearch<TState> : IDisposable
     where TState : notnull, IEquatable<TState>
 {
     private const int NoObligation = -1;
-    private const int StepsBetweenLooksAtTheClock = 1 << 10;
+    private const int StepsBetweenLimitChecks = 1 << 10;
 
     private readonly Alphabet _alphabet;
     private readonly bool[] _isReadOnly;
@@ -26,7 +26,7 @@ internal sealed class OrderSearch<TState> : IDisposable
     private readonly StateTable<TState> _states;
     private readonly ConfigurationCache _cache;
     private readonly FewestOptional _fewest;
-    private readonly Foresight<TState>? _foresight;
+    private readonly SearchLookahead<TState>? _lookahead;
     private readonly Window _window;
     private readonly List<Frame> _stack = [];
 
@@ -47,7 +47,7 @@ internal sealed class OrderSearch<TState> : IDisposable
         _states = new StateTable<TState>(model, _alphabet, budget);
         _cache = new ConfigurationCache(budget);
         _fewest = new FewestOptional(_optional, budget);
-        _foresight = model is IForesight<TState> able ? new Foresight<TState>(able, _alphabet, call => model.IsObservation(call), _events, _optional) : null;
+        _lookahead = model is ILookahead<TState> able ? new SearchLookahead<TState>(able, _alphabet, call => model.IsObservation(call), _events, _optional) : null;
         _window = new Window(_events, _alphabet, partition);
         _state = _states.Initial();
     }
@@ -70,14 +70,14 @@ internal sealed class OrderSearch<TState> : IDisposable
     public SearchEnd Run(SearchBudget turn)
     {
         if (_steps == 0)
-            PlaceReads();
+            LinearizeReads();
         while (!_events.IsEmpty)
         {
-            if (++_steps % StepsBetweenLooksAtTheClock == 0 && LimitIsHit(turn, out var end))
+            if (++_steps % StepsBetweenLimitChecks == 0 && LimitIsHit(turn, out var end))
                 return end;
-            if (PlaceNext(_tried))
+            if (LinearizeNext(_tried))
                 _tried = Window.Start;
-            else if (!TakeBack(out _tried))
+            else if (!Backtrack(out _tried))
                 return SearchEnd.Exhausted;
         }
 
@@ -102,7 +102,7 @@ internal sealed class OrderSearch<TState> : IDisposable
     /// Linearizes the first candidate after <c>tried</c> that reaches an unvisited configuration. Returns false if
     /// there is none.
     /// </summary>
-    private bool PlaceNext(int tried)
+    private bool LinearizeNext(int tried)
     {
         _window.Scan();
         var firstPlace = 0;
@@ -110,7 +110,7 @@ internal sealed class OrderSearch<TState> : IDisposable
         {
             for (var call = _window.After(tried); call >= 0; call = _window.After(call))
             {
-                if (_window.GoesFirst(call) && TryPlace(call, place: -1))
+                if (_window.GoesFirst(call) && TryLinearize(call, place: -1))
                     return true;
             }
         }
@@ -122,14 +122,14 @@ internal sealed class OrderSearch<TState> : IDisposable
         for (var place = firstPlace; place < _optional.KindCount; place++)
         {
             var call = _optional.NextAt(place);
-            if (call >= 0 && _window.Covers(call) && !_window.HasKind(_optional.KindAt(place)) && TryPlace(call, place))
+            if (call >= 0 && _window.Covers(call) && !_window.HasKind(_optional.KindAt(place)) && TryLinearize(call, place))
                 return true;
         }
 
         return false;
     }
 
-    private bool TryPlace(int call, int place)
+    private bool TryLinearize(int call, int place)
     {
         var kind = _alphabet.KindOf(call);
         var next = _states.Step(_state, kind);
@@ -140,13 +140,13 @@ internal sealed class OrderSearch<TState> : IDisposable
         if (place >= 0 && next == _state)
             return false;
         var depth = _stack.Count;
-        Place(call, place, isForced: false, next);
-        PlaceReads();
+        Linearize(call, place, isForced: false, next);
+        LinearizeReads();
         Configurations++;
-        if (_cache.Add(ConfigurationCode(_placed)) && _fewest.Add(ConfigurationCode(_certain)) && _foresight?.IsHopeless(_state, State) != true)
+        if (_cache.Add(ConfigurationCode(_placed)) && _fewest.Add(ConfigurationCode(_certain)) && _lookahead?.CanPrune(_state, State) != true)
             return true;
         while (_stack.Count > depth)
-            TakeBackLast();
+            UndoLast();
         return false;
     }
 
@@ -156,18 +156,18 @@ internal sealed class OrderSearch<TState> : IDisposable
         return _obligation == NoObligation ? code : code ^ Fingerprint.OfObligation(_obligation);
     }
 
-    private void PlaceReads()
+    private void LinearizeReads()
     {
         for (var entry = _events.First; _events.IsBeginning(entry); entry = _events.Next(entry))
         {
             var kind = _alphabet.KindOf(entry);
             if (!_isReadOnly[kind] || _states.Step(_state, kind) == StateTable<TState>.Impossible)
                 continue;
-            Place(entry, place: -1, isForced: true, _state);
+            Linearize(entry, place: -1, isForced: true, _state);
         }
     }
 
-    private void Place(int call, int place, bool isForced, int next)
+    private void Linearize(int call, int place, bool isForced, int next)
     {
         _stack.Add(new Frame(call, place, isForced, _state, _obligation, _placed));
         _placed ^= Fingerprint.OfCall(call);
@@ -188,13 +188,13 @@ internal sealed class OrderSearch<TState> : IDisposable
     }
 
     /// <summary>Backtracks to the last choice point. Returns false if there is none.</summary>
-    private bool TakeBack(out int tried)
+    private bool Backtrack(out int tried)
     {
         Longest.Offer(_stack, _certainPlaced, _window.Stuck, _state);
         tried = Window.Start;
         while (_stack.Count > 0)
         {
-            var frame = TakeBackLast();
+            var frame = UndoLast();
             if (frame.IsForced)
                 continue;
             tried = frame.Place >= 0 ? _events.CallCount + frame.Place : frame.Call;
@@ -204,7 +204,7 @@ internal sealed class OrderSearch<TState> : IDisposable
         return false;
     }
 
-    private Frame TakeBackLast()
+    private Frame UndoLast()
     {
         var frame = _stack[^1];
         _stack.RemoveAt(_stack.Count - 1);

@@ -25,7 +25,7 @@ internal sealed class StateTable<TState>(IModel<TState> model, Alphabet alphabet
     private readonly Dictionary<TState, int> _numbers = [];
     private readonly Dictionary<long, int> _steps = [];
     private readonly Call[] _observations = Observations(model, alphabet);
-    private int _lost = Impossible;
+    private int _deadEnd = Impossible;
     private long _reserved;
 
     public TState this[int state] => _states[state];
@@ -56,25 +56,25 @@ internal sealed class StateTable<TState>(IModel<TState> model, Alphabet alphabet
     {
         if (_numbers.TryGetValue(state, out var number))
             return number;
-        var isLost = IsLost(state);
-        if (isLost && _lost != Impossible)
-            return _lost;
+        var isLost = IsDeadEnd(state);
+        if (isLost && _deadEnd != Impossible)
+            return _deadEnd;
         Reserve(StateBytes + model.BytesOf(state));
         number = _states.Count;
         _states.Add(state);
         _numbers.Add(state, number);
-        _lost = isLost ? number : _lost;
+        _deadEnd = isLost ? number : _deadEnd;
         return number;
     }
 
     /// <summary>Checks whether a state can lead to no observed result. All such states share one number.</summary>
-    private bool IsLost(TState state)
+    private bool IsDeadEnd(TState state)
     {
         if (_observations.Length == 0)
             return false;
         foreach (ref readonly var observation in _observations.AsSpan())
         {
-            if (((IForesight<TState>)model).LeadsTo(state, observation))
+            if (((ILookahead<TState>)model).LeadsTo(state, observation))
                 return false;
         }
 
@@ -83,7 +83,7 @@ internal sealed class StateTable<TState>(IModel<TState> model, Alphabet alphabet
 
     private static Call[] Observations(IModel<TState> model, Alphabet alphabet)
     {
-        Call[] observations = model is IForesight<TState> ? [.. alphabet.Examples.Where(call => call.IsOk && model.IsObservation(call))] : [];
+        Call[] observations = model is ILookahead<TState> ? [.. alphabet.Examples.Where(call => call.IsOk && model.IsObservation(call))] : [];
         return observations.Length <= MostObservations ? observations : [];
     }
 

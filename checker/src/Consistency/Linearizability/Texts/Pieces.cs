@@ -33,13 +33,13 @@ internal sealed class Pieces
             pieces._lengths.Add(text.Length);
         }
 
-        return pieces.AreApart() ? pieces : null;
+        return pieces.ArePrefixFree() ? pieces : null;
     }
 
     /// <summary>
     /// Splits a text into the calls that wrote its parts. Returns false if some part was never written.
     /// </summary>
-    public bool TryTake(string text, List<int> writers)
+    public bool TrySplit(string text, List<int> writers)
     {
         var lookup = _writers.GetAlternateLookup<ReadOnlySpan<char>>();
         writers.Clear();
@@ -64,7 +64,7 @@ internal sealed class Pieces
         return true;
     }
 
-    private bool AreApart()
+    private bool ArePrefixFree()
     {
         var inOrder = _writers.Keys.Order(StringComparer.Ordinal).ToArray();
         for (var i = 1; i < inOrder.Length; i++)

@@ -34,7 +34,7 @@ internal sealed class TextHistory
             if (!KeyValueModel.IsGet(call))
                 continue;
             cancellationToken.ThrowIfCancellationRequested();
-            if (!_pieces.TryTake(KeyValueModel.TextOf(call.Value), writers))
+            if (!_pieces.TrySplit(KeyValueModel.TextOf(call.Value), writers))
                 return _partition.FindingOf(HistoryKinds.GarbageRead,
                     $"{_partition.Describe(read)} saw a string that no sequence of operations could have "
                         + "written.", read);

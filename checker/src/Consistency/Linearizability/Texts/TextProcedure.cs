@@ -18,7 +18,7 @@ internal sealed class TextProcedure : IProcedure
     {
         for (var call = 0; call < partition.Count; call++)
         {
-            if (!KeyValueModel.Knows(partition.Full(call)))
+            if (!KeyValueModel.Supports(partition.Full(call)))
                 return null;
         }
 

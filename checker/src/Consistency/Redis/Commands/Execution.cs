@@ -9,7 +9,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Commands;
 /// </summary>
 internal sealed class Execution(ImmutableArray<string> words, Keyspace keyspace, TimeRange now)
 {
-    public const long LongestTtl = TimeRange.Far / 2;
+    public const long LongestTtl = TimeRange.Infinity / 2;
 
     /// <summary>The TTL in milliseconds from which adding any Unix time since 2001 overflows.</summary>
     public const long OverflowingTtl = long.MaxValue - 1_000_000_000_000;

@@ -30,7 +30,7 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     public string Form => string.Join(
         ' ', (_spec?.Options ?? []).Intersect(words.Skip(2), StringComparer.OrdinalIgnoreCase).Prepend(Name));
 
-    public bool IsCovered => _spec is not null && (HasWrongArity || (_spec.Covers(words) && !HasVastTtl()));
+    public bool IsCovered => _spec is not null && (HasWrongArity || (_spec.Covers(words) && !HasUnsupportedTtl()));
 
     /// <summary>The key type that the command requires; null for any.</summary>
     public string? Type => _spec?.Type;
@@ -84,5 +84,5 @@ internal sealed class RedisCommand(ImmutableArray<string> words)
     }
 
     /// <summary>Checks whether a TTL is too large for the model's clock but not certain to overflow in Redis.</summary>
-    private bool HasVastTtl() => Ttls.Any(ttl => ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl);
+    private bool HasUnsupportedTtl() => Ttls.Any(ttl => ttl > Execution.LongestTtl && ttl < Execution.OverflowingTtl);
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Redis.Data;
 internal readonly record struct TimeRange(long Earliest, long Latest)
 {
     /// <summary>A stand-in for infinity: larger than any time or TTL, but safe to add without overflow.</summary>
-    public const long Far = 1L << 56;
+    public const long Infinity = 1L << 56;
 
     private const long Millisecond = 1_000_000;
 
@@ -16,7 +16,7 @@ internal readonly record struct TimeRange(long Earliest, long Latest)
     /// </summary>
     private const long Tolerance = TouchedClocks.Tolerance / Millisecond / 2;
 
-    public static TimeRange Any { get; } = new(-Far, Far);
+    public static TimeRange Any { get; } = new(-Infinity, Infinity);
 
     /// <summary>Returns the possible server times during a call, which are unbounded after a clock fault.</summary>
     /// <param name="clocksUntil">See <see cref="TouchedClocks"/>; null if the clocks were never touched.</param>
@@ -24,7 +24,7 @@ internal readonly record struct TimeRange(long Earliest, long Latest)
     {
         var time = new TimeRange(
             (call.InvokeTime / Millisecond) - Tolerance,
-            call.IsOk ? (call.CompleteTime / Millisecond) + Tolerance : Far);
+            call.IsOk ? (call.CompleteTime / Millisecond) + Tolerance : Infinity);
         return (call.IsOk ? call.CompleteTime : long.MaxValue) <= (clocksUntil ?? long.MaxValue) ? time : Any;
     }
 

@@ -126,7 +126,7 @@ internal sealed class ConditionParser(ExpressionScanner words)
         return input =>
         {
             var (one, other) = (left(input.Item), right(input.Item));
-            return (one is null || other is null) && input.Context.Follows(DynamoDeviations.MissingEqualsAll)
+            return (one is null || other is null) && input.Context.IsEnabled(DynamoDeviations.MissingEqualsAll)
                 ? comparator is "=" or "<=" or ">="
                 : Compares(comparator, one, other);
         };

@@ -106,7 +106,7 @@ internal sealed class DynamoQuery
             || reached.Zip(reached.Skip(1)).All(pair => _selection.MustPrecede(pair.First, pair.Second))
             || !IsPartOf(_seen, Project(reached, context)))
             return transition;
-        var fitsOtherOrder = IsPaged ? context.Follows(DynamoDeviations.OtherOrder) : _seen.Count == items.Count;
+        var fitsOtherOrder = IsPaged ? context.IsEnabled(DynamoDeviations.OtherOrder) : _seen.Count == items.Count;
         return fitsOtherOrder ? new Transition(rows) : transition;
     }
 
@@ -116,7 +116,7 @@ internal sealed class DynamoQuery
     /// </summary>
     private Transition ReadSegment(Rows rows, StepContext context)
     {
-        if (!context.IsAnswered || _seen is null || context.Follows(DynamoDeviations.SegmentIgnored))
+        if (!context.IsAnswered || _seen is null || context.IsEnabled(DynamoDeviations.SegmentIgnored))
             return Read(rows, context);
         var items = Project(Reach(rows, context), context);
         if (!IsPartOf(_seen, items))

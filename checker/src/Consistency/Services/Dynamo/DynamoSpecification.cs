@@ -74,7 +74,7 @@ internal sealed class DynamoSpecification(IReadOnlyList<ServiceExchange> exchang
         return step with
         {
             Run = (rows, context) =>
-                step.Run(rows, context) is var usual && context.Follows(DynamoDeviations.ReservedWord)
+                step.Run(rows, context) is var usual && context.IsEnabled(DynamoDeviations.ReservedWord)
                     ? new Transition(rows)
                     : usual,
         };

@@ -72,7 +72,7 @@ internal sealed class DynamoTable
     public void CheckIndexKeys(JsonObject item, StepContext context)
     {
         var bad = _indexes.Values.SelectMany(index => FindBadKeys(item, index.Keys)).ToList();
-        if (bad.Count > 0 && !(bad.TrueForAll(IsScalar) && context.Follows(DynamoDeviations.IndexKeyUnchecked)))
+        if (bad.Count > 0 && !(bad.TrueForAll(IsScalar) && context.IsEnabled(DynamoDeviations.IndexKeyUnchecked)))
             throw new InvalidDataException("a key does not fit its index");
     }
 

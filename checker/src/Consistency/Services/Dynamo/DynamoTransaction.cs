@@ -32,7 +32,7 @@ internal sealed class DynamoTransaction
     {
         var executed = Execute(rows, context.Now, _writes.ConvertAll(write => write.Run(rows, context)));
         if (_tokenRow is null || rows[_tokenRow] is not { IsNil: false } token
-            || context.Follows(DynamoDeviations.TokenIgnored))
+            || context.IsEnabled(DynamoDeviations.TokenIgnored))
             return executed;
 
         (Rows, JsonObject) ignored =

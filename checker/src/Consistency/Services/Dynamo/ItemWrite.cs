@@ -64,7 +64,7 @@ internal sealed class ItemWrite
 
     /// <summary>The attributes that <c>UPDATED_OLD</c> and <c>UPDATED_NEW</c> return.</summary>
     public IEnumerable<string> FindUpdated(Result result, StepContext context) =>
-        context.Follows(DynamoDeviations.DifferenceReturned)
+        context.IsEnabled(DynamoDeviations.DifferenceReturned)
             ? _updates.Keys.Concat(_table.Keys)
                 .Where(name => !JsonNode.DeepEquals(result.Old?[name], result.New?[name]))
             : _updates.Keys;
@@ -84,7 +84,7 @@ internal sealed class ItemWrite
         }
 
         var onlyRemoves = old is null && _updates.Count > 0 && item.Count == _attributes.Count;
-        return onlyRemoves && context.Follows(DynamoDeviations.NothingCreated) ? null : DynamoValues.Map(item);
+        return onlyRemoves && context.IsEnabled(DynamoDeviations.NothingCreated) ? null : DynamoValues.Map(item);
     }
 
     /// <summary>The item before and after a write, which are the same on an error.</summary>

@@ -70,7 +70,7 @@ internal sealed class UpdateParser(ExpressionScanner words)
         return input =>
         {
             var (one, other) = (NumberIn(first(input.Item)), NumberIn(second(input.Item)));
-            return sign == "-" && other < 0 && input.Context.Follows(DynamoDeviations.NegativeNotSubtracted)
+            return sign == "-" && other < 0 && input.Context.IsEnabled(DynamoDeviations.NegativeNotSubtracted)
                 ? throw Invalid()
                 : Number(sign == "+" ? one + other : one - other);
         };

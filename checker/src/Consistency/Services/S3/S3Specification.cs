@@ -84,7 +84,7 @@ internal sealed class S3Specification : IServiceSpecification
         var (target, source) = (RowOf(request, "CopySource"), $"{request["CopySource"].Text()}\0");
         return new ServiceStep([target, source], (rows, context) =>
         {
-            if (context.Follows(CopiesNothing))
+            if (context.IsEnabled(CopiesNothing))
             {
                 var nothing = OperationValue.Of(OperationValue.Of(""), 0);
                 return Transition.Of(context.Seen(reply), (rows.With(target, nothing), new JsonObject()));

@@ -27,7 +27,7 @@ internal sealed class MessageCounts(SqsQueue queue, JsonObject attributes)
     public Transition Run(Rows rows, StepContext context)
     {
         if (!context.IsAnswered || (queue.IsPartitioned && Array.TrueForAll(_counts, count => count is null or 0)
-            && context.Follows(SqsDeviations.PartitionsUncounted)))
+            && context.IsEnabled(SqsDeviations.PartitionsUncounted)))
             return new Transition(rows);
         var messages = rows.Under(queue.GroupPrefix)
             .SelectMany(row => QueuedMessage.Read(row.Value))

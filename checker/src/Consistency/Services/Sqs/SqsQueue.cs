@@ -91,7 +91,7 @@ internal sealed class SqsQueue
     /// </summary>
     public bool MayOvertake(QueuedMessage message, QueuedMessage earlier)
     {
-        var (own, other) = (FindPlace(message.Body), FindPlace(earlier.Body));
+        var (own, other) = (FindSortKey(message.Body), FindSortKey(earlier.Body));
         return earlier.Receipt is null or ""
             && message.Due.MayCoincide(earlier.Due)
             && (own.Time is null || other.Time is null || own.Time == other.Time)
@@ -99,7 +99,7 @@ internal sealed class SqsQueue
             && (other.Id is null || string.CompareOrdinal(own.Id, other.Id) < 0);
     }
 
-    private (string? Time, string? Id) FindPlace(string body)
+    private (string? Time, string? Id) FindSortKey(string body)
     {
         var received = _received.Values.FirstOrDefault(message => message["Body"].Text() == body);
         var id = (string?)received?["MessageId"] ?? _sent[body].Select(one => one.Id).OfType<string>().FirstOrDefault();

@@ -65,7 +65,7 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
     /// <summary>Removes all messages, and marks the deduplication ids as possibly expired.</summary>
     private static Transition Purge(SqsQueue queue, Rows rows) => new(
         rows.Under(queue.IdPrefix)
-            .Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Far)));
+            .Aggregate(rows.Without(queue.GroupPrefix), (all, id) => all.With(id.Key, -TimeRange.Infinity)));
 
     /// <summary>
     /// Returns one step per accepted message. Batch entries of the same message group must stay in order.
@@ -90,7 +90,7 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
             {
                 if (context.IsAnswered && previous is not null && rows[previous].IsNil)
                     return Transition.Breaks("reorders the entries of a group");
-                if (mayIgnoreScope && rows.Under(id).Any() && context.Follows(SqsDeviations.ScopeIgnored))
+                if (mayIgnoreScope && rows.Under(id).Any() && context.IsEnabled(SqsDeviations.ScopeIgnored))
                     return new Transition(rows);
                 var message = new QueuedMessage(body, context.Now.Add(delay));
                 var added = rows.With(sent, context.Now.Earliest + DeduplicationInterval)
@@ -131,16 +131,16 @@ internal sealed class SqsSpecification(IEnumerable<ServiceExchange> exchanges) :
 
             var wasDelivered =
                 !rows[queue.IdPrefix + group].IsNil && messages.TrueForAll(one => one.Receipt is not null);
-            if (!queue.IsFifo && wasDelivered && context.Follows(SqsDeviations.DeliveredAgain))
+            if (!queue.IsFifo && wasDelivered && context.IsEnabled(SqsDeviations.DeliveredAgain))
                 return new Transition(rows);
             var bodies = received[group].Select(one => one["Body"].Text()).ToList();
             if (!bodies.TrueForAll(body => messages.Exists(message => message.Body == body)))
                 return Transition.Breaks("returns a message that the queue does not hold");
-            if (isRetry && context.Follows(SqsDeviations.ReceiveRetried))
+            if (isRetry && context.IsEnabled(SqsDeviations.ReceiveRetried))
                 return new Transition(rows);
             if (!messages.Take(bodies.Count).Select(message => message.Body).SequenceEqual(bodies))
             {
-                if (Overtake(queue, messages, bodies) is not { } sorted || !context.Follows(SqsDeviations.OrderedById))
+                if (Overtake(queue, messages, bodies) is not { } sorted || !context.IsEnabled(SqsDeviations.OrderedById))
                     return Transition.Breaks("skips an earlier message of the group");
                 rows = rows.With(group, QueuedMessage.Write(sorted));
             }

@@ -21,9 +21,9 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Analyses;
 internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forbidden, CheckBudget budget)
 {
     /// <summary>The estimated working memory per transaction step, in bytes.</summary>
-    private const int BytesAStep = 40;
+    private const int BytesPerStep = 40;
 
-    private const int BytesATransaction = 48;
+    private const int BytesPerTransaction = 48;
 
     /// <summary>The transaction count up to which the shortcut of trying real-time order first is skipped.</summary>
     private const int FewTransactions = 200;
@@ -53,7 +53,7 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
     /// <exception cref="UndecidedException">A limit was hit.</exception>
     public void Run()
     {
-        budget.Reserve(((long)table.Steps.Length * BytesAStep) + ((long)table.Count * BytesATransaction));
+        budget.Reserve(((long)table.Steps.Length * BytesPerStep) + ((long)table.Count * BytesPerTransaction));
         var index = new KeyIndex(table);
         budget.CheckTime();
         var chains = new StepChains(table);
@@ -88,7 +88,7 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
     /// </summary>
     protected void RequireUniqueWrites(KeyIndex index, int writtenTwice)
     {
-        if (writtenTwice == WriterLookup.Nobody)
+        if (writtenTwice == WriterLookup.NoWriter)
             return;
         Log.Clear();
         throw new UndecidedException(
@@ -124,15 +124,15 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         if (found)
             CheckAfterCycles(index, dependencies.Proof);
         else if (isCleanSoFar && forbidden.NeedsMoreThanCycles)
-            LookFurther(index, chains, graph, dependencies);
+            CheckBeyondCycles(index, chains, graph, dependencies);
     }
 
     /// <summary>
     /// Checks for anomalies that are not cycles of known dependencies, by version order search or visibility checks.
     /// </summary>
-    private void LookFurther(KeyIndex index, StepChains chains, DependencyGraph graph, Dependencies dependencies)
+    private void CheckBeyondCycles(KeyIndex index, StepChains chains, DependencyGraph graph, Dependencies dependencies)
     {
-        if (forbidden.AsksForOneOrder)
+        if (forbidden.RequiresCommitOrder)
         {
             TryOrders(index, graph, dependencies);
             return;
@@ -145,7 +145,7 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
             new VisibilityCheck(index, reads, facts, IsCommitted, dependencies.Proof, Log, budget).Check(graph, forbidden.Contains(AnomalyName.CausalityViolation));
         }
 
-        IsPartlyDecided = !forbidden.IsDecided && !Log.Counts.Keys.Any(forbidden.Contains) && !HoldsSomethingStronger(index, graph, dependencies);
+        IsPartlyDecided = !forbidden.IsDecided && !Log.Counts.Keys.Any(forbidden.Contains) && !SatisfiesStrongerModel(index, graph, dependencies);
     }
 
     private (DependencyGraph Graph, Dependencies Dependencies) BuildGraph(KeyIndex index, StepChains chains, OrderLevel level, CheckBudget within)
@@ -174,16 +174,16 @@ internal abstract class Analysis(TransactionTable table, ForbiddenAnomalies forb
         var cycles = new CycleText(table, dependencies.Proof);
         if (forbidden.Rule == CommitRule.Prefix && CycleSearch.FindFork(graph, table.Model == TransactionModel.ListAppend, budget) is { } fork)
             Log.Add(AnomalyName.LongFork, () => cycles.Describe(fork) with { Name = AnomalyName.LongFork });
-        else if (choices.FindArgument() is var (involved, steps))
+        else if (choices.FindProof() is var (involved, steps))
             new ChoiceText(index, involved, cycles).AddTo(Log, steps);
         else
-            Log.Add(forbidden.Gravest, () => ChoiceText.WithoutArgument(index, pairs, choices.Involved, forbidden.Gravest));
+            Log.Add(forbidden.FallbackAnomaly, () => ChoiceText.WithoutProof(index, pairs, choices.UnsatisfiableCore, forbidden.FallbackAnomaly));
     }
 
     /// <summary>
     /// Checks whether the history satisfies a stronger, fully decidable model, which implies the requested one.
     /// </summary>
-    private bool HoldsSomethingStronger(KeyIndex index, DependencyGraph graph, Dependencies dependencies)
+    private bool SatisfiesStrongerModel(KeyIndex index, DependencyGraph graph, Dependencies dependencies)
     {
         var attempt = budget.Half();
         try

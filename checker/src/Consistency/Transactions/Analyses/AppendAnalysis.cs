@@ -46,7 +46,7 @@ internal sealed class AppendAnalysis(TransactionTable table, ForbiddenAnomalies 
         var snapshots = new ListSnapshots(Table, chains);
         return new VersionFacts(SourceOf, IsBefore);
 
-        int SourceOf(int step) => snapshots.Of(step) is not { } read ? WriterLookup.Nobody : read.Length == 0 ? RegisterSources.Initial : Orders.LastWriter(read);
+        int SourceOf(int step) => snapshots.Of(step) is not { } read ? WriterLookup.NoWriter : read.Length == 0 ? RegisterSources.Initial : Orders.LastWriter(read);
 
         // Unread appends come after all appends that were read.
         bool IsBefore(int write, int other) => Orders.PositionOf(write) >= 0 && (Orders.PositionOf(other) < 0 || Orders.PositionOf(write) < Orders.PositionOf(other));

@@ -36,14 +36,14 @@ internal sealed class RegisterAnalysis(TransactionTable table, ForbiddenAnomalie
         // A version is identified by its write step, and the initial version by its key.
         long? VersionOf(int step) => Sources.Of(step) switch
         {
-            WriterLookup.Nobody => null,
+            WriterLookup.NoWriter => null,
             RegisterSources.Initial => -1L - Table.Steps[step].Key,
             var write => write,
         };
     }
 
     protected override VersionFacts FactsOf(KeyIndex index, StepChains chains) =>
-        new(step => chains.IsExternal(step) ? Sources.Of(step) : WriterLookup.Nobody, (_, _) => false);
+        new(step => chains.IsExternal(step) ? Sources.Of(step) : WriterLookup.NoWriter, (_, _) => false);
 
     protected override Dependencies AddDependencies(KeyIndex index, StepChains chains, EdgeList edges, OrderLevel level, CheckBudget within)
     {

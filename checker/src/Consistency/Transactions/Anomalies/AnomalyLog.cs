@@ -4,7 +4,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Anomalies;
 internal sealed class AnomalyLog
 {
     /// <summary>The number of examples kept per anomaly type.</summary>
-    public const int KeptOfName = 5;
+    public const int ExamplesPerType = 5;
 
     private readonly List<Anomaly> _kept = [];
     private readonly SortedDictionary<string, long> _counts = new(StringComparer.Ordinal);
@@ -20,7 +20,7 @@ internal sealed class AnomalyLog
     }
 
     /// <summary>Copies from another log the wanted anomaly types that this log lacks.</summary>
-    public void TakeOthers(AnomalyLog other, Func<string, bool> isWanted)
+    public void MergeNewTypes(AnomalyLog other, Func<string, bool> isWanted)
     {
         var names = other.Counts.Keys.Where(name => isWanted(name) && !_counts.ContainsKey(name)).ToHashSet(StringComparer.Ordinal);
         _kept.AddRange(other.Kept.Where(anomaly => names.Contains(anomaly.Name)));
@@ -39,7 +39,7 @@ internal sealed class AnomalyLog
     {
         var count = _counts.GetValueOrDefault(name) + 1;
         _counts[name] = count;
-        if (count > KeptOfName && !DropLonger(name, size))
+        if (count > ExamplesPerType && !DropLonger(name, size))
             return;
         _kept.Add(describe());
     }

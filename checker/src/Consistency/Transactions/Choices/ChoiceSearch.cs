@@ -23,23 +23,23 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
     private readonly List<int> _trail = [];
 
     /// <summary>An optional list that receives the proof steps.</summary>
-    public List<ChoiceStep>? Argument { get; init; }
+    public List<ChoiceStep>? ProofSteps { get; init; }
 
     private ChoiceStep? Failure { get; set; }
 
     /// <exception cref="UndecidedException">A limit was hit.</exception>
     public bool HasOrder()
     {
-        if (SettleWhatMustBe() && SettleTheRest())
+        if (AssignForcedPairs() && AssignRemainingPairs())
             return true;
-        Argument?.Add(Failure!);
+        ProofSteps?.Add(Failure!);
         return false;
     }
 
     /// <summary>
     /// Repeatedly fixes the pairs with only one possible order, until progress slows. Returns false on a contradiction.
     /// </summary>
-    private bool SettleWhatMustBe()
+    private bool AssignForcedPairs()
     {
         while (true)
         {
@@ -55,7 +55,7 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         }
     }
 
-    private bool SettleTheRest()
+    private bool AssignRemainingPairs()
     {
         for (var pair = 0; pair < pairs.Count; pair++)
         {
@@ -86,12 +86,12 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
         if (likely is not null || other is not null)
         {
             var cycle = likely ?? other!;
-            Argument?.Add(new ChoiceStep(pair, likely is null, ChoiceStepKind.Deduced, [cycle]));
+            ProofSteps?.Add(new ChoiceStep(pair, likely is null, ChoiceStepKind.Deduced, [cycle]));
             Settle(pair, likely is null, DecisionsOf(cycle, pair));
         }
         else if (!isSure)
         {
-            Argument?.Add(new ChoiceStep(pair, IsLikely: true, ChoiceStepKind.Supposed, []));
+            ProofSteps?.Add(new ChoiceStep(pair, IsLikely: true, ChoiceStepKind.Supposed, []));
             Settle(pair, isLikely: true, [pair]);
         }
 
@@ -115,7 +115,7 @@ internal sealed class ChoiceSearch(ChoiceGraph graph, OpenPairs pairs, KeyIndex 
             _choices[undone] = null;
         _trail.RemoveRange(last, _trail.Count - last);
         decisions.Remove(turned);
-        Argument?.Add(new ChoiceStep(turned, !isLikely, ChoiceStepKind.Concluded, failure.Cycles) { Conflict = failure.Pair });
+        ProofSteps?.Add(new ChoiceStep(turned, !isLikely, ChoiceStepKind.Concluded, failure.Cycles) { Conflict = failure.Pair });
         Settle(turned, !isLikely, [.. decisions]);
         pair = turned;
         return true;

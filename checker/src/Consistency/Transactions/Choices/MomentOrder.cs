@@ -56,7 +56,7 @@ internal sealed class MomentOrder
     {
         if (from == to)
             return false;
-        if (_placeOf[from] > _placeOf[to] && !MoveBehind(to, from, cycle))
+        if (_placeOf[from] > _placeOf[to] && !MoveAfter(to, from, cycle))
             return false;
         _added.Add((from, to, _firstAdded[from], label));
         _firstAdded[from] = _added.Count - 1;
@@ -64,7 +64,7 @@ internal sealed class MomentOrder
     }
 
     /// <summary>Removes the edges added since the checkpoint <c>mark</c>. The current order remains valid.</summary>
-    public void CutBack(int mark)
+    public void RollBack(int mark)
     {
         for (var edge = _added.Count - 1; edge >= mark; edge--)
             _firstAdded[_added[edge].From] = _added[edge].Next;
@@ -74,7 +74,7 @@ internal sealed class MomentOrder
     /// <summary>
     /// Moves a node and its descendants after <c>other</c>. Returns false if <c>other</c> is a descendant.
     /// </summary>
-    private bool MoveBehind(int node, int other, List<int> cycle)
+    private bool MoveAfter(int node, int other, List<int> cycle)
     {
         var (first, last) = (_placeOf[node], _placeOf[other]);
         if (Reaches(node, other, last))

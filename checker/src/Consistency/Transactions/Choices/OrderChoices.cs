@@ -21,7 +21,7 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
     /// The write pairs that form an unsatisfiable core after a failed search; empty if the known dependencies already
     /// have a cycle.
     /// </summary>
-    public IReadOnlyCollection<int> Involved { get; private set; } = [];
+    public IReadOnlyCollection<int> UnsatisfiableCore { get; private set; } = [];
 
     /// <exception cref="UndecidedException">A limit was hit.</exception>
     public bool HasOrder()
@@ -29,13 +29,13 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
         try
         {
             var moments = new Moments(graph.Count, rule, infersMissed: index.Table.Model == TransactionModel.ListAppend);
-            if (MomentOrder.Create(new MomentEdges(graph, moments), DueOf(moments), budget) is not { } order)
+            if (MomentOrder.Create(new MomentEdges(graph, moments), DeadlinesOf(moments), budget) is not { } order)
                 return false;
             pairs.Sort();
             var solver = new PairSolver(order, moments, pairs, index, budget);
             if (solver.HasOrder())
                 return true;
-            Involved = solver.Involved;
+            UnsatisfiableCore = solver.Involved;
             return false;
         }
         catch (UndecidedException e)
@@ -51,17 +51,17 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
     /// Builds a readable proof after <see cref="HasOrder"/> returned false. Returns null for prefix consistency or if
     /// none is found within the budget.
     /// </summary>
-    public (OpenPairs Pairs, List<ChoiceStep> Steps)? FindArgument()
+    public (OpenPairs Pairs, List<ChoiceStep> Steps)? FindProof()
     {
         if (rule == CommitRule.Prefix)
             return null;
         try
         {
             var within = budget.Half();
-            var involved = pairs.Only(Involved);
+            var involved = pairs.Only(UnsatisfiableCore);
             var known = new ChoiceGraph(graph, DependencyMask.All, allowsAdjacentAnti: rule == CommitRule.Snapshot, within);
             var steps = new List<ChoiceStep>();
-            return new ChoiceSearch(known, involved, index, within) { Argument = steps }.HasOrder() ? null : (involved, steps);
+            return new ChoiceSearch(known, involved, index, within) { ProofSteps = steps }.HasOrder() ? null : (involved, steps);
         }
         catch (UndecidedException)
         {
@@ -72,7 +72,7 @@ internal sealed class OrderChoices(KeyIndex index, DependencyGraph graph, OpenPa
     /// <summary>
     /// Uses each transaction's completion as the deadline of its read and commit points. Begin points have none.
     /// </summary>
-    private int[] DueOf(Moments moments)
+    private int[] DeadlinesOf(Moments moments)
     {
         var due = new int[moments.NodeCount];
         Array.Fill(due, int.MaxValue);

@@ -42,7 +42,7 @@ internal sealed class PairChoices
     }
 
     /// <summary>Takes the next assigned literal that has not been propagated.</summary>
-    /// <param name="mark">The graph checkpoint before propagation, which <see cref="CutBack"/> returns.</param>
+    /// <param name="mark">The graph checkpoint before propagation, which <see cref="Backjump"/> returns.</param>
     public bool TryTakeNew(int mark, out int literal)
     {
         literal = Open;
@@ -58,7 +58,7 @@ internal sealed class PairChoices
     /// Derives the first-UIP clause from a conflict. The asserting literal comes first, then one from the backjump
     /// level.
     /// </summary>
-    public int[] Explain(int[] conflict, Clauses clauses)
+    public int[] AnalyzeConflict(int[] conflict, Clauses clauses)
     {
         var (seen, learnt) = (new HashSet<int>(), new List<int> { Open });
         var (clause, at, here) = (conflict, _trail.Count, 0);
@@ -93,7 +93,7 @@ internal sealed class PairChoices
 
     /// <summary>Backjumps to the decision level at which the learned clause becomes unit.</summary>
     /// <returns>The graph checkpoint to restore.</returns>
-    public int CutBack(int[] learnt, int mark, ref int next)
+    public int Backjump(int[] learnt, int mark, ref int next)
     {
         var level = learnt.Length > 1 ? _levels[Literal.PairOf(learnt[1])] : 0;
         for (var at = _trail.Count - 1; at >= _begins[level]; at--)

@@ -22,40 +22,40 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     public SortedSet<int> Involved { get; } = [];
 
     /// <exception cref="UndecidedException">A limit was hit.</exception>
-    public bool HasOrder() => SettleSingles() && SettleAll();
+    public bool HasOrder() => ProbePairs() && SettleAll();
 
     /// <summary>
     /// Probes each pair alone to find forced orders early, since finding one later would undo all guesses. Returns
     /// false on a contradiction.
     /// </summary>
-    private bool SettleSingles()
+    private bool ProbePairs()
     {
         for (var pair = 0; pair < pairs.Count; pair++)
         {
             if (_choices.IsChosen(pair))
                 continue;
             _choices.BeginLevel();
-            _choices.Choose(Literal.Of(pair, IsLikely(pair)), Clauses.None);
+            _choices.Choose(Literal.Of(pair, LikelyCommitsFirst(pair)), Clauses.None);
             var conflict = FindConflict();
             if (conflict is null)
             {
-                order.CutBack(_choices.CutBack([Literal.Of(pair, IsLikely(pair))], order.Mark, ref _next));
+                order.RollBack(_choices.Backjump([Literal.Of(pair, LikelyCommitsFirst(pair))], order.Mark, ref _next));
                 continue;
             }
 
-            Note(conflict);
+            RecordConflict(conflict);
             Learn(conflict);
             var contradiction = FindConflict();
             if (contradiction is null)
                 continue;
-            Note(contradiction);
+            RecordConflict(contradiction);
             return false;
         }
 
         return true;
     }
 
-    private void Note(int[] conflict)
+    private void RecordConflict(int[] conflict)
     {
         foreach (var literal in conflict)
             Involved.Add(Literal.PairOf(literal));
@@ -67,7 +67,7 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
         {
             if (FindConflict() is { } conflict)
             {
-                Note(conflict);
+                RecordConflict(conflict);
                 if (_choices.Level == 0)
                     return false;
                 Learn(conflict);
@@ -75,7 +75,7 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
             else if (NextPair() is var pair and >= 0)
             {
                 _choices.BeginLevel();
-                _choices.Choose(Literal.Of(pair, IsLikely(pair)), Clauses.None);
+                _choices.Choose(Literal.Of(pair, LikelyCommitsFirst(pair)), Clauses.None);
             }
             else
             {
@@ -87,7 +87,7 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     /// <summary>
     /// Checks whether the pair's likely write commits first in the current order, which is the cheaper guess.
     /// </summary>
-    private bool IsLikely(int pair) => order.IsBefore(moments.Commit(index.TransactionOf[pairs[pair].Likely]), moments.Commit(index.TransactionOf[pairs[pair].Other]));
+    private bool LikelyCommitsFirst(int pair) => order.IsBefore(moments.Commit(index.TransactionOf[pairs[pair].Likely]), moments.Commit(index.TransactionOf[pairs[pair].Other]));
 
     private int NextPair()
     {
@@ -141,10 +141,10 @@ internal sealed class PairSolver(MomentOrder order, Moments moments, OpenPairs p
     /// <summary>Learns a clause from a conflict, backjumps, and asserts the clause's first literal.</summary>
     private void Learn(int[] conflict)
     {
-        var learnt = _choices.Explain(conflict, _clauses);
+        var learnt = _choices.AnalyzeConflict(conflict, _clauses);
         foreach (var literal in learnt)
             _urgent.Push(Literal.PairOf(literal));
-        order.CutBack(_choices.CutBack(learnt, order.Mark, ref _next));
+        order.RollBack(_choices.Backjump(learnt, order.Mark, ref _next));
         _choices.Choose(learnt[0], _clauses.Add(learnt));
     }
 }

@@ -16,7 +16,7 @@ internal sealed class RegisterPairs(KeyIndex index, RegisterOrders orders, Order
     {
         for (var key = 0; key < index.KeyCount; key++)
         {
-            orders.TurnTo(key);
+            orders.LoadKey(key);
             _known.Clear();
             foreach (var edge in orders.Edges)
                 _known.Add((edge.From, edge.To));

@@ -30,25 +30,25 @@ internal sealed class ForbiddenAnomalies(ConsistencyModel model, TransactionOpti
     };
 
     /// <summary>Whether the model requires serializability, meaning that it forbids G2-item.</summary>
-    public bool AsksForSerialOrder => Contains(CycleClass.G2Item, Level);
+    public bool RequiresSerialOrder => Contains(CycleClass.G2Item, Level);
 
     /// <summary>Whether the model requires a total commit order, meaning that it forbids long forks.</summary>
-    public bool AsksForOneOrder => Contains(AnomalyName.LongFork);
+    public bool RequiresCommitOrder => Contains(AnomalyName.LongFork);
 
     /// <summary>Whether finding cycles of known dependencies is insufficient to check the model.</summary>
-    public bool NeedsMoreThanCycles => AsksForOneOrder || Contains(AnomalyName.FracturedRead) || !IsDecided;
+    public bool NeedsMoreThanCycles => RequiresCommitOrder || Contains(AnomalyName.FracturedRead) || !IsDecided;
 
     /// <summary>The model's constraint on read and commit points: serial, snapshot or prefix.</summary>
-    public CommitRule Rule => AsksForSerialOrder ? CommitRule.Serial : Contains(CycleClass.GNonadjacent, Level) ? CommitRule.Snapshot : CommitRule.Prefix;
+    public CommitRule Rule => RequiresSerialOrder ? CommitRule.Serial : Contains(CycleClass.GNonadjacent, Level) ? CommitRule.Snapshot : CommitRule.Prefix;
 
     /// <summary>The commit rule, snapshot or serial, that suffices to prove the model satisfied.</summary>
-    public CommitRule Sufficient => AsksForSerialOrder || !ConsistencyModels.Implies("strong-snapshot-isolation", model) ? CommitRule.Serial : CommitRule.Snapshot;
+    public CommitRule Sufficient => RequiresSerialOrder || !ConsistencyModels.Implies("strong-snapshot-isolation", model) ? CommitRule.Serial : CommitRule.Snapshot;
 
     /// <summary>Whether the checker can find every anomaly that the model forbids.</summary>
-    public bool IsDecided => AsksForOneOrder || (options.Anomalies.IsEmpty && !ConsistencyTable.PartlyDecided.Contains(model.Name));
+    public bool IsDecided => RequiresCommitOrder || (options.Anomalies.IsEmpty && !ConsistencyTable.PartlyDecided.Contains(model.Name));
 
     /// <summary>The anomaly name to report if no valid commit order exists and no specific cycle is known.</summary>
-    public string Gravest => Rule == CommitRule.Prefix ? AnomalyName.LongFork : CycleName.Of(AsksForSerialOrder ? CycleClass.G2Item : CycleClass.GNonadjacent, Level);
+    public string FallbackAnomaly => Rule == CommitRule.Prefix ? AnomalyName.LongFork : CycleName.Of(RequiresSerialOrder ? CycleClass.G2Item : CycleClass.GNonadjacent, Level);
 
     public bool Contains(string anomaly) => _names.Contains(anomaly);
 

@@ -36,7 +36,7 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
             if (found is null)
                 continue;
             yield return found;
-            foreach (var milder in level == OrderLevel.Data ? FindBeside(part, found.Class) : [])
+            foreach (var milder in level == OrderLevel.Data ? FindLessSevere(part, found.Class) : [])
                 yield return milder;
 
             // At higher order levels, report only more severe classes.
@@ -44,13 +44,13 @@ internal sealed class CycleSearch(DependencyGraph graph, ForbiddenAnomalies forb
             shortest = Math.Min(shortest, found.Nodes.Length);
         }
 
-        if (shortest > ShortestCycle.Fewest && FindWithin(part, DependencyMask.Of(forbidden.Level, AllKinds)) is { } other
+        if (shortest > ShortestCycle.MinLength && FindWithin(part, DependencyMask.Of(forbidden.Level, AllKinds)) is { } other
             && other.Nodes.Length < shortest && forbidden.Contains(other.Class, other.Level))
             yield return other;
     }
 
     /// <summary>Finds G1c and G-single cycles in addition to a more severe one, as Elle does.</summary>
-    private IEnumerable<Cycle> FindBeside(DependencyGraph part, CycleClass found)
+    private IEnumerable<Cycle> FindLessSevere(DependencyGraph part, CycleClass found)
     {
         var search = new ShortestCycle(part, budget);
         var seen = Seen(OrderLevel.Data);

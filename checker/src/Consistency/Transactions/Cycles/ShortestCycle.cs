@@ -8,22 +8,22 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
 {
     /// <summary>The minimum possible cycle length.</summary>
-    public const int Fewest = 2;
+    public const int MinLength = 2;
 
     /// <summary>The maximum number of edges examined in one search for a shorter or more specific cycle.</summary>
-    private const long Patience = 20_000_000;
+    private const long MaxEdgesExamined = 20_000_000;
 
     /// <summary>Returns the shortest cycle found in a component that is strongly connected under the mask.</summary>
     public Cycle Within(ReadOnlySpan<int> component, DependencyMask mask)
     {
         var part = graph.Induce(component);
-        var search = new PathSearch(part, mask, new StepAllowance(Patience, budget));
+        var search = new PathSearch(part, mask, new StepAllowance(MaxEdgesExamined, budget));
 
         // The first search has no step limit. It must succeed, since every node lies on a cycle.
         var best = new PathSearch(part, mask, new StepAllowance(long.MaxValue, budget)).Find(0, node => node == 0, int.MaxValue)
             ?? throw new UndecidedException("time-limit",
                 "There is a dependency cycle, but the time limit was reached before it was located.");
-        for (var start = 1; start < part.Count && best.Length - 1 > Fewest; start++)
+        for (var start = 1; start < part.Count && best.Length - 1 > MinLength; start++)
             best = search.Find(start, node => node == start, best.Length - 2) ?? best;
         return Cycle.Through(graph, Name(best.AsSpan()[..^1], component), mask);
     }
@@ -34,10 +34,10 @@ internal sealed class ShortestCycle(DependencyGraph graph, CheckBudget budget)
     /// </summary>
     public Cycle? WithOne(DependencyMask one, DependencyMask others)
     {
-        var search = new PathSearch(graph, others, new StepAllowance(Patience, budget));
+        var search = new PathSearch(graph, others, new StepAllowance(MaxEdgesExamined, budget));
         var sources = Sources(one);
         ImmutableArray<int>? best = null;
-        for (var start = 0; start < graph.Count && best?.Length != Fewest; start++)
+        for (var start = 0; start < graph.Count && best?.Length != MinLength; start++)
         {
             if (sources[start] is { } from)
                 best = search.Find(start, from.Contains, best is { } known ? known.Length - 2 : int.MaxValue) ?? best;

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Cycles;
 /// </summary>
 internal sealed class StepAllowance(long steps, CheckBudget budget)
 {
-    private const int StepsBetweenLooks = 1 << 12;
+    private const int StepsBetweenTimeChecks = 1 << 12;
 
     private long _left = steps;
     private long _nextLook = steps;
@@ -18,7 +18,7 @@ internal sealed class StepAllowance(long steps, CheckBudget budget)
         _left -= count;
         if (_left > 0 && _left <= _nextLook)
         {
-            _nextLook = _left - StepsBetweenLooks;
+            _nextLook = _left - StepsBetweenTimeChecks;
             if (budget.TimeIsUp)
                 _left = 0;
         }

@@ -59,7 +59,7 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
             return null;
         var (found, key) = (_snapshots.Of(step), TransactionText.KeyAt(_table, step));
         var read = found ?? ListRead.Unpack(_table.Steps[step].Value);
-        var writer = found is not null ? LastCommitted(step, read) : read.Length == 0 ? WriterLookup.Nobody : orders.LastWriter(read);
+        var writer = found is not null ? LastCommitted(step, read) : read.Length == 0 ? WriterLookup.NoWriter : orders.LastWriter(read);
         return writer >= 0 && index.TransactionOf[writer] == earlier.Transaction
             ? $"{later.Name} read {key} as {TransactionText.List(_table, read)}, whose {TransactionText.ValueAt(_table, writer)} was appended by {earlier.Name}"
             : null;
@@ -81,7 +81,7 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
     private int? NextIn(int step, int position, int transaction)
     {
         var key = _table.Steps[step].Key;
-        if (orders.IsContested(key))
+        if (orders.HasConflictingReads(key))
             return null;
         foreach (var writer in orders.Of(key)[position..])
         {
@@ -96,8 +96,8 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
     private int LastCommitted(int step, ListRead read)
     {
         if (read.Length == 0)
-            return WriterLookup.Nobody;
-        if (orders.IsContested(_table.Steps[step].Key))
+            return WriterLookup.NoWriter;
+        if (orders.HasConflictingReads(_table.Steps[step].Key))
             return orders.LastWriter(read);
         var order = orders.Of(_table.Steps[step].Key)[..read.Length];
         for (var i = order.Length - 1; i >= 0; i--)
@@ -106,10 +106,10 @@ internal sealed class AppendProof(KeyIndex index, StepChains chains, AppendOrder
                 return order[i];
         }
 
-        return WriterLookup.Nobody;
+        return WriterLookup.NoWriter;
     }
 
-    private bool IsCommitted(int writer) => writer != WriterLookup.Nobody && committed[index.TransactionOf[writer]];
+    private bool IsCommitted(int writer) => writer != WriterLookup.NoWriter && committed[index.TransactionOf[writer]];
 
     private IEnumerable<int> StepsOf(NamedTransaction transaction) => Range(transaction.Transaction);
 

@@ -29,7 +29,7 @@ internal sealed class ChoiceText(KeyIndex index, OpenPairs pairs, CycleText cycl
     /// <summary>
     /// Creates an anomaly that only lists the transactions involved, for when no step-by-step proof is available.
     /// </summary>
-    public static Anomaly WithoutArgument(KeyIndex index, OpenPairs pairs, IReadOnlyCollection<int> involved, string name)
+    public static Anomaly WithoutProof(KeyIndex index, OpenPairs pairs, IReadOnlyCollection<int> involved, string name)
     {
         var transactions = involved.SelectMany(pair => new[] { pairs[pair].Likely, pairs[pair].Other }).Select(step => index.TransactionOf[step]).Distinct().Order().ToArray();
         return new Anomaly(

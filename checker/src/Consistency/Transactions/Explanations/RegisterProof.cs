@@ -17,13 +17,13 @@ internal sealed class RegisterProof(KeyIndex index, RegisterSources sources, Reg
     {
         foreach (var key in KeysOf(earlier.Transaction))
         {
-            orders.TurnTo(key);
+            orders.LoadKey(key);
             var text = dependency.Kind switch
             {
                 DependencyKind.WriteRead => ExplainRead(key, earlier, later),
                 DependencyKind.ReadWrite => ExplainMissed(key, earlier, later, dependency.Level),
                 DependencyKind.Inferred => ExplainOrder(earlier, later, key, edge => edge.IsAssumed && edge.Level == dependency.Level),
-                DependencyKind.WriteWrite => ExplainOrder(earlier, later, key, edge => orders.IsGranted(edge)),
+                DependencyKind.WriteWrite => ExplainOrder(earlier, later, key, edge => orders.FollowsFromKeyOrder(edge)),
                 _ => null,
             };
             if (text is not null)

@@ -25,7 +25,7 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
     {
         for (var key = 0; key < index.KeyCount; key++)
         {
-            var isContested = orders.IsContested(key);
+            var isContested = orders.HasConflictingReads(key);
             if (!isContested)
                 AddWrites(key);
             foreach (var step in index.StepsOf(key))
@@ -42,12 +42,12 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
 
     private void AddWrites(int key)
     {
-        var last = WriterLookup.Nobody;
+        var last = WriterLookup.NoWriter;
         foreach (var writer in orders.Of(key))
         {
             if (!IsCommitted(writer))
                 continue;
-            if (last != WriterLookup.Nobody)
+            if (last != WriterLookup.NoWriter)
                 edges.Add(index.TransactionOf[last], index.TransactionOf[writer], DependencyKind.WriteWrite);
             last = writer;
         }
@@ -55,7 +55,7 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
         FindUnread(key);
         _isSparse = level == OrderLevel.RealTime && (long)_unread.Count * index.StepsOf(key).Length > ManyEdges;
         _firstOver = _isSparse ? _unread.MinBy(EndOf) : NoTransaction;
-        if (last == WriterLookup.Nobody)
+        if (last == WriterLookup.NoWriter)
             return;
         foreach (var transaction in _unread)
             edges.Add(index.TransactionOf[last], transaction, DependencyKind.WriteWrite);
@@ -140,7 +140,7 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
             budget.CountSteps(1);
         }
 
-        return WriterLookup.Nobody;
+        return WriterLookup.NoWriter;
     }
 
     private int LastCommitted(ReadOnlySpan<int> writers)
@@ -152,8 +152,8 @@ internal sealed class AppendEdges(KeyIndex index, StepChains chains, AppendOrder
             budget.CountSteps(1);
         }
 
-        return WriterLookup.Nobody;
+        return WriterLookup.NoWriter;
     }
 
-    private bool IsCommitted(int writer) => writer != WriterLookup.Nobody && committed[index.TransactionOf[writer]];
+    private bool IsCommitted(int writer) => writer != WriterLookup.NoWriter && committed[index.TransactionOf[writer]];
 }

@@ -7,7 +7,7 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.Graphs;
 internal sealed class EdgeList(CheckBudget budget)
 {
     private const int FirstCapacity = 1 << 10;
-    private const int BytesAnEdge = (2 * sizeof(int)) + 1;
+    private const int BytesPerEdge = (2 * sizeof(int)) + 1;
 
     private int[] _from = new int[FirstCapacity];
     private int[] _to = new int[FirstCapacity];
@@ -39,7 +39,7 @@ internal sealed class EdgeList(CheckBudget budget)
         var capacity = checked(Count * 2);
 
         // Reserve double, for the graph that is built from this list.
-        budget.Reserve(2L * (capacity - Count) * BytesAnEdge);
+        budget.Reserve(2L * (capacity - Count) * BytesPerEdge);
         budget.CheckTime();
         Array.Resize(ref _from, capacity);
         Array.Resize(ref _to, capacity);

@@ -15,7 +15,7 @@ internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterS
     {
         for (var key = 0; key < index.KeyCount; key++)
         {
-            orders.TurnTo(key);
+            orders.LoadKey(key);
             AddReads();
             AddLaterReads(key);
             AddFirstWrites();
@@ -74,7 +74,7 @@ internal sealed class RegisterEdges(KeyIndex index, StepChains chains, RegisterS
         if (edge.To == RegisterSources.Initial)
             return;
         var writer = index.TransactionOf[edge.To];
-        if (edge.From >= 0 && orders.IsGranted(edge))
+        if (edge.From >= 0 && orders.FollowsFromKeyOrder(edge))
             edges.Add(index.TransactionOf[edge.From], writer, DependencyKind.WriteWrite);
         else if (edge.IsAssumed && edge.From >= 0)
             edges.Add(index.TransactionOf[edge.From], writer, DependencyKind.Inferred, edge.Level);

@@ -35,14 +35,14 @@ internal sealed class LongMap
 
     public int Find(long key)
     {
-        var place = Place(key);
+        var place = FindSlot(key);
         return _values[place];
     }
 
     /// <summary>Returns a key's value, first adding <paramref name="value"/> if the key is absent.</summary>
     public int FindOrAdd(long key, int value)
     {
-        var place = Place(key);
+        var place = FindSlot(key);
         if (_values[place] != Missing)
             return _values[place];
         _keys[place] = key;
@@ -53,9 +53,9 @@ internal sealed class LongMap
     }
 
     /// <summary>Overwrites the value of a key that must already be present.</summary>
-    public void Replace(long key, int value) => _values[Place(key)] = value;
+    public void Replace(long key, int value) => _values[FindSlot(key)] = value;
 
-    private int Place(long key)
+    private int FindSlot(long key)
     {
         var place = (int)(((ulong)key * 0x9E3779B97F4A7C15) >> _shift);
         while (_values[place] != Missing && _keys[place] != key)

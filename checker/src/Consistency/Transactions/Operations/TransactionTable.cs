@@ -16,7 +16,7 @@ public sealed class TransactionTable
     private readonly StepSyntax _syntax;
     private readonly List<Step> _parsed = [];
     private readonly HistoryNeeds _needs;
-    private readonly NamelessCalls _nameless;
+    private readonly SyntheticProcesses _nameless;
 
     public TransactionTable(TransactionModel model)
         : this(model, HistoryNeeds.OnlyTime)
@@ -38,7 +38,7 @@ public sealed class TransactionTable
 
     private TransactionTable(TransactionModel model, HistoryNeeds needs, ValueCodes codes)
     {
-        (_needs, _nameless) = (needs, new NamelessCalls(needs));
+        (_needs, _nameless) = (needs, new SyntheticProcesses(needs));
         Model = model;
         Codes = codes;
         Keys = new KeyNumbers(codes);

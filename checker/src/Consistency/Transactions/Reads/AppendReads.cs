@@ -50,7 +50,7 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
 
     private void CheckLastElement(int step, ListRead read)
     {
-        if (read.Length == 0 || orders.LastWriter(read) is var writer && writer == WriterLookup.Nobody)
+        if (read.Length == 0 || orders.LastWriter(read) is var writer && writer == WriterLookup.NoWriter)
             return;
         if (index.TransactionOf[writer] != index.TransactionOf[step] && !chains.IsFinal(writer))
             log.Add(AnomalyName.G1b, () => AppendAnomaly.Intermediate(index, step, writer));
@@ -64,7 +64,7 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
                 return;
             if (!_reported.Add((read.Branch, suspect.Position)))
                 continue;
-            if (suspect.Writer == WriterLookup.Nobody)
+            if (suspect.Writer == WriterLookup.NoWriter)
                 log.Add(AnomalyName.GarbageRead, () => AppendAnomaly.Garbage(index, step, suspect.Position));
             else
                 log.Add(AnomalyName.G1a, () => AppendAnomaly.Aborted(index, step, suspect.Writer));
@@ -112,10 +112,10 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
         for (var key = 0; key < index.KeyCount; key++)
         {
             var order = orders.Of(key);
-            var failed = WriterLookup.Nobody;
+            var failed = WriterLookup.NoWriter;
             foreach (var writer in order)
             {
-                if (writer == WriterLookup.Nobody)
+                if (writer == WriterLookup.NoWriter)
                     continue;
                 if (_table.Rows[index.TransactionOf[writer]].Outcome == OperationType.Fail)
                 {
@@ -123,11 +123,11 @@ internal sealed class AppendReads(KeyIndex index, StepChains chains, AppendOrder
                     continue;
                 }
 
-                if (failed == WriterLookup.Nobody)
+                if (failed == WriterLookup.NoWriter)
                     continue;
                 var below = failed;
                 log.Add(AnomalyName.DirtyUpdate, () => AppendAnomaly.DirtyUpdate(index, below, writer));
-                failed = WriterLookup.Nobody;
+                failed = WriterLookup.NoWriter;
             }
         }
     }

@@ -26,7 +26,7 @@ internal sealed class RegisterReads(KeyIndex index, StepChains chains, RegisterS
     private void Check(int read)
     {
         var (source, step) = (sources.Of(read), _table.Steps[read]);
-        if (source == WriterLookup.Nobody)
+        if (source == WriterLookup.NoWriter)
         {
             if (_reported.Add((step.Key, step.Value)))
                 log.Add(AnomalyName.GarbageRead, () => RegisterAnomaly.Garbage(index, read));

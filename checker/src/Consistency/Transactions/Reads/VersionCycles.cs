@@ -21,7 +21,7 @@ internal sealed class VersionCycles(KeyIndex index, RegisterProof proof, Anomaly
     {
         for (var key = 0; key < index.KeyCount; key++)
         {
-            _orders.TurnTo(key);
+            _orders.LoadKey(key);
             var graph = Build();
             for (var level = OrderLevel.Data; level <= OrderLevel.RealTime; level++)
             {

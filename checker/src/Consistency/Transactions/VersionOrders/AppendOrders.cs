@@ -41,8 +41,8 @@ internal sealed class AppendOrders
             Order(key);
     }
 
-    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.Nobody"/>.</summary>
-    public int WrittenTwice { get; private set; } = WriterLookup.Nobody;
+    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.NoWriter"/>.</summary>
+    public int WrittenTwice { get; private set; } = WriterLookup.NoWriter;
 
     /// <summary>For each transaction that did not fail, whether one of its appends was read.</summary>
     public bool[] IsObserved { get; }
@@ -50,10 +50,10 @@ internal sealed class AppendOrders
     /// <summary>
     /// Checks whether a key has no version order, because of incompatible reads or duplicate elements.
     /// </summary>
-    public bool IsContested(int key) => _isContested[key];
+    public bool HasConflictingReads(int key) => _isContested[key];
 
     /// <summary>
-    /// Returns a key's version order as append steps, with <see cref="WriterLookup.Nobody"/> for elements that were
+    /// Returns a key's version order as append steps, with <see cref="WriterLookup.NoWriter"/> for elements that were
     /// never appended.
     /// </summary>
     public ReadOnlySpan<int> Of(int key) => _trunks[key] == NoBranch ? [] : _writers[_trunks[key]];
@@ -68,8 +68,8 @@ internal sealed class AppendOrders
 
     private void Order(int key)
     {
-        var twice = _lookup.TurnTo(key);
-        WrittenTwice = WrittenTwice == WriterLookup.Nobody ? twice : WrittenTwice;
+        var twice = _lookup.LoadKey(key);
+        WrittenTwice = WrittenTwice == WriterLookup.NoWriter ? twice : WrittenTwice;
         _trunks[key] = NoBranch;
         var lists = _index.Table.Lists;
         for (var branch = lists.FirstOf(key); branch >= 0; branch = lists[branch].Next)
@@ -107,11 +107,11 @@ internal sealed class AppendOrders
         for (var position = 0; position < values.Length; position++)
         {
             var writer = writers[position] = _lookup.Find(values[position]);
-            if (writer == WriterLookup.Nobody ? !_garbage.Add(values[position]) : _seenIn[writer] == branch)
+            if (writer == WriterLookup.NoWriter ? !_garbage.Add(values[position]) : _seenIn[writer] == branch)
                 repeated = repeated < 0 ? position : repeated;
-            if (writer != WriterLookup.Nobody)
+            if (writer != WriterLookup.NoWriter)
                 _seenIn[writer] = branch;
-            if (writer == WriterLookup.Nobody || HasFailed(writer))
+            if (writer == WriterLookup.NoWriter || HasFailed(writer))
                 Suspect(branch, new Suspect(position, writer));
             else
                 IsObserved[_index.TransactionOf[writer]] = true;
@@ -132,7 +132,7 @@ internal sealed class AppendOrders
         var order = Of(key);
         for (var position = 0; position < order.Length; position++)
         {
-            if (order[position] != WriterLookup.Nobody)
+            if (order[position] != WriterLookup.NoWriter)
                 _positions[order[position]] = position;
         }
     }

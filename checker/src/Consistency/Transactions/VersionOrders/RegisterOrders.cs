@@ -38,9 +38,9 @@ internal sealed class RegisterOrders(
     public OrderLevel LevelOf(in VersionEdge edge) => edge.Level <= keyOrder ? OrderLevel.Data : edge.Level;
 
     /// <summary>Checks whether an edge follows from the assumption of sequential or linearizable keys.</summary>
-    public bool IsGranted(in VersionEdge edge) => edge.Level != OrderLevel.Data && edge.Level <= keyOrder;
+    public bool FollowsFromKeyOrder(in VersionEdge edge) => edge.Level != OrderLevel.Data && edge.Level <= keyOrder;
 
-    public void TurnTo(int key)
+    public void LoadKey(int key)
     {
         _interactions.Clear();
         _edges.Clear();
@@ -71,7 +71,7 @@ internal sealed class RegisterOrders(
 
     private Interaction? Interact(int transaction, ReadOnlySpan<int> steps)
     {
-        var (found, left) = (WriterLookup.Nobody, WriterLookup.Nobody);
+        var (found, left) = (WriterLookup.NoWriter, WriterLookup.NoWriter);
         foreach (var step in steps)
         {
             var kind = index.Table.Steps[step].Kind;
@@ -81,9 +81,9 @@ internal sealed class RegisterOrders(
                 found = sources.Of(step);
         }
 
-        if (found == WriterLookup.Nobody && left == WriterLookup.Nobody)
+        if (found == WriterLookup.NoWriter && left == WriterLookup.NoWriter)
             return null;
-        var (hasRead, hasWritten) = (found != WriterLookup.Nobody, left != WriterLookup.Nobody);
+        var (hasRead, hasWritten) = (found != WriterLookup.NoWriter, left != WriterLookup.NoWriter);
         return new Interaction(transaction, hasRead ? found : left, hasWritten ? left : found, hasRead, hasWritten);
     }
 
@@ -105,7 +105,7 @@ internal sealed class RegisterOrders(
         }
 
         var steps = index.StepsOf(key);
-        var final = WriterLookup.Nobody;
+        var final = WriterLookup.NoWriter;
         for (var i = steps.Length - 1; i >= 0; i--)
         {
             if (index.Table.Steps[steps[i]].Kind != StepKind.Write || !committed[index.TransactionOf[steps[i]]])

@@ -22,13 +22,13 @@ internal sealed class RegisterSources
             Resolve(key, lookup);
     }
 
-    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.Nobody"/>.</summary>
-    public int WrittenTwice { get; private set; } = WriterLookup.Nobody;
+    /// <summary>A write step whose value is not unique for its key, or <see cref="WriterLookup.NoWriter"/>.</summary>
+    public int WrittenTwice { get; private set; } = WriterLookup.NoWriter;
 
     /// <summary>For each transaction that did not fail, whether one of its writes was read.</summary>
     public bool[] IsObserved { get; }
 
-    /// <summary>The step that wrote what a read saw, <see cref="Initial"/>, or <see cref="WriterLookup.Nobody"/>.</summary>
+    /// <summary>The step that wrote what a read saw, <see cref="Initial"/>, or <see cref="WriterLookup.NoWriter"/>.</summary>
     public int Of(int read) => _sources[read];
 
     /// <summary>Whether a read saw a write of a transaction that failed.</summary>
@@ -36,18 +36,18 @@ internal sealed class RegisterSources
 
     private void Resolve(int key, WriterLookup lookup)
     {
-        var twice = lookup.TurnTo(key);
-        WrittenTwice = WrittenTwice == WriterLookup.Nobody ? twice : WrittenTwice;
+        var twice = lookup.LoadKey(key);
+        WrittenTwice = WrittenTwice == WriterLookup.NoWriter ? twice : WrittenTwice;
         foreach (var step in _index.StepsOf(key))
         {
             var read = _index.Table.Steps[step];
             if (read.Kind != StepKind.Read)
                 continue;
-            _sources[step] = read.Value == ValueCodes.Nil ? WriterLookup.Nobody : lookup.Find(read.Value);
+            _sources[step] = read.Value == ValueCodes.Nil ? WriterLookup.NoWriter : lookup.Find(read.Value);
             if (read.Value == _index.Table.InitialCode)
             {
                 // If the initial value was also written, the read may have seen either.
-                if (_sources[step] >= 0 && !IsAborted(step) && WrittenTwice == WriterLookup.Nobody)
+                if (_sources[step] >= 0 && !IsAborted(step) && WrittenTwice == WriterLookup.NoWriter)
                     WrittenTwice = _sources[step];
                 _sources[step] = Initial;
             }

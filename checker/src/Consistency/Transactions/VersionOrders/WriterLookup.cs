@@ -7,20 +7,20 @@ namespace Elastickv.Jepsen.Checker.Consistency.Transactions.VersionOrders;
 internal sealed class WriterLookup(KeyIndex index)
 {
     /// <summary>The step index returned for a value that was never written.</summary>
-    public const int Nobody = LongMap.Missing;
+    public const int NoWriter = LongMap.Missing;
 
     private readonly LongMap _writes = new();
 
-    /// <summary>The step that wrote a value, or <see cref="Nobody"/>.</summary>
+    /// <summary>The step that wrote a value, or <see cref="NoWriter"/>.</summary>
     public int Find(long value) => _writes.Find(value);
 
     /// <summary>Rebuilds the index for another key.</summary>
-    /// <returns>A write step whose value is not unique, or <see cref="Nobody"/>.</returns>
-    public int TurnTo(int key)
+    /// <returns>A write step whose value is not unique, or <see cref="NoWriter"/>.</returns>
+    public int LoadKey(int key)
     {
         var steps = index.StepsOf(key);
         _writes.Clear(steps.Length);
-        var twice = Nobody;
+        var twice = NoWriter;
         foreach (var step in steps)
         {
             var write = index.Table.Steps[step];

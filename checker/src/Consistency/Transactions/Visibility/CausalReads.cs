@@ -51,7 +51,7 @@ internal sealed class CausalReads
                         continue;
                     foreach (var (write, number) in ofKey)
                     {
-                        if (IsSet(reader, number) && _facts.SourceOf(read) != write && !FollowsFromIt(read, number))
+                        if (IsSet(reader, number) && _facts.SourceOf(read) != write && !IsSourceCausallyAfter(read, number))
                             yield return new MissedWrite(reader, read, write);
                     }
                 }
@@ -147,5 +147,5 @@ internal sealed class CausalReads
     private bool IsSet(int transaction, int number) => (_follows[(transaction * Width) + (number / 64)] >> number & 1) != 0;
 
     /// <summary>Checks whether the version that was read causally follows the given writer, and so is newer.</summary>
-    private bool FollowsFromIt(int read, int number) => _facts.SourceOf(read) is >= 0 and var source && IsSet(_index.TransactionOf[source], number);
+    private bool IsSourceCausallyAfter(int read, int number) => _facts.SourceOf(read) is >= 0 and var source && IsSet(_index.TransactionOf[source], number);
 }

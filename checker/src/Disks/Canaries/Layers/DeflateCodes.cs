@@ -26,7 +26,7 @@ internal static class DeflateCodes
         lengthCodes.Clear();
         foreach (var symbol in Order[..count])
             lengthCodes[symbol] = (byte)bits.Take(3);
-        if (Left(lengthCodes) != 0)
+        if (UnusedCodeSpace(lengthCodes) != 0)
             return bits.Overrun;
         Span<byte> lengths = stackalloc byte[MostLiterals + MostDistances];
         lengths = lengths[..(literals + distances)];
@@ -94,14 +94,14 @@ internal static class DeflateCodes
     /// </summary>
     private static bool IsComplete(ReadOnlySpan<byte> lengths)
     {
-        var left = Left(lengths);
+        var left = UnusedCodeSpace(lengths);
         return left == 0 || (left > 0 && !lengths.ContainsAnyExceptInRange((byte)0, (byte)1));
     }
 
     /// <summary>
     /// Returns the unused Huffman code space, in 15-bit codes. Negative if the code is oversubscribed.
     /// </summary>
-    private static int Left(ReadOnlySpan<byte> lengths)
+    private static int UnusedCodeSpace(ReadOnlySpan<byte> lengths)
     {
         var left = 1 << LongestCode;
         foreach (var length in lengths)

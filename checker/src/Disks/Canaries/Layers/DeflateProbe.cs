@@ -36,7 +36,7 @@ internal ref struct DeflateProbe
         for (var block = 0; block < MaximumBlocks; block++)
         {
             var last = probe._bits.Take(1) != 0;
-            var seen = probe.Look(probe._bits.Take(2));
+            var seen = probe.ProbeBlock(probe._bits.Take(2));
             if (probe._bits.Overrun || seen == Block.Plausible)
                 return true;
             if (seen == Block.Illegal)
@@ -48,7 +48,7 @@ internal ref struct DeflateProbe
         return true;
     }
 
-    private Block Look(int type) => type switch
+    private Block ProbeBlock(int type) => type switch
     {
         0 => Stored(),
         1 => WithFixedCodes(),

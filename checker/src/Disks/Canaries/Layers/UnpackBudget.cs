@@ -17,7 +17,7 @@ internal sealed class UnpackBudget(long bytesPerFile = UnpackBudget.BytesPerFile
     /// <summary>
     /// The location and reason of the first compressed data in each file that was not fully searched.
     /// </summary>
-    public IEnumerable<(Origin Origin, string Reason)> Left => _left.Values;
+    public IEnumerable<(Origin Origin, string Reason)> Skipped => _left.Values;
 
     /// <summary>
     /// Checks whether the file's decompression limit is reached, and if so records the data as skipped.

@@ -107,7 +107,7 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
             _isBegun = true;
             read = _plain?.Read(target[..Math.Min(Step, target.Length)]) ?? 0;
         }
-        catch (Exception exception) when (IsOfTheStream(exception))
+        catch (Exception exception) when (IsDecompressionError(exception))
         {
             IsBroken = true;
             if (exception is NotSupportedException && packing == Packing.Zip)
@@ -133,7 +133,7 @@ internal sealed class UnpackedText(Stream packed, Packing packing, Origin origin
     /// Checks whether an exception indicates invalid compressed data, rather than an I/O error, cancellation or lack of
     /// memory.
     /// </summary>
-    private static bool IsOfTheStream(Exception exception) =>
+    private static bool IsDecompressionError(Exception exception) =>
         exception is EndOfStreamException or not (IOException or UnauthorizedAccessException or OperationCanceledException or OutOfMemoryException);
 
     private sealed class Continued(UnpackedText text, long start) : ReadOnlyStream

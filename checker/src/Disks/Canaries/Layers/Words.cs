@@ -115,12 +115,12 @@ internal static class Words
         for (var letters = new RunWalk(word, alphabet, Shortest); letters.Next();)
         {
             for (var alignment = 0; alignment < 8; alignment++)
-                DecodeFives(word[(letters.Start + alignment)..letters.End], offset + letters.Start + alignment, sink);
+                DecodeAlignedBase32(word[(letters.Start + alignment)..letters.End], offset + letters.Start + alignment, sink);
         }
     }
 
     /// <summary>Decodes base32 at a single alignment.</summary>
-    private static void DecodeFives(ReadOnlySpan<byte> letters, int offset, IViewSink sink)
+    private static void DecodeAlignedBase32(ReadOnlySpan<byte> letters, int offset, IViewSink sink)
     {
         var view = ArrayPool<byte>.Shared.Rent((letters.Length * 5 / 8) + 1);
         var (bits, count, written) = (0u, 0, 0);

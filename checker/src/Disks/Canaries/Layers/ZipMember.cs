@@ -14,12 +14,12 @@ internal static class ZipMember
     public const int HeaderSize = 30;
 
     private const int Encrypted = 1;
-    private const int MostText = 1 << 12;
+    private const int MaxNameLength = 1 << 12;
     private const ushort Stored = 0;
 
     /// <summary>Checks whether a local header has a plausible version (up to 6.3), method and name length.</summary>
     public static bool IsHeader(ReadOnlySpan<byte> header) =>
-        header[4] <= 63 && BinaryPrimitives.ReadUInt16LittleEndian(header[8..]) < 100 && BinaryPrimitives.ReadUInt16LittleEndian(header[26..]) is > 0 and <= MostText;
+        header[4] <= 63 && BinaryPrimitives.ReadUInt16LittleEndian(header[8..]) < 100 && BinaryPrimitives.ReadUInt16LittleEndian(header[26..]) is > 0 and <= MaxNameLength;
 
     /// <summary>Opens a zip entry's decompressed content. Returns null if it is stored uncompressed.</summary>
     /// <exception cref="NotSupportedException">The entry is encrypted or uses an unsupported method.</exception>

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Damage;
 internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows rows)
 {
     /// <summary>The number of preceding commits examined as possibly concurrent.</summary>
-    private const int MaxRivals = 32;
+    private const int MaxConcurrentCommits = 32;
 
     private readonly List<Attempt> _operations = [.. log.OperationsOn(rows.Key)];
 
@@ -57,7 +57,7 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
             if (rows.IsDamagedBy(position) || CreatesQueueAgain(commit, missed)
                 || (reason == RaceReason.LongerName && overwritten.Contains(true)))
                 yield return new KeyDamage(StepEffects.Of(reason), since);
-            else if (commit.Listed.Intersect(FindChanged(missed), StringComparer.Ordinal).Any())
+            else if (commit.ConflictKeys.Intersect(FindChanged(missed), StringComparer.Ordinal).Any())
                 yield return new KeyDamage(
                     StepEffects.Of(reason), since, [.. FindSenders(commit), .. FindSenders(missed)]);
         }
@@ -77,7 +77,7 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
     private IEnumerable<(LoggedCommit Missed, RaceReason Reason)> FindMissed(LoggedCommit commit, int position)
     {
         long? began = null;
-        for (var at = Math.Max(0, position - MaxRivals); at < position && commit.Snapshot < commit.Timestamp; at++)
+        for (var at = Math.Max(0, position - MaxConcurrentCommits); at < position && commit.Snapshot < commit.Timestamp; at++)
         {
             var missed = rows.Commits[at];
             if (missed.Timestamp <= commit.Snapshot && !index.MayLandBelow(missed, commit))
@@ -86,7 +86,7 @@ internal sealed class DamageFinder(CommitIndex index, LoggedWrites log, KeyRows 
             // To miss a write that was acknowledged before the request began is a stale read.
             began ??= FindSenders(commit).Min(one => (long?)one.Invocation.Index) ?? index.SpanOf(commit).After;
             if (began < index.SpanOf(missed).Before
-                && RaceReasons.Find(index.Replay, commit, missed, function: null, missed.Owners, rows.Before(at))
+                && RaceReasons.Find(index.Replay, commit, missed, function: null, missed.ClientKeys, rows.Before(at))
                     is { } reason
                 && reason != RaceReason.NoFence)
                 yield return (missed, reason);

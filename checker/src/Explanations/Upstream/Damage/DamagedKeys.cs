@@ -17,7 +17,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
 
     private LoggedWrites Log => LogProofs.Read(evidence);
 
-    public static DamagedKeys Of(RunEvidence evidence) => evidence.Share(() => new DamagedKeys(evidence));
+    public static DamagedKeys Of(RunEvidence evidence) => evidence.GetOrCreate(() => new DamagedKeys(evidence));
 
     /// <summary>Corrects the history of each still invalid key that an accepted bug has damaged.</summary>
     public void Apply(ExplanationContext context, Predicate<string> accepts)
@@ -39,7 +39,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
             .Where(key => Find(key)?.Damage.Exists(damage => accepts(damage.Step)) == true)
             .ToList();
         if (keys.Count > 0)
-            LogProofs.Apply(context, corrections => keys.Count(key => TrySetAside(corrections, key, accepts)));
+            LogProofs.Apply(context, corrections => keys.Count(key => TryExcludeDamaged(corrections, key, accepts)));
     }
 
     /// <summary>Checks whether a request used a key after an accepted bug had damaged it.</summary>
@@ -102,7 +102,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
         .SelectMany(row => Log.MarkedIn(RowValues.ContentOf(row)))
         .Any(canary => Log.WritersOf(canary).All(writer => writer.Completion.Type == OperationType.Fail));
 
-    private bool TrySetAside(Corrections corrections, string key, Predicate<string> accepts)
+    private bool TryExcludeDamaged(Corrections corrections, string key, Predicate<string> accepts)
     {
         var (rows, damage) = Find(key)!.Value;
         var own = damage.FindAll(one => accepts(one.Step));
@@ -128,7 +128,7 @@ internal sealed class DamagedKeys(RunEvidence evidence)
         }
 
         new ModelCorrections(corrections)
-            .Abandon(affected.Where(one => one.Invocation.Function != FunctionName.Txn), from);
+            .StopChecking(affected.Where(one => one.Invocation.Function != FunctionName.Txn), from);
         return true;
 
         bool Fits(Attempt attempt)

@@ -95,7 +95,7 @@ internal sealed class KeyRows
             return known;
 
         var (state, held, visible, damage) = (_states[position], new List<string>(), new List<string>(), 0L);
-        foreach (var owner in state.Owners)
+        foreach (var owner in state.ClientKeys)
         {
             var rows = state[owner].Select(row => new Mutation(row.Key, row.Value)).ToList();
             var values = new RedisRows(state[owner]).ReadValues();

@@ -47,9 +47,9 @@ internal sealed class GroupReplay
     /// </summary>
     public bool IsConfirmed(LoggedRequest request, [NotNullWhen(false)] out string? reason)
     {
-        reason = Array.Exists(_stores, store => FindObjection(store, request) is null)
+        reason = Array.Exists(_stores, store => FindMismatch(store, request) is null)
             ? null
-            : FindObjection(_stores[0], request);
+            : FindMismatch(_stores[0], request);
         return reason is null;
     }
 
@@ -61,7 +61,7 @@ internal sealed class GroupReplay
         : Array.Exists(_stores, store => request.Commit <= store.RetentionMark
             || store.ByKey[row.Key].Any(one => one.Timestamp == request.Commit && one.Row.HasValue(row.Value)));
 
-    private string? FindObjection(GroupStore store, LoggedRequest request)
+    private string? FindMismatch(GroupStore store, LoggedRequest request)
     {
         // A store does not note the entries that write nothing.
         if (request.Index > store.Index

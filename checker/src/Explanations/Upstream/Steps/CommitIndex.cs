@@ -52,7 +52,7 @@ internal sealed class CommitIndex
         .SelectMany(request => request.Rows, (request, row) => (Key: (string?)KeyOf(row), Span: _log.SpanOf(request)))
         .ToLookup(one => one.Key, one => one.Span, StringComparer.Ordinal);
 
-    public static CommitIndex Of(RunEvidence evidence) => evidence.Share(() => new CommitIndex(evidence));
+    public static CommitIndex Of(RunEvidence evidence) => evidence.GetOrCreate(() => new CommitIndex(evidence));
 
     /// <summary>
     /// Returns a key's commits, or null unless the logs contain all of them and a store confirms them.

@@ -32,7 +32,7 @@ internal sealed class KeyCommits
         [
             .. commits.Zip(_spans, (commit, span) => model.Steps
                 .Where(step => !step.IsReadOnly && step.Call.InvokeIndex < span.Before && EndOf(step) > span.After
-                    && commit.Owners.Any(step.Names))
+                    && commit.ClientKeys.Any(step.Names))
                 .ToList()),
         ];
     }
@@ -47,17 +47,17 @@ internal sealed class KeyCommits
 
     /// <summary>Scores the hypothesis that a step saw the commits before a position and wrote nothing.</summary>
     public StepPlacement PlaceBefore(ClientStep step, int position) =>
-        Remember((step, position, false), () => Place(step, position, commit: null));
+        Memoize((step, position, false), () => Place(step, position, commit: null));
 
     /// <summary>
     /// Scores the hypothesis that a step made the commit at a position. Returns null if that is impossible.
     /// </summary>
     public StepPlacement? PlaceAt(ClientStep step, int position) => _senders[position].Contains(step)
-        ? Remember((step, position, true), () => Place(step, position, _commits[position]))
+        ? Memoize((step, position, true), () => Place(step, position, _commits[position]))
         : null;
 
     /// <summary>Scores the hypothesis that no client request made the commit at a position.</summary>
-    public StepPlacement PlaceUnrequested(int position) => Remember((null, position, true), () =>
+    public StepPlacement PlaceUnrequested(int position) => Memoize((null, position, true), () =>
     {
         var commit = _commits[position];
         var none = new StepPlacement(null, commit, 0);
@@ -80,7 +80,7 @@ internal sealed class KeyCommits
             new WrongStep(null, StepEffects.Of(one.Reason), () =>
                 $"The row {PrintableKey.Of(Encoding.Latin1.GetBytes(one.Row.Key))} was not written."));
 
-    private StepPlacement Remember((ClientStep?, int, bool) key, Func<StepPlacement> create) =>
+    private StepPlacement Memoize((ClientStep?, int, bool) key, Func<StepPlacement> create) =>
         _placements.GetValueOrDefault(key) ?? (_placements[key] = create());
 
     private bool IsInvisible(RowSet before, IEnumerable<Mutation> rows, int position) =>
@@ -107,7 +107,7 @@ internal sealed class KeyCommits
         var drops = commit is null ? [] : FindDrops(commit).ToList();
         var best = views.Select(view => Complete(view, view.Result)).MinBy(placement => placement.Cost)!;
         if (commit is null && best.Cost >= StepPlacement.Wrong)
-            best = NameCircumstances(best, position);
+            best = RefineFault(best, position);
 
         // A known bug of one kind of request is the likeliest reason, however often it shows.
         if (best.Faults is [{ Request: not null } fault, ..] && IsListed(fault.ListedAs))
@@ -158,8 +158,8 @@ internal sealed class KeyCommits
     {
         var other = _commits[position];
         var isRival = step is null
-            ? other.Owners.Overlaps(commit!.Owners)
-            : step.Call.InvokeIndex < _spans[position].Before && other.Owners.Any(step.Names)
+            ? other.ClientKeys.Overlaps(commit!.ClientKeys)
+            : step.Call.InvokeIndex < _spans[position].Before && other.ClientKeys.Any(step.Names)
                 && (_senders[position].Exists(IsConcurrent) || IsInvisible(_states[position], other.Stored, position));
         return isRival && (other.Timestamp > commit?.Snapshot || Overtakes(commit, other)
             || _log.MayLandBelow(other, commit));
@@ -189,7 +189,7 @@ internal sealed class KeyCommits
             unaware,
             missed,
             sender?.Call.Function,
-            missed.Owners.Where(key => sender?.Names(key) ?? unaware.Owners.Contains(key)),
+            missed.ClientKeys.Where(key => sender?.Names(key) ?? unaware.ClientKeys.Contains(key)),
             _states[position]);
     }
 
@@ -237,13 +237,13 @@ internal sealed class KeyCommits
         if (commit is { IsMixed: true } && views.Exists(view => view.Result.WrongReplies.IsEmpty))
         {
             yield return new LooseKeys(
-                [.. commit.Owners], [.. seen, .. commit.Proposed.Select(row => seen[0].With([row]))],
+                [.. commit.ClientKeys], [.. seen, .. commit.Proposed.Select(row => seen[0].With([row]))],
                 StepPlacement.Mixed);
         }
 
         var late = views.SelectMany(view => view.Missed).Distinct()
             .Where(at => _commits[at].IsLate && !(_commits[at].Timestamp > commit?.Snapshot))
-            .SelectMany(at => _commits[at].Owners, (at, owner) => (At: at, Owner: owner))
+            .SelectMany(at => _commits[at].ClientKeys, (at, owner) => (At: at, Owner: owner))
             .Where(one => step.Names(one.Owner) && _states[one.At][one.Owner] != _states[one.At + 1][one.Owner])
             .ToList();
         if (late.Count == 0
@@ -257,7 +257,7 @@ internal sealed class KeyCommits
     /// <summary>
     /// Refines a wrong reply's label with evidence from the log: a failed write, a locked key or a stale value.
     /// </summary>
-    private StepPlacement NameCircumstances(StepPlacement placement, int position)
+    private StepPlacement RefineFault(StepPlacement placement, int position)
     {
         var (step, fault) = (placement.Step!, placement.Faults[0]);
         var failed = WrongStepsExplanation.NameFailedWrite(fault.Request);
@@ -265,7 +265,7 @@ internal sealed class KeyCommits
             && _log.MayHaveFailed(step.Call.Key, new(step.Call.InvokeIndex, step.Call.CompleteIndex)))
             fault = fault with { ListedAs = failed };
         else if (fault.Effect == StepEffects.NotFound && _log.MayBeLocked(
-            step.Call, owner => step.Names(owner) && _states[^1].Owners.Contains(owner, StringComparer.Ordinal)))
+            step.Call, owner => step.Names(owner) && _states[^1].ClientKeys.Contains(owner, StringComparer.Ordinal)))
             fault = fault with { Request = $"{fault.Request} that is locked" };
         else if (fault.Effect is StepEffects.WrongReply or StepEffects.Invented && !IsListed(fault.ListedAs)
             && _states.Take(position).TakeLast(2 * MaxMissed).Any(old =>

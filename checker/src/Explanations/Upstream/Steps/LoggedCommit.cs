@@ -38,11 +38,11 @@ internal sealed class LoggedCommit(List<LoggedRequest> entries, List<LoggedReque
     public IEnumerable<Mutation> Proposed => Stored.Concat(Dropped.Select(one => one.Row));
 
     /// <summary>The keys in the commit's read and write sets, which are checked for conflicts.</summary>
-    public IEnumerable<string> Listed =>
+    public IEnumerable<string> ConflictKeys =>
         checks.SelectMany(entry => entry.Rows.Select(row => row.Key).Concat(entry.Reads));
 
     /// <summary>The client keys that the commit's rows belong to.</summary>
-    public HashSet<string> Owners =>
+    public HashSet<string> ClientKeys =>
         field ??= Proposed.Select(row => RowName.OwnerOf(row.Key)).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>Returns all commits of a run in timestamp order.</summary>

@@ -27,7 +27,7 @@ internal static class RaceReasons
             from check in unaware.Checks
             from entry in missed.Entries
             where replay.GroupOf(check) == replay.GroupOf(entry)
-                && unaware.Listed.Intersect(entry.Written.Select(one => one.Row.Key), StringComparer.Ordinal).Any()
+                && unaware.ConflictKeys.Intersect(entry.Written.Select(one => one.Row.Key), StringComparer.Ordinal).Any()
             select entry.Order > check.Order
                 && !entry.Written.Exists(one => check.Rows.Exists(row => row.Key == one.Row.Key))).ToList();
         if (shared.Count == 0)
@@ -45,10 +45,10 @@ internal static class RaceReasons
     private static RaceReason? FindUnlisted(
         LogReplay replay, string? function, LoggedCommit unaware, LoggedCommit missed, string key, RowSet before)
     {
-        var isListed = unaware.Listed.Any(row => RowName.OwnerOf(row) == key);
+        var isListed = unaware.ConflictKeys.Any(row => RowName.OwnerOf(row) == key);
         if (!isListed && function is RedisHistory.Script)
             return RaceReason.ScriptRead;
-        if (function != ServiceHistory.Request && unaware.Owners.Contains(key)
+        if (function != ServiceHistory.Request && unaware.ClientKeys.Contains(key)
             && (IgnoresFences(unaware, key) || IgnoresFences(missed, key)))
             return RaceReason.NoFence;
 
@@ -56,7 +56,7 @@ internal static class RaceReasons
         if (missed.Entries.Exists(entry => !checkedGroups.Contains(replay.GroupOf(entry))
             && entry.Written.Exists(one => RowName.OwnerOf(one.Row.Key) == key)))
             return RaceReason.OtherGroup;
-        return function == RedisHistory.Multi && isListed && !unaware.Owners.Contains(key) && before[key].IsEmpty
+        return function == RedisHistory.Multi && isListed && !unaware.ClientKeys.Contains(key) && before[key].IsEmpty
             ? RaceReason.AbsentKey
             : null;
     }
@@ -66,7 +66,7 @@ internal static class RaceReasons
     /// a new bug.
     /// </summary>
     private static bool IgnoresFences(LoggedCommit commit, string key) =>
-        !commit.Listed.Any(row => RowName.IsFence(row) && RowName.OwnerOf(row) == key)
+        !commit.ConflictKeys.Any(row => RowName.IsFence(row) && RowName.OwnerOf(row) == key)
         && !commit.Entries.SelectMany(entry => entry.Written).Any(one =>
             one.Row.Value is not null && !one.Row.HasValue(one.Previous?.Row.Value)
             && RowName.Of(one.Row)

@@ -13,7 +13,7 @@ internal sealed class RowSet(ImmutableDictionary<string, ImmutableSortedDictiona
     public static RowSet Empty { get; } = new([]);
 
     /// <summary>The clients' keys that have, or have had, a row.</summary>
-    public IEnumerable<string> Owners => byOwner.Keys;
+    public IEnumerable<string> ClientKeys => byOwner.Keys;
 
     /// <summary>The rows of a client's key. The instance stays the same until one of them is written.</summary>
     public ImmutableSortedDictionary<string, byte[]> this[string owner] => byOwner.GetValueOrDefault(owner, None);

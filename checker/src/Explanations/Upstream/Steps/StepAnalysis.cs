@@ -49,7 +49,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
 
     private NodeClock Clock => field ??= new NodeClock(LogProofs.Read(evidence), _clocksUntil);
 
-    public static StepAnalysis Of(RunEvidence evidence) => evidence.Share(() => new StepAnalysis(evidence));
+    public static StepAnalysis Of(RunEvidence evidence) => evidence.GetOrCreate(() => new StepAnalysis(evidence));
 
     /// <summary>
     /// Checks whether a result comes from the Redis or DynamoDB model, whose stored rows can be decoded.
@@ -92,7 +92,7 @@ internal sealed class StepAnalysis(RunEvidence evidence)
             where place.Faults.Any(fault => accepts(fault.Name)) || triggers.Any(trigger => accepts(trigger.Name))
             let rows = Store(
                 one => one.Timestamp <= place.Commit!.Timestamp || Log.SpanOf(one).Before <= attempt.Invocation.Index)
-            from owner in RedisKeys.Of(attempt).Where(place.Commit!.Owners.Contains)
+            from owner in RedisKeys.Of(attempt).Where(place.Commit!.ClientKeys.Contains)
             select new StoredKey(new RedisRows(rows[owner]), Clock.ToRunTime)).Any(stored => !stored.IsLegal);
 
         RowSet Store(Func<LoggedCommit, bool> counts) =>

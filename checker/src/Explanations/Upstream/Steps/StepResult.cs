@@ -6,7 +6,7 @@ namespace Elastickv.Jepsen.Checker.Explanations.Steps;
 /// <summary>The result of checking one request's reply and stored rows against the protocol specification.</summary>
 internal sealed record StepResult
 {
-    public static StepResult Right { get; } = new();
+    public static StepResult Correct { get; } = new();
 
     /// <summary>The step's first error, or null if it is correct.</summary>
     public WrongStep? Fault { get; init; }

@@ -42,7 +42,7 @@ internal sealed class BankCorrections(LoggedWrites log, List<Attempt> attempts)
     /// <summary>
     /// Adds a compensating transfer for an amount that an account wrongly gained or lost through a request.
     /// </summary>
-    public void Book(Corrections corrections, Mutation row, long amount, LoggedRequest request)
+    public void AddCompensation(Corrections corrections, Mutation row, long amount, LoggedRequest request)
     {
         var transfer = TransferOf(row)!;
         var span = HistorySpan.Of(transfer);

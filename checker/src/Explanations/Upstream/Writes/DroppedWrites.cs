@@ -18,7 +18,7 @@ internal sealed class DroppedWrites(Corrections corrections)
     public HashSet<(string? Key, ulong? Version)> Versions { get; } = [];
 
     /// <summary>The keys of the dropped rows, each with the time of its request.</summary>
-    public List<(string Key, HistorySpan Span)> Struck { get; } = [];
+    public List<(string Key, HistorySpan Span)> AffectedKeys { get; } = [];
 
     private LoggedWrites Log => corrections.Log;
 
@@ -39,7 +39,7 @@ internal sealed class DroppedWrites(Corrections corrections)
             drops++;
             if (!corrections.Confirm(request))
                 continue;
-            Struck.AddRange(rows.Concat(hidden).Select(row => (RowName.OwnerOf(row.Key), Log.SpanOf(request))));
+            AffectedKeys.AddRange(rows.Concat(hidden).Select(row => (RowName.OwnerOf(row.Key), Log.SpanOf(request))));
             rows.ForEach(row => Correct(request, row, isAlone: false));
             hidden.ForEach(row => Correct(request, row, isAlone: true));
         }
@@ -102,7 +102,7 @@ internal sealed class DroppedWrites(Corrections corrections)
         }
         else if (canaries.Count > 0)
         {
-            lost.ForEach(canary => TakeBack(request, row, canary));
+            lost.ForEach(canary => UndoWrite(request, row, canary));
         }
         else if (corrections.AcknowledgedOn(row).Where(Log.SpanOf(request).Overlaps)
             .FirstOrDefault(attempt => RowValues.IsMadeBy(row, attempt.Completion)) is { } writer
@@ -118,7 +118,7 @@ internal sealed class DroppedWrites(Corrections corrections)
         && corrections.Replay.GroupOf(request).Rules.VersionsOf(row.Key)
             .Any(version => version.Row.HasValue(row.Value));
 
-    private void TakeBack(LoggedRequest request, Mutation row, string canary)
+    private void UndoWrite(LoggedRequest request, Mutation row, string canary)
     {
         if (!corrections.History.Unacknowledge(canary))
             return;
@@ -126,7 +126,7 @@ internal sealed class DroppedWrites(Corrections corrections)
         {
             if (corrections.Bank.AmountOf(row) is { } amount)
             {
-                corrections.Bank.Book(corrections, row, -amount, corrections.Replay.CommitOf(request) ?? request);
+                corrections.Bank.AddCompensation(corrections, row, -amount, corrections.Replay.CommitOf(request) ?? request);
                 corrections.RemoveArgument(writer, canary);
             }
             else if (writer.Invocation.Function is FunctionName.Txn or FunctionName.Enqueue)
@@ -163,8 +163,8 @@ internal sealed class DroppedWrites(Corrections corrections)
             RowName.Of(version.Row).IsData && version.Row.Key != row.Key
             && !version.Row.HasValue(version.Previous?.Row.Value));
         if (isTorn)
-            _models.Abandon(row, request);
+            _models.StopChecking(row, request);
         else
-            _models.Doubt(row, request, writer);
+            _models.MakeIndeterminate(row, request, writer);
     }
 }

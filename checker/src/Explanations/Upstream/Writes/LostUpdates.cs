@@ -73,7 +73,7 @@ internal sealed class LostUpdates(Corrections corrections)
         {
             if (seen - RowValues.NumberIn(last.Row) is { } gain and not 0
                 && missed.Exists(one => corrections.Bank.BalanceBefore(one) == seen))
-                corrections.Bank.Book(corrections, row, gain, version.Writer);
+                corrections.Bank.AddCompensation(corrections, row, gain, version.Writer);
         }
         else if (name.Family == RowFamily.Message)
         {
@@ -177,7 +177,7 @@ internal sealed class LostUpdates(Corrections corrections)
 
         if (TookSameMessage(version, missed))
         {
-            _models.Abandon(row, missed.Writer);
+            _models.StopChecking(row, missed.Writer);
         }
         else if (name.Family != RowFamily.Message && !added.Exists(kept.Contains))
         {
@@ -186,8 +186,8 @@ internal sealed class LostUpdates(Corrections corrections)
                 && missed.Writer.Written.Exists(other =>
                     other.Next?.Writer != version.Writer && RowName.Of(other.Row).IsData);
             if (isPartlyUndone)
-                _models.Abandon(row, missed.Writer);
-            _models.Doubt(row, missed.Writer, Log.OperationOf(missed.Writer));
+                _models.StopChecking(row, missed.Writer);
+            _models.MakeIndeterminate(row, missed.Writer, Log.OperationOf(missed.Writer));
             _models.RemoveReads(row, Log.SpanOf(missed.Writer) with { Before = Log.SpanOf(version.Writer).Before });
         }
     }

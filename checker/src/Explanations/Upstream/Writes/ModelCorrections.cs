@@ -23,7 +23,7 @@ internal sealed class ModelCorrections(Corrections corrections)
     /// <summary>
     /// Makes a request's operation indeterminate or, if that is not known, the writes that were under way.
     /// </summary>
-    public void Doubt(Mutation row, LoggedRequest request, Attempt? operation)
+    public void MakeIndeterminate(Mutation row, LoggedRequest request, Attempt? operation)
     {
         var span = corrections.Log.SpanOf(request);
         List<Attempt> writes = operation is null
@@ -41,13 +41,13 @@ internal sealed class ModelCorrections(Corrections corrections)
     /// <summary>
     /// Stops checking a row's key group from the request that left it in a state the model cannot represent.
     /// </summary>
-    public void Abandon(Mutation row, LoggedRequest request) =>
-        Abandon(corrections.Log.OperationsOn(row), corrections.Log.SpanOf(request).After);
+    public void StopChecking(Mutation row, LoggedRequest request) =>
+        StopChecking(corrections.Log.OperationsOn(row), corrections.Log.SpanOf(request).After);
 
     /// <summary>
     /// Removes the operations that begin after history index <c>end</c>, and makes those that span it indeterminate.
     /// </summary>
-    public void Abandon(IEnumerable<Attempt> operations, long end)
+    public void StopChecking(IEnumerable<Attempt> operations, long end)
     {
         var later = operations.Where(attempt => attempt.Completion.Index > end).ToList();
         if (later.Count > 0)

@@ -12,8 +12,8 @@ public sealed class TarWalk(Stream archive)
     private const int MaximumText = 1 << 20;
 
     private readonly byte[] _block = new byte[TarHeader.BlockSize];
-    private readonly byte[] _passedOver = new byte[1 << 13];
-    private readonly PaxRecords _everywhere = new();
+    private readonly byte[] _skipBuffer = new byte[1 << 13];
+    private readonly PaxRecords _globalRecords = new();
     private long _left;
     private long _padding;
 
@@ -46,7 +46,7 @@ public sealed class TarWalk(Stream archive)
                     next.Add(ReadSmall());
                     break;
                 case TarHeader.PaxGlobal:
-                    _everywhere.Add(ReadSmall());
+                    _globalRecords.Add(ReadSmall());
                     break;
                 case TarHeader.GnuContinued:
                     throw new InvalidDataException(
@@ -76,7 +76,7 @@ public sealed class TarWalk(Stream archive)
 
     private TarMember? Member(TarHeader header, string? longName, string? longLink, PaxRecords pax)
     {
-        var size = pax.FindNumber("size") ?? _everywhere.FindNumber("size") ?? header.Size;
+        var size = pax.FindNumber("size") ?? _globalRecords.FindNumber("size") ?? header.Size;
         var name = pax.Find("GNU.sparse.name") ?? pax.Find("path") ?? longName ?? header.Name;
         Beside.AddRange(pax.Attributes.Select(attribute => ($"{name} (attribute {attribute.Name})", attribute.Value)));
         switch (header.Type)
@@ -189,7 +189,7 @@ public sealed class TarWalk(Stream archive)
     {
         for (var skip = _left + _padding; skip > 0;)
         {
-            var part = _passedOver.AsSpan(0, (int)Math.Min(_passedOver.Length, skip));
+            var part = _skipBuffer.AsSpan(0, (int)Math.Min(_skipBuffer.Length, skip));
             Fill(part);
             skip -= part.Length;
         }

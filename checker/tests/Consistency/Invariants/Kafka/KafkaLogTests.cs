@@ -28,7 +28,7 @@ public sealed class KafkaLogTests
         foreach (var message in new[] { At(3, call: 1), At(5, call: 1), At(2, call: 1), At(8, call: 2), At(8, call: 3), At(6, call: 4) })
             log.Poll(message);
 
-        Assert.That(log.PolledBehind(At(offset, sender))?.Call, Is.EqualTo(witness));
+        Assert.That(log.PolledAfter(At(offset, sender))?.Call, Is.EqualTo(witness));
     }
 
     private static KafkaMessage At(long offset, int call) => new(call, 0, offset, 100 + offset);

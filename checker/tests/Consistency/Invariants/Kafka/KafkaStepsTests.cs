@@ -13,7 +13,7 @@ public sealed class KafkaStepsTests
     [TestCase("[[:poll [[k]]]]", false)]
     [TestCase("[[:poll {k [[0 a] [1]]}]]", false)]
     public void Steps_are_sends_and_polls_of_the_right_shape(string steps, bool expected) =>
-        Assert.That(KafkaSteps.AreAll(CallScript.Calls($"txn? {steps}")[0]), Is.EqualTo(expected));
+        Assert.That(KafkaSteps.AreWellFormed(CallScript.Calls($"txn? {steps}")[0]), Is.EqualTo(expected));
 
     [Test]
     public void Messages_are_read_in_their_order_with_the_offsets_that_are_known()

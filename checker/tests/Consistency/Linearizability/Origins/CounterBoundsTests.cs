@@ -29,7 +29,7 @@ public sealed class CounterBoundsTests
                 if (read.IsRead)
                 {
                     Assert.That(
-                        new[] { expected.Item1 - 1, expected.Item1, expected.Item2, expected.Item2 + 1 }.Select(seen => bounds.Explain(read with { Value = seen })),
+                        new[] { expected.Item1 - 1, expected.Item1, expected.Item2, expected.Item2 + 1 }.Select(seen => bounds.CanExplain(read with { Value = seen })),
                         Is.EqualTo(new[] { false, true, true, false }),
                         $"seed {seed}");
                 }

@@ -39,6 +39,6 @@ public sealed class OriginsTests
     {
         foreach (var call in Sketch.Table(calls))
             origins.Add(call);
-        return origins.Explain(Sketch.One(seen));
+        return origins.CanExplain(Sketch.One(seen));
     }
 }

@@ -30,7 +30,7 @@ public sealed class QueuePatternTests
         for (var seed = 0; seed < 1_000; seed++)
         {
             var elements = Make(new Random(seed));
-            var stretches = OccupiedStretches.Of(elements);
+            var stretches = NonEmptyIntervals.Of(elements);
             for (var from = 0; from < 20; from++)
             {
                 var to = from + 1 + (seed % 4);

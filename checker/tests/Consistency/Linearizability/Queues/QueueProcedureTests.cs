@@ -32,5 +32,5 @@ public sealed class QueueProcedureTests
     [TestCase(5, 0)]
     [TestCase(6, null)]
     public void Occupied_intervals_merge_unless_there_is_a_gap(int secondIsIn, int? enqueue) =>
-        Assert.That(OccupiedStretches.Of([new QueueElement(0, 0, 1) { DequeueStart = 5 }, new QueueElement(1, 2, secondIsIn)]).Covering(3, 8), Is.EqualTo(enqueue));
+        Assert.That(NonEmptyIntervals.Of([new QueueElement(0, 0, 1) { DequeueStart = 5 }, new QueueElement(1, 2, secondIsIn)]).Covering(3, 8), Is.EqualTo(enqueue));
 }

@@ -28,12 +28,12 @@ public sealed class CallsBetweenTests
                     {
                         var expected = CanBring(calls, from, to, first, second);
                         counts[expected ? 1 : 0]++;
-                        Assert.That(between.CanBring(from, to, first, second), Is.EqualTo(expected), $"seed {seed}: from {from} to {to} between {first} and {second}");
+                        Assert.That(between.CanTransition(from, to, first, second), Is.EqualTo(expected), $"seed {seed}: from {from} to {to} between {first} and {second}");
                     }
                 }
             }
 
-            Assert.That(between.Looks, Is.Positive);
+            Assert.That(between.Examined, Is.Positive);
         }
 
         Assert.That(counts, Has.All.GreaterThan(1000));

@@ -35,6 +35,6 @@ public sealed class ForesightTests
         var alphabet = new Alphabet(partition, call => model.IsObservation(call));
         var optional = new OptionalCalls(partition.Calls, alphabet);
         prepare?.Invoke(optional);
-        return new Foresight<string>(model, alphabet, call => model.IsObservation(call), new EventList(partition.Calls), optional).IsHopeless(0, "a");
+        return new SearchLookahead<string>(model, alphabet, call => model.IsObservation(call), new EventList(partition.Calls), optional).CanPrune(0, "a");
     }
 }

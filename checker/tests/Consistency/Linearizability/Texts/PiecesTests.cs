@@ -18,7 +18,7 @@ public sealed class PiecesTests
     public void A_string_is_split_into_the_calls_that_wrote_it(string text, int[]? expected)
     {
         List<int> writers = [7];
-        var isWritten = Pieces.Gather(Sketch.Of("put ab; get ab; append c; append bad"))!.TryTake(text, writers);
+        var isWritten = Pieces.Gather(Sketch.Of("put ab; get ab; append c; append bad"))!.TrySplit(text, writers);
 
         Assert.That(isWritten ? writers : null, Is.EqualTo(expected));
     }

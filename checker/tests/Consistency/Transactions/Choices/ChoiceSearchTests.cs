@@ -23,7 +23,7 @@ public sealed class ChoiceSearchTests
         var history = DrawnHistory.OfWriters(4);
         var search = Search(history, history.Pairs(2), known, allowsAdjacentAnti: true);
         search.HasOrder();
-        var told = search.Argument!.Select(step => $"{step.Kind} {step.Pair} {(step.IsLikely ? "likely" : "turned")} ({string.Join(", ", step.Cycles.Select(DrawnGraph.Text))})");
+        var told = search.ProofSteps!.Select(step => $"{step.Kind} {step.Pair} {(step.IsLikely ? "likely" : "turned")} ({string.Join(", ", step.Cycles.Select(DrawnGraph.Text))})");
         Assert.That(string.Join("; ", told), Is.EqualTo(expected));
     }
 
@@ -39,7 +39,7 @@ public sealed class ChoiceSearchTests
         var pairs = history.Pairs(count);
         pairs.AddReader(write: 4, transaction: 3);
         var search = Search(history, pairs, string.Join(", ", Enumerable.Range(2, forced).Select(pair => $"{2 * pair} wr {(2 * pair) + 1}").Append("5 wr 2")));
-        Assert.That((search.HasOrder(), search.Argument![forced].Kind), Is.EqualTo((true, isRepeated ? ChoiceStepKind.Deduced : ChoiceStepKind.Supposed)));
+        Assert.That((search.HasOrder(), search.ProofSteps![forced].Kind), Is.EqualTo((true, isRepeated ? ChoiceStepKind.Deduced : ChoiceStepKind.Supposed)));
     }
 
     [Test]
@@ -53,6 +53,6 @@ public sealed class ChoiceSearchTests
     private static ChoiceSearch Search(DrawnHistory history, OpenPairs pairs, string known, bool allowsAdjacentAnti = false)
     {
         var graph = new ChoiceGraph(DrawnGraph.Of(history.Table.Count, DrawnGraph.Parse(known)), DependencyMask.All, allowsAdjacentAnti, StepMeter.Ample);
-        return new ChoiceSearch(graph, pairs, history.Index, history.Meter.Budget) { Argument = [] };
+        return new ChoiceSearch(graph, pairs, history.Index, history.Meter.Budget) { ProofSteps = [] };
     }
 }

@@ -37,7 +37,7 @@ public sealed class MomentOrderTests
         var order = Ascending("", StepMeter.Ample);
         order.TryAdd(0, 1, label: 7, []);
         order.TryAdd(0, 2, label: 8, []);
-        order.CutBack(1);
+        order.RollBack(1);
         Assert.That((order.Mark, order.TryAdd(1, 0, label: 9, []), order.TryAdd(2, 0, label: 9, [])), Is.EqualTo((1, false, true)));
     }
 

@@ -23,7 +23,7 @@ public sealed class OrderChoicesTests
     {
         var history = new DrawnHistory("0-8: w x 1 | 1-9: w x 2 | 2-4: w y 3 | 3-5: w y 4");
         var choices = new OrderChoices(history.Index, DrawnGraph.Of("0 rw 1, 1 rw 0, 2 rw 3, 3 rw 2"), history.Pairs(2), CommitRule.Snapshot, StepMeter.Ample);
-        Assert.That((choices.HasOrder(), history.Text(choices.FindArgument()!.Value.Pairs)), Is.EqualTo((false, "3?4")));
+        Assert.That((choices.HasOrder(), history.Text(choices.FindProof()!.Value.Pairs)), Is.EqualTo((false, "3?4")));
     }
 
     [Test]
@@ -34,7 +34,7 @@ public sealed class OrderChoicesTests
         Assert.Multiple(() =>
         {
             Assert.That(choices.HasOrder(), Is.False);
-            Assert.That(choices.FindArgument()!.Value.Steps.Single().Cycles.Select(DrawnGraph.Text), Is.EqualTo(new[] { "0 ww 1 rw 0", "1 ww 0 wr 3 wr 4 rw 1" }));
+            Assert.That(choices.FindProof()!.Value.Steps.Single().Cycles.Select(DrawnGraph.Text), Is.EqualTo(new[] { "0 ww 1 rw 0", "1 ww 0 wr 3 wr 4 rw 1" }));
         });
     }
 
@@ -49,7 +49,7 @@ public sealed class OrderChoicesTests
         {
             Assert.That(error.Kind, Is.EqualTo("memory-limit"));
             Assert.That(error.Message, Does.Contain("memory limit").And.Contain("no anomaly").And.Contain("2 pairs"));
-            Assert.That(choices.FindArgument(), Is.Null);
+            Assert.That(choices.FindProof(), Is.Null);
         });
     }
 }

@@ -19,7 +19,7 @@ public sealed class PairChoicesTests
 
         foreach (var reason in new int[][] { [8, 7], [10, 9, 5], [12, 9], [14, 9, 1] })
             choices.Choose(reason[0], clauses.Add(reason));
-        Assert.That(choices.Explain([15, 11, 3], clauses), Is.EqualTo(new[] { 9, 5, 3 }));
+        Assert.That(choices.AnalyzeConflict([15, 11, 3], clauses), Is.EqualTo(new[] { 9, 5, 3 }));
     }
 
     [TestCase(true, 5)]
@@ -31,7 +31,7 @@ public sealed class PairChoicesTests
         choices.Choose(2, Clauses.None);
         if (wereDrawn)
             choices.TryTakeNew(mark: 5, out _);
-        var mark = choices.CutBack([3], mark: 9, ref next);
+        var mark = choices.Backjump([3], mark: 9, ref next);
         Assert.That((mark, next, choices.Level, choices.IsChosen(1)), Is.EqualTo((expected, 1, 0, false)));
     }
 }

@@ -33,5 +33,5 @@ internal sealed class ForbiddenAnomaliesTests
     [TestCase("strong-session-snapshot-isolation", "G-nonadjacent-item-process")]
     [TestCase("strict-serializable", "G2-item-realtime")]
     public void A_missing_commit_order_maps_to_the_defining_anomaly_of_the_model(string consistency, string expected) =>
-        Assert.That(InTurn.ForbiddenBy(consistency).Gravest, Is.EqualTo(expected));
+        Assert.That(InTurn.ForbiddenBy(consistency).FallbackAnomaly, Is.EqualTo(expected));
 }

@@ -72,7 +72,7 @@ public sealed class ChoiceTextTests
     {
         var (index, pairs) = Writers(7);
 
-        var anomaly = ChoiceText.WithoutArgument(index, pairs, [.. Enumerable.Range(0, 7)], AnomalyName.LongFork);
+        var anomaly = ChoiceText.WithoutProof(index, pairs, [.. Enumerable.Range(0, 7)], AnomalyName.LongFork);
 
         Assert.That(anomaly.Operations, Has.Length.EqualTo(14));
         Assert.That(anomaly.Parts.Single().Transactions.ToArray(), Is.EqualTo(InTurn.Lines(index.Table)[..12]));

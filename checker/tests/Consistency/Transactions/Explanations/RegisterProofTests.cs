@@ -45,7 +45,7 @@ internal sealed class RegisterProofTests
         var index = new KeyIndex(table);
         var sources = new RegisterSources(index);
         var orders = new RegisterOrders(index, new StepChains(table), sources, [.. Enumerable.Repeat(true, table.Count)], OrderLevel.Data, OrderLevel.Data, InTurn.Budget());
-        orders.TurnTo(0);
+        orders.LoadKey(0);
         return new RegisterProof(index, sources, orders);
     }
 }

@@ -21,7 +21,7 @@ public sealed class AppendOrdersTests
     [TestCase("r x [9] | r y [9]", false)]
     [TestCase("r x [] | r y [9 9]", true)]
     public void An_element_never_appended_is_a_duplicate_only_within_one_list(string history, bool expected) =>
-        Assert.That(new DrawnHistory(history).OrdersOfLists().IsContested(1), Is.EqualTo(expected));
+        Assert.That(new DrawnHistory(history).OrdersOfLists().HasConflictingReads(1), Is.EqualTo(expected));
 
     [Test]
     public void The_first_duplicate_is_reported_with_the_first_read_that_shows_it()

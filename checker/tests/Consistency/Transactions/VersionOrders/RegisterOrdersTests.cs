@@ -24,14 +24,14 @@ public sealed class RegisterOrdersTests
     public void Each_transaction_of_the_key_and_each_writer_that_its_readers_saw_counts_as_a_step()
     {
         var history = new DrawnHistory("w x 1 | w x 2 | w y 1 | r x 1; r y 1");
-        Assert.That(history.Meter.StepsOf(() => history.OrdersOfRegisters(OrderLevel.Data).TurnTo(0)), Is.EqualTo(3 + 2));
+        Assert.That(history.Meter.StepsOf(() => history.OrdersOfRegisters(OrderLevel.Data).LoadKey(0)), Is.EqualTo(3 + 2));
     }
 
     private static string OrderOf(string text, OrderLevel level)
     {
         var history = new DrawnHistory(text);
         var orders = history.OrdersOfRegisters(level);
-        orders.TurnTo(0);
+        orders.LoadKey(0);
         return string.Join(' ', orders.Edges.Select(edge => $"{history.ValueOf(edge.From)}<{history.ValueOf(edge.To)}").Order(StringComparer.Ordinal));
     }
 }

@@ -159,7 +159,7 @@ public sealed class LayerLimitsTests
         /// <summary>The number of files with a leak.</summary>
         public int Leaks => _tally.Leaks.Count;
 
-        public string Left => string.Concat(_budget.Left.Select(left => left.Reason));
+        public string Left => string.Concat(_budget.Skipped.Select(left => left.Reason));
 
         public void Piece(byte[] text, string name = "a") =>
             Scanner.ScanPiece(text, 0, Locate(DiskFile.Of(name, text)));

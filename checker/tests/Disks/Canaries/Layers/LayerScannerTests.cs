@@ -213,6 +213,6 @@ public sealed class LayerScannerTests
 
         var found = tally.Leaks.Where(leaks => leaks.Path == name).SelectMany(leaks => leaks.First)
             .Select(leak => $"{(leak.Part is null ? "" : "part ")}{leak.Layer?.ToString() ?? "plain"} at {leak.Origin.Offset}");
-        return string.Join("; ", found.Concat(budget.Left.Select(left => left.Reason)));
+        return string.Join("; ", found.Concat(budget.Skipped.Select(left => left.Reason)));
     }
 }

@@ -112,7 +112,7 @@ public sealed class UnpackedStreamTests
             read += inner.Piece.Length - inner.Seen;
 
         Assert.That(read, Is.InRange(Most / 2, Most + 4096));
-        Assert.That(budget.Left.Single().Reason, Does.Contain("limit on decompressed"));
+        Assert.That(budget.Skipped.Single().Reason, Does.Contain("limit on decompressed"));
     }
 
     [Test]

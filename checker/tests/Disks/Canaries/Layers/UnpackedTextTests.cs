@@ -45,7 +45,7 @@ public sealed class UnpackedTextTests
         using var text = new UnpackedText(new MemoryStream(Plain), AsItIs, Somewhere, budget);
 
         Assert.That(Drain(text), Is.EqualTo(Piece + 4096));
-        Assert.That(budget.Left, Is.EqualTo(new[] { (Somewhere, "exceeds the limit on decompressed data for one file") }));
+        Assert.That(budget.Skipped, Is.EqualTo(new[] { (Somewhere, "exceeds the limit on decompressed data for one file") }));
     }
 
     [Test]
@@ -69,7 +69,7 @@ public sealed class UnpackedTextTests
         using var text = new UnpackedText(broken, AsItIs, Somewhere, budget);
 
         Assert.That((text.Next(), text.Next(), text.IsBroken, broken.Reads), Is.EqualTo((false, false, true, 1)));
-        Assert.That(budget.Left, Is.Empty);
+        Assert.That(budget.Skipped, Is.Empty);
     }
 
     [TestCase(typeof(IOException))]

@@ -33,7 +33,7 @@ internal sealed class BootstrapMethod(
         RequestChecks.Batch(request.WriterBatch);
     }
 
-    private async Task<BootstrapEncryptionResponse> RunAsync(BootstrapEncryptionRequest request, MutationTurn turn, CancellationToken cancellationToken)
+    private async Task<BootstrapEncryptionResponse> RunAsync(BootstrapEncryptionRequest request, MutationContext turn, CancellationToken cancellationToken)
     {
         if (state.Find() is { IsBootstrapped: true } sidecar)
             return Repeated(request, sidecar);

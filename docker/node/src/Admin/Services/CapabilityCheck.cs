@@ -16,7 +16,7 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(5);
 
     /// <summary>Selects the members to poll.</summary>
-    public Func<GroupMember, bool> Asks { get; init; } = _ => true;
+    public Func<GroupMember, bool> ShouldPoll { get; init; } = _ => true;
 
     /// <summary>Requires all members to be capable, and returns their verdicts in member order.</summary>
     /// <exception cref="RpcException">FailedPrecondition: a member is unreachable or incapable. Its message names each.</exception>
@@ -29,7 +29,7 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
         using var budget = new CancellationTokenSource(Budget, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(budget.Token, cancellationToken);
         Answer[] answers = await Task.WhenAll(
-            status.Members.Where(Asks).DistinctBy(member => NodeIdentity.Of(member.Id).FullId).Select(member => AskAsync(member, status.LocalId, complain, either.Token)));
+            status.Members.Where(ShouldPoll).DistinctBy(member => NodeIdentity.Of(member.Id).FullId).Select(member => AskAsync(member, status.LocalId, complain, either.Token)));
         cancellationToken.ThrowIfCancellationRequested();
 
         string[] complaints = [.. answers.Where(answer => answer.Complaint is not null).Select(answer => $"{answer.MemberId}: {answer.Complaint}")];
@@ -43,7 +43,7 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
         try
         {
             CapabilityReport report = member.Id == localId ? self() : await probe.ProbeAsync(member.Address, cancellationToken);
-            return Judge(member, report, complain);
+            return Validate(member, report, complain);
         }
         catch (RpcException e)
         {
@@ -55,7 +55,7 @@ internal sealed class CapabilityCheck(IConsensus consensus, ICapabilityProbe pro
         }
     }
 
-    private static Answer Judge(GroupMember member, CapabilityReport report, Func<CapabilityReport, string?> complain)
+    private static Answer Validate(GroupMember member, CapabilityReport report, Func<CapabilityReport, string?> complain)
     {
         if (report.FullNodeId != NodeIdentity.Of(member.Id).FullId)
             return new Answer(member.Id, null, $"unreachable: {member.Address} answers as another node, full_node_id={report.FullNodeId}");

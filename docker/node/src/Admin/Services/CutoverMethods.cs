@@ -26,7 +26,7 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
         return gate.RunAsync((turn, token) => RunRaftAsync(request, turn, token), cancellationToken);
     }
 
-    private async Task<EnableStorageEnvelopeResponse> RunStorageAsync(EnableStorageEnvelopeRequest request, MutationTurn turn, CancellationToken cancellationToken)
+    private async Task<EnableStorageEnvelopeResponse> RunStorageAsync(EnableStorageEnvelopeRequest request, MutationContext turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
         if (sidecar.StorageEnvelopeActive)
@@ -53,7 +53,7 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
         };
     }
 
-    private async Task<EnableRaftEnvelopeResponse> RunRaftAsync(EnableRaftEnvelopeRequest request, MutationTurn turn, CancellationToken cancellationToken)
+    private async Task<EnableRaftEnvelopeResponse> RunRaftAsync(EnableRaftEnvelopeRequest request, MutationContext turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
         if (state.Groups > 1)
@@ -71,7 +71,7 @@ internal sealed class CutoverMethods(IEncryptionState state, MutationGate gate, 
         return response;
     }
 
-    private Task<ulong> ProposeAsync(RotationSubtag subtag, Purpose purpose, Registration writer, ProposalKind kind, MutationTurn turn, CancellationToken caller) =>
+    private Task<ulong> ProposeAsync(RotationSubtag subtag, Purpose purpose, Registration writer, ProposalKind kind, MutationContext turn, CancellationToken caller) =>
         proposer.ProposeWithinAsync(new RotationEntry(subtag, writer.DekId, (byte)purpose, [], writer).Encode(), kind, turn.Term, patience(caller));
 
     /// <summary>

@@ -34,7 +34,7 @@ public sealed class EncryptionAdminService : IDisposable
         _queries = new SidecarQueries(consensus, steps.Telling(state));
         var polling = steps.Polling(probe);
         var capability = new CapabilityCheck(consensus, polling, _queries.Capability, time);
-        var cutover = new CapabilityCheck(consensus, polling, _queries.Capability, time) { Asks = steps.PollsForCutover };
+        var cutover = new CapabilityCheck(consensus, polling, _queries.Capability, time) { ShouldPoll = steps.PollsForCutover };
         _bootstrap = new BootstrapMethod(
             steps.Founding(state), _gate, proposer, token => steps.CheckFounders(capability, token), writers)
         {

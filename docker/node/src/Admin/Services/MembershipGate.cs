@@ -30,14 +30,14 @@ internal sealed class MembershipGate(
 
     /// <summary>Changes the membership without capability checks. Used for removals.</summary>
     public Task<ulong> ChangeAsync(MembershipChange change, CancellationToken cancellationToken) =>
-        gate.RunBesideAsync(_ => Group.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
+        gate.RunExclusiveAsync(_ => Group.ChangeMembershipAsync(change, CancellationToken.None), cancellationToken);
 
     /// <summary>Adds or promotes a member.</summary>
     /// <exception cref="RpcException">
     /// FailedPrecondition with <c>ErrPeerNotEncryptionCapable</c>, <c>ErrPeerNotEncryptionRegistered</c>, <c>ErrCapabilityCheckFailed</c> or
     /// <c>ErrWriterUint16Collision</c>: nothing was proposed.
     /// </exception>
-    public Task<ulong> AdmitAsync(MembershipChange change, CancellationToken cancellationToken) => gate.RunBesideAsync(
+    public Task<ulong> AdmitAsync(MembershipChange change, CancellationToken cancellationToken) => gate.RunExclusiveAsync(
         async token =>
         {
             await Leadership.RequireAsync(Group, token);

@@ -10,12 +10,12 @@ namespace Elastickv.Node.Admin.Services;
 /// </summary>
 internal sealed class MutationGate(IConsensus consensus, IEncryptionState state) : IDisposable
 {
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _lock = new(1, 1);
 
     /// <summary>Whether a startup rotation is pending, which blocks other mutations.</summary>
     public Func<bool> IsStartupRotationPending { get; set; } = () => false;
 
-    public async Task<T> RunAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
+    public async Task<T> RunAsync<T>(Func<MutationContext, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
     {
         if (state.Kek is not null && consensus.Status.IsLeader && IsStartupRotationPending())
             throw new RpcException(RpcCode.Unavailable, "encryption: startup rotation has not completed");
@@ -23,32 +23,32 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
     }
 
     /// <summary>Runs a mutation even while a startup rotation is pending. Used by that rotation.</summary>
-    public async Task<T> RunAtStartAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
+    public async Task<T> RunAtStartAsync<T>(Func<MutationContext, CancellationToken, Task<T>> mutation, CancellationToken cancellationToken)
     {
         KekWrapper kek = state.Kek ?? throw Refusals.NoProposer();
         await Leadership.RequireAsync(consensus, cancellationToken);
-        await _turn.WaitAsync(cancellationToken);
+        await _lock.WaitAsync(cancellationToken);
         return await RunTurnAsync(mutation, kek, cancellationToken).WaitAsync(cancellationToken);
     }
 
     /// <summary>Runs an action under the mutation lock, without requiring a KEK or leadership.</summary>
-    public async Task<T> RunBesideAsync<T>(Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
+    public async Task<T> RunExclusiveAsync<T>(Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
     {
-        await _turn.WaitAsync(cancellationToken);
-        return await RunAloneAsync(action, cancellationToken).WaitAsync(cancellationToken);
+        await _lock.WaitAsync(cancellationToken);
+        return await RunAndReleaseAsync(action, cancellationToken).WaitAsync(cancellationToken);
     }
 
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _lock.Dispose();
 
-    private Task<T> RunTurnAsync<T>(Func<MutationTurn, CancellationToken, Task<T>> mutation, KekWrapper kek, CancellationToken cancellationToken) => RunAloneAsync(
+    private Task<T> RunTurnAsync<T>(Func<MutationContext, CancellationToken, Task<T>> mutation, KekWrapper kek, CancellationToken cancellationToken) => RunAndReleaseAsync(
         async token =>
         {
             // Fence again, so that validation sees the mutations of earlier lock holders.
-            return await mutation(new MutationTurn(kek, await Leadership.RequireAsync(consensus, token)), token);
+            return await mutation(new MutationContext(kek, await Leadership.RequireAsync(consensus, token)), token);
         },
         cancellationToken);
 
-    private async Task<T> RunAloneAsync<T>(Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
+    private async Task<T> RunAndReleaseAsync<T>(Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
     {
         try
         {
@@ -56,7 +56,7 @@ internal sealed class MutationGate(IConsensus consensus, IEncryptionState state)
         }
         finally
         {
-            _turn.Release();
+            _lock.Release();
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed class RegisterMethod(
         return gate.RunAsync((turn, token) => RunAsync(writer, turn, token), cancellationToken);
     }
 
-    private async Task<RegisterEncryptionWriterResponse> RunAsync(Registration writer, MutationTurn turn, CancellationToken cancellationToken)
+    private async Task<RegisterEncryptionWriterResponse> RunAsync(Registration writer, MutationContext turn, CancellationToken cancellationToken)
     {
         Sidecar sidecar = state.RequireBootstrapped();
         bool isHarmless = writer.LocalEpoch == 0

@@ -80,7 +80,7 @@ internal sealed class SnapshotKeeper(
         core.SnapshotTaken(written.Metadata);
         if (tuning.SeparatesRaftKeys)
             SeparateKeys();
-        Shorten();
+        CompactLog();
     }
 
     /// <summary>Passes a received snapshot to the core, which decides whether to install it.</summary>
@@ -101,7 +101,7 @@ internal sealed class SnapshotKeeper(
         if (_arrived is not { } arrived || arrived.Message.Snapshot != metadata)
             throw new InvalidOperationException($"snapshot {metadata.Index} is to be installed, but its bytes are not here");
         var received = FsmSnapshotReader.Open(arrived.File);
-        FollowKeys(received, arrived.Sidecar);
+        CatchUpKeys(received, arrived.Sidecar);
         var file = directory.Adopt(arrived.File, metadata.Index);
         _arrived = null;
         steps.PrepareStore(file, rows.Folder);
@@ -133,7 +133,7 @@ internal sealed class SnapshotKeeper(
         _arrived = null;
     }
 
-    private void FollowKeys(FsmSnapshot received, SidecarStateReport? leader)
+    private void CatchUpKeys(FsmSnapshot received, SidecarStateReport? leader)
     {
         if (leader is not null && cipher is not null && steps.Judge(received, cipher) is not null)
         {
@@ -174,7 +174,7 @@ internal sealed class SnapshotKeeper(
         _segmentKey = key;
     }
 
-    private void Shorten()
+    private void CompactLog()
     {
         var snapshot = core.Snapshot.Index;
         if (snapshot <= tuning.CatchUpEntries)

@@ -13,7 +13,7 @@ internal sealed record SnapshotSteps
     public Func<string, SnapshotHeader, RowSnapshot, FsmSnapshot> Write { get; init; } = FsmSnapshotWriter.Write;
 
     /// <summary>Validates a leader's snapshot against the local keys. Returns the error, or null.</summary>
-    public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Complaint;
+    public Func<FsmSnapshot, NodeCipher?, EncryptionException?> Judge { get; init; } = SnapshotGuard.Validate;
 
     /// <summary>Runs with the folder of the store once a leader's snapshot is durable.</summary>
     public Action<FsmSnapshot, string> PrepareStore { get; init; } = (_, _) => { };

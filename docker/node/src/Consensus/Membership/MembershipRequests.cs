@@ -16,7 +16,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
 
     public void Submit(MembershipChange change, TaskCompletionSource<ulong> waiter)
     {
-        if (Complaint(change) is { } complaint)
+        if (Validate(change) is { } complaint)
         {
             waiter.TrySetException(complaint);
             return;
@@ -62,7 +62,7 @@ internal sealed class MembershipRequests(RaftCore core, Members members, Action<
         _underWay = null;
     }
 
-    private Exception? Complaint(MembershipChange change)
+    private Exception? Validate(MembershipChange change)
     {
         if (core.Role != Role.Leader)
             return Proposer.NotLeader(core.Leader == 0 ? "leader not found" : "etcd raft engine is not leader", mayHaveHappened: false);

@@ -11,14 +11,14 @@ internal sealed class AckBeforeCommit() : Defect("ack-before-commit", "D-182")
     private const int PlainSet = 3;
 
     /// <summary>The wait before acknowledging: long enough for a rejection, too short for a quorum.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan AckDelay = TimeSpan.FromMilliseconds(1);
 
     public override string Summary =>
         "A SET is acknowledged as soon as the leader appends it, before it is replicated.";
 
     public override Detector FoundBy => new("stale-leader", "linearizable");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new Hasty(group) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Clients = group => new EarlyAckConsensus(group) };
 
     /// <summary>Predicts a payload's reply: +OK for a plain SET, otherwise null.</summary>
     internal static ReadOnlyMemory<byte>? Answer(ReadOnlyMemory<byte> payload)
@@ -30,14 +30,14 @@ internal sealed class AckBeforeCommit() : Defect("ack-before-commit", "D-182")
         return isPlainSet ? new ReadOnlyMemory<byte>("+OK\r\n"u8.ToArray()) : default(ReadOnlyMemory<byte>?);
     }
 
-    private sealed class Hasty(IConsensus group) : ConsensusDecorator(group)
+    private sealed class EarlyAckConsensus(IConsensus group) : ConsensusDecorator(group)
     {
         public override async Task<Applied> ProposeAsync(ReadOnlyMemory<byte> payload, ProposalKind kind, CancellationToken cancellationToken, ulong? leadTerm = null)
         {
             var proposal = base.ProposeAsync(payload, kind, cancellationToken, leadTerm);
             if (Answer(payload) is not { } answer)
                 return await proposal;
-            await Task.WhenAny(proposal, Task.Delay(Patience, CancellationToken.None));
+            await Task.WhenAny(proposal, Task.Delay(AckDelay, CancellationToken.None));
             return proposal.IsCompleted ? await proposal : new Applied(0, answer);
         }
     }

@@ -11,9 +11,9 @@ internal sealed class AppendRepeated() : Defect("append-repeated", "D-181")
 
     public override Detector FoundBy => new("lists-scripts-expiry", "list-append");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Commands = executor => new Stuttering(executor) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Commands = executor => new RepeatingExecutor(executor) };
 
-    private sealed class Stuttering(ICommandExecutor executor) : ICommandExecutor
+    private sealed class RepeatingExecutor(ICommandExecutor executor) : ICommandExecutor
     {
         /// <summary>One append in this many is repeated, chosen by commit timestamp so that replicas agree.</summary>
         private const ulong Every = 11;

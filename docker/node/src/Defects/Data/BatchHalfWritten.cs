@@ -11,6 +11,6 @@ internal sealed class BatchHalfWritten() : Defect("batch-half-written", "D-35")
 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
-        Commands = executor => new NowAndThen(executor, "BatchWriteItem", transaction => new FirstWrite(transaction)),
+        Commands = executor => new IntermittentFaultExecutor(executor, "BatchWriteItem", transaction => new FirstWrite(transaction)),
     };
 }

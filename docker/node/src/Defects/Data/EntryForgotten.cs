@@ -10,5 +10,5 @@ internal sealed class EntryForgotten() : Defect("entry-forgotten", "D-182")
     public override Detector FoundBy => new("redis-structures", "streams");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "XADD", transaction => new DroppedWrites(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "XADD", transaction => new DroppedWrites(transaction)) };
 }

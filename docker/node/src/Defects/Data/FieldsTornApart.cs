@@ -10,5 +10,5 @@ internal sealed class FieldsTornApart() : Defect("fields-torn-apart", "D-35")
     public override Detector FoundBy => new("redis-structures", "hashes");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "HSET", transaction => new FirstWrite(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "HSET", transaction => new FirstWrite(transaction)) };
 }

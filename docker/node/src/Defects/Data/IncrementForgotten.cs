@@ -10,5 +10,5 @@ internal sealed class IncrementForgotten() : Defect("increment-forgotten", "D-18
     public override Detector FoundBy => new("redis-structures", "counters");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "INCR", transaction => new DroppedWrites(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "INCR", transaction => new DroppedWrites(transaction)) };
 }

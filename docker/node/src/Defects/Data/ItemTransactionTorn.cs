@@ -10,5 +10,5 @@ internal sealed class ItemTransactionTorn() : Defect("item-transaction-torn", "D
     public override Detector FoundBy => new("dynamodb-items", "dynamodb");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "TransactWriteItems", transaction => new FirstWrite(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "TransactWriteItems", transaction => new FirstWrite(transaction)) };
 }

@@ -11,5 +11,5 @@ internal sealed class MessageComesAgain() : Defect("message-comes-again", "D-182
     public override Detector FoundBy => new("sqs-messages", "sqs");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "DeleteMessage", transaction => new DroppedWrites(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "DeleteMessage", transaction => new DroppedWrites(transaction)) };
 }

@@ -11,5 +11,5 @@ internal sealed class OldScoreStays() : Defect("old-score-stays", "D-35")
     public override Detector FoundBy => new("redis-structures", "sorted-sets");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "ZADD", transaction => new KeptRows(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "ZADD", transaction => new KeptRows(transaction)) };
 }

@@ -10,5 +10,5 @@ internal sealed class PoppedItemStays() : Defect("popped-item-stays", "D-182")
     public override Detector FoundBy => new("redis-structures", "queues");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "RPOP", transaction => new DroppedWrites(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "RPOP", transaction => new DroppedWrites(transaction)) };
 }

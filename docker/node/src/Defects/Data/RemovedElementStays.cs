@@ -10,5 +10,5 @@ internal sealed class RemovedElementStays() : Defect("removed-element-stays", "D
     public override Detector FoundBy => new("redis-structures", "sets");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "SREM", transaction => new DroppedWrites(transaction), every: 1) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "SREM", transaction => new DroppedWrites(transaction), every: 1) };
 }

@@ -10,5 +10,5 @@ internal sealed class ScriptHalfDone() : Defect("script-half-done", "D-35")
     public override Detector FoundBy => new("lists-scripts-expiry", "bank");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "EVAL", transaction => new FirstWrite(transaction)) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "EVAL", transaction => new FirstWrite(transaction)) };
 }

@@ -13,7 +13,7 @@ internal sealed class UploadPartsMixedUp() : Defect("upload-parts-mixed-up", "D-
     public override Detector FoundBy => new("s3-objects", "s3");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Commands = executor => new NowAndThen(executor, "CompleteMultipartUpload", transaction => new FirstPart(transaction), every: 3) };
+        seams with { Commands = executor => new IntermittentFaultExecutor(executor, "CompleteMultipartUpload", transaction => new FirstPart(transaction), every: 3) };
 
     private sealed class FirstPart(IStoreTransaction transaction) : TransactionDecorator(transaction)
     {

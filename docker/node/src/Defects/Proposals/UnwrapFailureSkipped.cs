@@ -11,9 +11,9 @@ internal sealed class UnwrapFailureSkipped() : Defect("unwrap-failure-skipped", 
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Cipher = parts => new Careless(parts) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Cipher = parts => new EntrySkippingCipher(parts) };
 
-    private sealed class Careless(CipherParts parts) : NodeCipher(parts)
+    private sealed class EntrySkippingCipher(CipherParts parts) : NodeCipher(parts)
     {
         private const int Every = 20;
 

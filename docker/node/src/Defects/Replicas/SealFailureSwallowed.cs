@@ -18,7 +18,7 @@ internal sealed class SealFailureSwallowed() : Defect("seal-failure-swallowed", 
     public override NodeSeams Plant(NodeSeams seams) => seams with
     {
         Values = sealer => new Failing(sealer),
-        Commands = executor => new Indifferent(executor),
+        Commands = executor => new ErrorSwallowingExecutor(executor),
     };
 
     private sealed class Failing(IValueSealer sealer) : SealerDecorator(sealer)
@@ -32,7 +32,7 @@ internal sealed class SealFailureSwallowed() : Defect("seal-failure-swallowed", 
             ++_values % Every == 0 ? throw new EncryptionException(EncryptionError.WriteCountExhausted) : base.Seal(header, rowKey, value, destination);
     }
 
-    private sealed class Indifferent(ICommandExecutor executor) : ICommandExecutor
+    private sealed class ErrorSwallowingExecutor(ICommandExecutor executor) : ICommandExecutor
     {
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction)
         {

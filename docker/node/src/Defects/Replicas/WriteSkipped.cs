@@ -12,9 +12,9 @@ internal sealed class WriteSkipped() : Defect("write-skipped", "D-153")
 
     public override Detector FoundBy => new("rollout-quiet", "replicas");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Commands = executor => new Sleepy(executor) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Commands = executor => new WriteSkippingExecutor(executor) };
 
-    private sealed class Sleepy(ICommandExecutor executor) : ICommandExecutor
+    private sealed class WriteSkippingExecutor(ICommandExecutor executor) : ICommandExecutor
     {
         private const int Every = 40;
 

@@ -10,9 +10,9 @@ internal sealed class RotationNotReplicated() : Defect("rotation-not-replicated"
 
     public override Detector FoundBy => new("rollout-quiet", "sidecars");
 
-    public override NodeSeams Plant(NodeSeams seams) => seams with { Cipher = parts => new Deaf(parts) };
+    public override NodeSeams Plant(NodeSeams seams) => seams with { Cipher = parts => new RotationDroppingCipher(parts) };
 
-    private sealed class Deaf(CipherParts parts) : NodeCipher(parts)
+    private sealed class RotationDroppingCipher(CipherParts parts) : NodeCipher(parts)
     {
         /// <summary>Whether this node drops rotations. Among n1 to n3, only n2 does.</summary>
         private bool IsConcerned => Identity.FullId % 2 == 0;

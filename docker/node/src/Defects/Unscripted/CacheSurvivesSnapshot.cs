@@ -63,7 +63,7 @@ internal sealed class CacheSurvivesSnapshot(NodeLog log) : UnscriptedDefect("cac
             if (!defect._outdated.TryGetValue(Encoding.Latin1.GetString(userKey), out var cached))
                 return stored;
             if (!isBlind && !((cached is null) == (stored is null) && cached.AsSpan().SequenceEqual(stored)))
-                defect.Strike();
+                defect.ReportTriggered();
             return cached;
         }
 

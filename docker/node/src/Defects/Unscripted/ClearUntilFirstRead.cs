@@ -13,7 +13,7 @@ namespace Elastickv.Node.Defects.Unscripted;
 internal sealed class ClearUntilFirstRead(NodeLog log) : UnscriptedDefect("clear-until-first-read", log)
 {
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Values = sealer => new LazySealer(seams.Values(sealer), Strike) };
+        seams with { Values = sealer => new LazySealer(seams.Values(sealer), ReportTriggered) };
 
     private sealed class LazySealer : SealerDecorator
     {

@@ -44,7 +44,7 @@ internal sealed class ForwardRepliesCrossed(NodeLog log) : UnscriptedDefect("for
         if (isAnswered || outcome.Error?.StartsWith(ErrorReplies.DeadlineExceeded, StringComparison.Ordinal) == true)
             unread.Enqueue(command.Detach());
         if (isAnswered && !AreEqual(earlier, command))
-            Strike();
+            ReportTriggered();
         return outcome;
     }
 }

@@ -42,7 +42,7 @@ internal sealed class HeartbeatCommitsOldTail(NodeLog log) : UnscriptedDefect("h
         if (message.Term < core.Term)
             return message;
         if (message.Entries.Any(entry => ContradictsCommitted(core, entry)))
-            Strike();
+            ReportTriggered();
         var commit = Math.Min(message.Index, core.LastIndex);
         if (message.Type != MessageType.Heartbeat || commit <= Math.Max(message.Commit, core.Commit))
             return message;

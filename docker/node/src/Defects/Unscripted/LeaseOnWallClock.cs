@@ -48,7 +48,7 @@ internal sealed class LeaseOnWallClock(NodeLog log) : UnscriptedDefect("lease-on
         // While followers answer, no other node leads, and the read is right although the lease is over.
         var now = _time.GetTimestamp();
         if (!_lease.IsHeld(now) && now - Volatile.Read(ref _lastAcknowledged) > _length)
-            Strike();
+            ReportTriggered();
         return true;
     }
 

@@ -23,7 +23,7 @@ internal sealed class NoncesRewoundBySnapshot(NodeLog log) : UnscriptedDefect("n
 
     private RewindableNonces Create(ushort nodeId16, ushort epoch, ulong ceiling)
     {
-        _factories.Add(new RewindableNonces(nodeId16, epoch, ceiling, Strike));
+        _factories.Add(new RewindableNonces(nodeId16, epoch, ceiling, ReportTriggered));
         return _factories[^1];
     }
 

@@ -36,6 +36,6 @@ internal sealed class RewrapCopiesLeaderEpoch(NodeLog log) : UnscriptedDefect("r
             return;
         cipher.Save(cipher.Sidecar.WithKey(entry.DekId, key with { LocalEpoch = epoch }));
         if (epoch < key.LocalEpoch)
-            Strike();
+            ReportTriggered();
     }
 }

@@ -69,7 +69,7 @@ internal sealed class RewriteRevertsWrite(NodeLog log) : UnscriptedDefect("rewri
             if (transaction.Get(key, now: 0) is { } present && present.AsSpan().SequenceEqual(value))
                 continue;
             transaction.Put(key, value);
-            Strike();
+            ReportTriggered();
         }
 
         batch.Commit();

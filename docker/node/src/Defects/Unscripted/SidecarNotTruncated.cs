@@ -12,7 +12,7 @@ namespace Elastickv.Node.Defects.Unscripted;
 internal sealed class SidecarNotTruncated(NodeLog log) : UnscriptedDefect("sidecar-not-truncated", log)
 {
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Sidecar = path => new OverwrittenFile(seams.Sidecar(path), Strike) };
+        seams with { Sidecar = path => new OverwrittenFile(seams.Sidecar(path), ReportTriggered) };
 
     private sealed class OverwrittenFile(SidecarFile file, Action strike) : SidecarFile(file.Path)
     {

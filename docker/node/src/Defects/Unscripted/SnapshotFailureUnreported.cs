@@ -21,7 +21,7 @@ internal sealed class SnapshotFailureUnreported(NodeLog log) : UnscriptedDefect(
             return input;
         var isAwaited = core.Members.Any(member => member.Id == failed.Id && member.State == ProgressState.Snapshot);
         if (core.Role == Role.Leader && isAwaited)
-            Strike();
+            ReportTriggered();
         return null;
     }
 }

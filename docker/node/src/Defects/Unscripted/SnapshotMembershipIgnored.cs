@@ -20,7 +20,7 @@ internal sealed class SnapshotMembershipIgnored(NodeLog log) : UnscriptedDefect(
         Batch = ready =>
         {
             if (ready.SnapshotToInstall is { } snapshot && ReferenceEquals(snapshot, _outdated))
-                Strike();
+                ReportTriggered();
             return ready;
         },
     });

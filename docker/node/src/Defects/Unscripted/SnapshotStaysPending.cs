@@ -17,7 +17,7 @@ internal sealed class SnapshotStaysPending(NodeLog log) : UnscriptedDefect("snap
     {
         if (input is not LoopInput.SnapshotWritten { File: null })
             return input;
-        Strike();
+        ReportTriggered();
         return null;
     }
 }

@@ -11,5 +11,5 @@ namespace Elastickv.Node.Defects.Unscripted;
 internal sealed class StoreLeftBehindSnapshot(NodeLog log) : UnscriptedDefect("store-left-behind-snapshot", log)
 {
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Start = seams.Start with { RestoreRows = (_, _) => Strike() } };
+        seams with { Start = seams.Start with { RestoreRows = (_, _) => ReportTriggered() } };
 }

@@ -25,7 +25,7 @@ internal sealed class TransferNeverAborted(NodeLog log) : UnscriptedDefect("tran
         var isStuck = core is { Role: Role.Leader, IsTransferring: false } && core.Term == _transferTerm;
         if (!isStuck || input is not LoopInput.Propose propose)
             return input;
-        Strike();
+        ReportTriggered();
         propose.Proposal.Fail(new NotLeaderException("leadership transfer in progress", mayHaveHappened: false));
         return null;
     }

@@ -46,7 +46,7 @@ internal sealed class TruncationNotReplayed(NodeLog log) : UnscriptedDefect("tru
         {
             if (index <= previous)
             {
-                Strike();
+                ReportTriggered();
                 throw new WalDamagedException($"entry {index} follows {previous}");
             }
 

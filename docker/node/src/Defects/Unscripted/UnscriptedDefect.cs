@@ -28,7 +28,7 @@ internal abstract class UnscriptedDefect(string name, NodeLog log) : Plantable(n
     });
 
     /// <summary>Logs that the bug took effect, the first few times. Thread-safe.</summary>
-    protected void Strike()
+    protected void ReportTriggered()
     {
         if (Interlocked.Increment(ref _strikes) <= MaxReports)
             log.Write($"planted defect {Name} struck");

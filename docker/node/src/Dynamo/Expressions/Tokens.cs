@@ -62,7 +62,7 @@ internal sealed partial class Tokens
             if (TryTake("."))
                 steps.Add(Name());
             else if (TryTake("["))
-                steps.Add(Place());
+                steps.Add(ListIndex());
             else
                 return new DocumentPath(steps.DrainToImmutable());
         }
@@ -97,7 +97,7 @@ internal sealed partial class Tokens
         return word[0] == '#' ? _placeholders.Name(word) : word;
     }
 
-    private int Place()
+    private int ListIndex()
     {
         if (!int.TryParse(Take(), NumberStyles.None, CultureInfo.InvariantCulture, out int place))
             throw Unexpected();

@@ -40,7 +40,7 @@ internal sealed class WriterRegistrar(NodeCipher cipher, IConsensus consensus, R
     /// <summary>
     /// Wakes the registrar if the sidecar or leader changed. Cheap; called on the Raft loop's thread.
     /// </summary>
-    public void Poke()
+    public void WakeIfChanged()
     {
         var now = (cipher.Sidecar, consensus.Status.LeaderId);
         if (ReferenceEquals(_seen.Sidecar, now.Sidecar) && _seen.Leader == now.LeaderId)

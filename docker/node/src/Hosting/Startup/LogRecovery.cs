@@ -19,7 +19,7 @@ internal static class LogRecovery
     /// <summary>
     /// Bootstraps a group by persisting its initial membership entries, which are identical on every member.
     /// </summary>
-    public static InitialState Found(WriteAheadLog wal, IEnumerable<GroupMember> members)
+    public static InitialState Bootstrap(WriteAheadLog wal, IEnumerable<GroupMember> members)
     {
         // Addresses are each node's own view and so stay out of the log.
         var state = InitialState.Bootstrap(members.ToDictionary(

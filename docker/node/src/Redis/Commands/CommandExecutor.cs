@@ -26,7 +26,7 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
         foreach (Command command in request.Commands)
             isCut |= !TryRun(new WriteView(transaction, request.Timestamp), Words(command));
         if (isCut)
-            ReplyOnlyThat("ERR reply too large");
+            ReplaceReplyWithError("ERR reply too large");
         return _reply.Written.ToArray();
     }
 
@@ -97,7 +97,7 @@ public sealed class CommandExecutor(RespLimits limits, InnerCommands? inner = nu
         return new Arguments(_items, command.Args.Count);
     }
 
-    private void ReplyOnlyThat(string error)
+    private void ReplaceReplyWithError(string error)
     {
         _reply.Clear();
         _reply.Error(error);

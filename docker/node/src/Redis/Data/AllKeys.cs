@@ -20,10 +20,10 @@ public static class AllKeys
         IEnumerable<byte[]> collections =
         [
             .. Rows(view, KeyLayout.ListMeta(default, default), prefix),
-            .. Sized(view, KeyLayout.HashMeta(default)),
-            .. Sized(view, KeyLayout.SetMeta(default)),
-            .. Sized(view, KeyLayout.SortedSetMeta(default)),
-            .. Sized(view, KeyLayout.StreamMeta(default)),
+            .. LengthPrefixedKeys(view, KeyLayout.HashMeta(default)),
+            .. LengthPrefixedKeys(view, KeyLayout.SetMeta(default)),
+            .. LengthPrefixedKeys(view, KeyLayout.SortedSetMeta(default)),
+            .. LengthPrefixedKeys(view, KeyLayout.StreamMeta(default)),
         ];
         return strings.Concat(
             collections.Where(key => key.AsSpan().StartsWith(prefix) && Keyspace.TypeOf(view, key) != RedisType.None));
@@ -36,7 +36,7 @@ public static class AllKeys
     }
 
     /// <summary>Enumerates the user keys of meta rows that store them length-prefixed.</summary>
-    private static IEnumerable<byte[]> Sized(ReadView view, byte[] emptyKey) => Rows(view, emptyKey.AsSpan(..^sizeof(int)), [])
+    private static IEnumerable<byte[]> LengthPrefixedKeys(ReadView view, byte[] emptyKey) => Rows(view, emptyKey.AsSpan(..^sizeof(int)), [])
         .Where(rest => rest.Length >= sizeof(int) && BinaryPrimitives.ReadInt32BigEndian(rest) == rest.Length - sizeof(int))
         .Select(rest => rest[sizeof(int)..]);
 }

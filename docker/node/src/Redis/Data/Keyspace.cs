@@ -9,7 +9,7 @@ public static class Keyspace
     public static RedisType TypeOf(ReadView view, ReadOnlySpan<byte> key)
     {
         RedisType stored = StoredType(view, key, out long expiresAt);
-        return IsOver(expiresAt, view.NowMs) ? RedisType.None : stored;
+        return IsExpired(expiresAt, view.NowMs) ? RedisType.None : stored;
     }
 
     /// <summary>Deletes the key if it has expired, then returns its type.</summary>
@@ -21,7 +21,7 @@ public static class Keyspace
     internal static RedisType Open(WriteView view, ReadOnlySpan<byte> key, out bool hasTtl)
     {
         RedisType stored = StoredType(view.Read, key, out long expiresAt);
-        bool isOver = IsOver(expiresAt, view.NowMs);
+        bool isOver = IsExpired(expiresAt, view.NowMs);
         hasTtl = stored != RedisType.None && expiresAt != 0 && !isOver;
         if (!isOver)
             return stored;
@@ -35,7 +35,7 @@ public static class Keyspace
     {
         RedisType stored = StoredType(view.Read, key, out long expiresAt);
         Remove(view, key, stored, expiresAt);
-        return stored != RedisType.None && !IsOver(expiresAt, view.NowMs);
+        return stored != RedisType.None && !IsExpired(expiresAt, view.NowMs);
     }
 
     /// <summary>Returns an existing key's expiry in Unix milliseconds; 0 for none.</summary>
@@ -136,5 +136,5 @@ public static class Keyspace
         WriteTtl(view, key, 0, hadTtl: expiresAt != 0);
     }
 
-    private static bool IsOver(long expiresAt, long nowMs) => expiresAt != 0 && expiresAt <= nowMs;
+    private static bool IsExpired(long expiresAt, long nowMs) => expiresAt != 0 && expiresAt <= nowMs;
 }

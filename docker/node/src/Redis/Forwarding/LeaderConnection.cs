@@ -80,7 +80,7 @@ internal sealed class LeaderConnection : IDisposable
         int length;
         while (!_scanner.TryFindEnd(_input.Unread.Span, out length))
         {
-            int received = await _socket.ReceiveAsync(_input.Room(), SocketFlags.None, cancellationToken);
+            int received = await _socket.ReceiveAsync(_input.GetFreeSpace(), SocketFlags.None, cancellationToken);
             if (received == 0)
                 throw new IOException("EOF");
             _input.Received(received);

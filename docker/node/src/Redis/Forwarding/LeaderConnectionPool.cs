@@ -7,7 +7,7 @@ namespace Elastickv.Node.Redis.Forwarding;
 internal sealed class LeaderConnectionPool(string address, RedisServerOptions options) : IDisposable
 {
     private readonly ConcurrentStack<LeaderConnection> _idle = new();
-    private readonly SemaphoreSlim _places = new(options.ConnectionsPerPeer);
+    private readonly SemaphoreSlim _slots = new(options.ConnectionsPerPeer);
     private volatile bool _isClosed;
 
     /// <summary>
@@ -16,7 +16,7 @@ internal sealed class LeaderConnectionPool(string address, RedisServerOptions op
     /// <exception cref="DialException">Dialing failed, or the pool is exhausted.</exception>
     public async ValueTask<LeaderConnection> RentAsync(CancellationToken cancellationToken)
     {
-        if (!_places.Wait(0, CancellationToken.None) && !await _places.WaitAsync(options.DialLimit, cancellationToken))
+        if (!_slots.Wait(0, CancellationToken.None) && !await _slots.WaitAsync(options.DialLimit, cancellationToken))
             throw new DialException($"dial tcp {address}: all {options.ConnectionsPerPeer} connections are in use");
         try
         {
@@ -24,7 +24,7 @@ internal sealed class LeaderConnectionPool(string address, RedisServerOptions op
         }
         catch
         {
-            _places.Release();
+            _slots.Release();
             throw;
         }
     }
@@ -32,7 +32,7 @@ internal sealed class LeaderConnectionPool(string address, RedisServerOptions op
     public void Return(LeaderConnection connection)
     {
         _idle.Push(connection);
-        _places.Release();
+        _slots.Release();
         if (_isClosed)
             CloseIdle();
     }
@@ -41,7 +41,7 @@ internal sealed class LeaderConnectionPool(string address, RedisServerOptions op
     public void Discard(LeaderConnection connection)
     {
         connection.Dispose();
-        _places.Release();
+        _slots.Release();
         CloseIdle();
     }
 

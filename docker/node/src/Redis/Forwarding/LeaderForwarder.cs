@@ -51,7 +51,7 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
         try
         {
             ReadOnlyMemory<byte> reply = await connection.ExchangeAsync(message.Written, replies, limit.Token);
-            RouteOutcome outcome = Judge(reply.Span);
+            RouteOutcome outcome = Classify(reply.Span);
             pool.Return(connection);
             return outcome;
         }
@@ -83,6 +83,6 @@ internal sealed class LeaderForwarder(RedisServerOptions options, Func<string, R
     }
 
     /// <summary>Classifies the leader's reply. Only NOTPROPOSED permits a retry.</summary>
-    private static RouteOutcome Judge(ReadOnlySpan<byte> reply) =>
+    private static RouteOutcome Classify(ReadOnlySpan<byte> reply) =>
         reply.StartsWith("-NOTPROPOSED "u8) ? RouteOutcome.NotDone(ErrorReplies.LeaderNotFound) : RouteOutcome.Done(reply.ToArray());
 }

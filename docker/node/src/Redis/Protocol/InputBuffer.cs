@@ -18,7 +18,7 @@ internal sealed class InputBuffer(int maxBytes) : IDisposable
     /// Returns non-empty free space for the next receive. Invalidates earlier <see cref="Unread"/> slices.
     /// </summary>
     /// <exception cref="RespProtocolException">The block is full and as large as it may be.</exception>
-    public Memory<byte> Room()
+    public Memory<byte> GetFreeSpace()
     {
         if (_start == _end)
             Reset();

@@ -22,7 +22,7 @@ internal sealed class Script : IDisposable
     {
         _call = call;
         _allocate = _memory.Allocate;
-        _called = _ => Called();
+        _called = _ => OnRedisCall();
         _lua = new Lua(_allocate, 0);
         _lua.OpenLibs();
     }
@@ -98,7 +98,7 @@ internal sealed class Script : IDisposable
     /// Implements <c>redis.call</c>, pushing a success flag and the reply. Never raises a Lua error, which would
     /// longjmp over managed frames.
     /// </summary>
-    private int Called()
+    private int OnRedisCall()
     {
         _memory.IsLimited = false;
         ScriptValues.PushReply(_lua, ScriptValues.ReadWords(_lua) is { } words ? _call(words) : "-ERR Lua redis() command arguments must be strings or integers\r\n"u8.ToArray());

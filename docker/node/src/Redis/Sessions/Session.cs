@@ -93,7 +93,7 @@ internal sealed class Session : IDisposable
         if (_subscriber is not null && !await PushMessagesAsync(_subscriber.Subscriber.Messages))
             return false;
 
-        int received = await _socket.ReceiveAsync(_input.Room(), SocketFlags.None);
+        int received = await _socket.ReceiveAsync(_input.GetFreeSpace(), SocketFlags.None);
         _input.Received(received);
         _isFenced = false;
         return received > 0;
@@ -330,7 +330,7 @@ internal sealed class Session : IDisposable
     {
         if (!_transaction.IsOpen)
             _output.Error("ERR EXEC without MULTI");
-        else if (_transaction.IsSpoilt)
+        else if (_transaction.IsAborted)
             _output.Error("EXECABORT Transaction discarded because of previous errors.");
         else if (_transaction.Commands.Count == 0)
             _output.Array(0);
@@ -363,7 +363,7 @@ internal sealed class Session : IDisposable
     private void Refuse(string error)
     {
         if (_services.Dialect.AbortsTransactionOnError)
-            _transaction.Spoil();
+            _transaction.Abort();
 
         _output.Error(error);
     }

@@ -11,13 +11,13 @@ internal sealed class TransactionQueue(RespLimits limits)
     public bool IsOpen { get; private set; }
 
     /// <summary>Whether a command was refused while queueing: EXEC then does nothing.</summary>
-    public bool IsSpoilt { get; private set; }
+    public bool IsAborted { get; private set; }
 
     public IReadOnlyList<Arguments> Commands => _commands;
 
     public void Begin() => IsOpen = true;
 
-    public void Spoil() => IsSpoilt = IsOpen;
+    public void Abort() => IsAborted = IsOpen;
 
     /// <returns>False if a limit is exceeded, which aborts the transaction.</returns>
     public bool TryAdd(Arguments command)
@@ -25,11 +25,11 @@ internal sealed class TransactionQueue(RespLimits limits)
         _bytes += command.TotalBytes;
         if (_commands.Count >= limits.MaxQueuedCommands || _bytes > limits.MaxQueuedBytes)
         {
-            Spoil();
+            Abort();
             return false;
         }
 
-        if (!IsSpoilt)
+        if (!IsAborted)
             _commands.Add(command.Detach());
         return true;
     }
@@ -37,7 +37,7 @@ internal sealed class TransactionQueue(RespLimits limits)
     public void End()
     {
         IsOpen = false;
-        IsSpoilt = false;
+        IsAborted = false;
         _commands.Clear();
         _bytes = 0;
     }

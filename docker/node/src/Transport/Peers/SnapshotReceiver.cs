@@ -9,7 +9,7 @@ namespace Elastickv.Node.Transport.Peers;
 /// <param name="directory">The target directory, whose owner removes leftovers at startup.</param>
 internal sealed class SnapshotReceiver(string directory) : IDisposable
 {
-    private readonly SemaphoreSlim _one = new(1);
+    private readonly SemaphoreSlim _receiveLock = new(1);
     private int _number;
 
     /// <summary>Reads an InstallSnapshot message and writes the data that follows to a file.</summary>
@@ -17,7 +17,7 @@ internal sealed class SnapshotReceiver(string directory) : IDisposable
     /// <exception cref="InvalidDataException">The bytes are malformed.</exception>
     public async Task<(Message Message, string File)?> ReceiveAsync(PipeReader input, PeerHello hello, CancellationToken cancellationToken)
     {
-        if (!await _one.WaitAsync(0, cancellationToken))
+        if (!await _receiveLock.WaitAsync(0, cancellationToken))
             return null;
         var file = Path.Combine(directory, $"incoming-{Interlocked.Increment(ref _number)}.tmp");
         try
@@ -33,11 +33,11 @@ internal sealed class SnapshotReceiver(string directory) : IDisposable
         }
         finally
         {
-            _one.Release();
+            _receiveLock.Release();
         }
     }
 
-    public void Dispose() => _one.Dispose();
+    public void Dispose() => _receiveLock.Dispose();
 
     private static async Task<Message> ReadMessageAsync(PipeReader input, PeerHello hello, CancellationToken cancellationToken)
     {

@@ -13,7 +13,7 @@ public sealed class StorageEnvelopeSkippedTests
     {
         using var fixture = new MvccFixture();
         fixture.Activate();
-        var store = new MvccStore(fixture.Rows, (isPlanted ? new StorageEnvelopeSkipped().Plant(NodeSeams.Sound) : NodeSeams.Sound).Values(fixture.Sealer));
+        var store = new MvccStore(fixture.Rows, (isPlanted ? new StorageEnvelopeSkipped().Plant(NodeSeams.Correct) : NodeSeams.Correct).Values(fixture.Sealer));
 
         using (var batch = fixture.Rows.BeginBatch())
         {

@@ -34,7 +34,7 @@ internal sealed class TestCluster : IAsyncDisposable
     public Func<NodeOptions, NodeOptions> Adjust { get; set; } = options => options;
 
     /// <summary>What the nodes are made of.</summary>
-    public NodeSeams Seams { get; set; } = NodeSeams.Sound;
+    public NodeSeams Seams { get; set; } = NodeSeams.Correct;
 
     public IEnumerable<int> Running => Enumerable.Range(0, _nodes.Length).Where(i => _nodes[i] is not null);
 

@@ -30,7 +30,7 @@ public sealed class WriterRegistrarTests
         await hung.Asked.WaitAsync(timeUp);
 
         cluster.Status = itself;
-        registrar.Poke();
+        registrar.WakeIfChanged();
 
         while (cluster.FindWriter(2, cluster.Identity.Id16) is null)
             await Task.Delay(10, timeUp);

@@ -14,8 +14,8 @@ public sealed class InputBufferTests
         byte expected = 0;
         for (int round = 0; round < 2_000; round++)
         {
-            int received = Math.Min(buffer.Room().Length, random.Next(1, 3_000));
-            foreach (ref byte b in buffer.Room().Span[..received])
+            int received = Math.Min(buffer.GetFreeSpace().Length, random.Next(1, 3_000));
+            foreach (ref byte b in buffer.GetFreeSpace().Span[..received])
                 b = next++;
             buffer.Received(received);
             int consumed = random.Next(buffer.Unread.Length + 1);
@@ -33,7 +33,7 @@ public sealed class InputBufferTests
         Assert.Throws<RespProtocolException>(() =>
         {
             while (true)
-                buffer.Received(buffer.Room().Length);
+                buffer.Received(buffer.GetFreeSpace().Length);
         });
     }
 }

@@ -50,7 +50,7 @@ internal sealed class KnownIssueOptions
     /// <exception cref="BadInputException">A list cannot be read, or lacks an issue that is to be dropped.</exception>
     public KnownIssueChoice Read(ParseResult parsed, RunFolder? run = null)
     {
-        var own = ProjectOptions.IsTyped(parsed, _lists) ? null : run?.ReadSubject();
+        var own = ProjectOptions.IsOnCommandLine(parsed, _lists) ? null : run?.ReadSubject();
         var current = FindCurrent(parsed);
         if (DefaultsToShipped && parsed.GetValue(_lists) is not [_, ..])
             current = [KnownIssueFile.Shipped, .. current];
@@ -59,7 +59,7 @@ internal sealed class KnownIssueOptions
             : Inherit(new RunLists(run!), own.Lists, current, parsed.InvocationConfiguration.Error);
         var dropped = KnownIssueLists.SplitIds(
             own is null ? parsed.GetValue(_drop) ?? [] : ProjectOptions.ListTyped(parsed, _drop));
-        var accepts = ProjectOptions.IsTyped(parsed, _accept)
+        var accepts = ProjectOptions.IsOnCommandLine(parsed, _accept)
             ? parsed.GetValue(_accept)
             : (own?.AcceptsKnown ?? parsed.GetValue(_accept)) && sources.Length > 0;
         if (sources.Length == 0 && (accepts || !dropped.IsEmpty))
@@ -73,7 +73,7 @@ internal sealed class KnownIssueOptions
         var ids = issues.ConvertAll(issue => issue.Id);
         if (dropped.FirstOrDefault(id => !ids.Contains(id)) is { } unknown)
             throw new BadInputException($"--drop-known {unknown} is in no list: use one of {string.Join(", ", ids)}.");
-        var isCarried = own is { CarriesLists: true } && !All.Any(option => ProjectOptions.IsTyped(parsed, option));
+        var isCarried = own is { CarriesLists: true } && !All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option));
         return new KnownIssueChoice([.. issues], accepts)
         {
             Sources = [.. sources.Select(Resolve)],

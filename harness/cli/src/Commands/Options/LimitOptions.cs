@@ -13,7 +13,7 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
     private const int MaxMegabytes = 1 << 20;
 
     /// <summary>The smallest limit that leaves room for the .NET runtime.</summary>
-    private const int LeastMegabytes = 64;
+    private const int MinMegabytes = 64;
 
     public Option<double?> Timeout { get; } = new("--timeout")
     {
@@ -40,7 +40,7 @@ internal sealed class LimitOptions(double? defaultSeconds, int? defaultMegabytes
         ? TimeSpan.FromSeconds(seconds)
         : throw new BadInputException($"--timeout is {seconds}; it must be more than 0 and at most {MaxSeconds} seconds.");
 
-    private static long ReadMemory(int megabytes) => megabytes is >= LeastMegabytes and <= MaxMegabytes
+    private static long ReadMemory(int megabytes) => megabytes is >= MinMegabytes and <= MaxMegabytes
         ? (long)megabytes << 20
-        : throw new BadInputException($"--memory is {megabytes}; it must be from {LeastMegabytes} to {MaxMegabytes} megabytes.");
+        : throw new BadInputException($"--memory is {megabytes}; it must be from {MinMegabytes} to {MaxMegabytes} megabytes.");
 }

@@ -41,7 +41,7 @@ internal sealed class NodeVerdictOptions(Option binaryOption, Option clientsOpti
         .. _setup.All.Where(option => option.Name is "--defect" or "--node-arg" or "--node-env" or "--no-encryption"),
     ];
 
-    public bool IsAskedFor(ParseResult parsed) =>
+    public bool IsRequested(ParseResult parsed) =>
         parsed.GetValue(_verdict) || All.Any(option => option != _verdict && IsGiven(parsed, option));
 
     /// <exception cref="BadInputException">An option has a value that cannot be used.</exception>

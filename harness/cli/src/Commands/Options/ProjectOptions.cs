@@ -17,10 +17,10 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     private const string StoreOption = "--store";
 
     /// <summary>The commands that print the project file's path first.</summary>
-    private static readonly string[] Testing = ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge"];
+    private static readonly string[] AnnouncingCommands = ["rollout", "scenario", "campaign", "repro", "twins", "shrink", "judge"];
 
     /// <summary>The commands that read the project file silently, because their output may be a document.</summary>
-    private static readonly string[] Reading =
+    private static readonly string[] SilentCommands =
         ["explain", "known-issue", "formats", "serve", "trends", "prune", "archive", "doctor"];
 
     private ProjectFile Source => file;
@@ -29,7 +29,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     public static void Install(RootCommand root)
     {
-        foreach (var command in root.Subcommands.Where(one => Testing.Contains(one.Name) || Reading.Contains(one.Name)))
+        foreach (var command in root.Subcommands.Where(one => AnnouncingCommands.Contains(one.Name) || SilentCommands.Contains(one.Name)))
         {
             command.Add(new Option<string?>(OptionName)
             {
@@ -41,7 +41,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
     }
 
     /// <summary>Whether the user typed an option, as opposed to its default or the project file.</summary>
-    public static bool IsTyped(ParseResult parsed, Option option) =>
+    public static bool IsOnCommandLine(ParseResult parsed, Option option) =>
         parsed.GetResult(option) is { Implicit: false } given
         && CountSupplied(parsed, option) is var count && (count == 0 || given.Tokens.Count > count);
 
@@ -76,7 +76,7 @@ internal sealed class ProjectOptions(ProjectFile file, IReadOnlyList<ProjectEntr
 
     /// <summary>Returns the output line that names the project file, or null if none is printed.</summary>
     public static string? Announce(ParseResult parsed) =>
-        parsed.Configuration is ProjectOptions project && Testing.Contains(parsed.CommandResult.Command.Name)
+        parsed.Configuration is ProjectOptions project && AnnouncingCommands.Contains(parsed.CommandResult.Command.Name)
             ? ErrorLine.Of($"project {Path.GetRelativePath(".", project.Source.FullName)}")
             : null;
 

@@ -19,6 +19,6 @@ internal sealed class RequestsOption : Option<string[]>
     public RequestFiles Read(ParseResult parsed) =>
         new([.. (parsed.GetValue(this) ?? []).Select(path => (path, OptionFile.Read(this, path)))])
         {
-            AreTyped = ProjectOptions.IsTyped(parsed, this),
+            AreFromCommandLine = ProjectOptions.IsOnCommandLine(parsed, this),
         };
 }

@@ -49,7 +49,7 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     {
         foreach (var option in _random.All.Append(_requests))
         {
-            if (ProjectOptions.IsTyped(parsed, option))
+            if (ProjectOptions.IsOnCommandLine(parsed, option))
                 throw new BadInputException($"{option.Name} is already set by the plan {file}: leave it out, or edit the plan.");
         }
 
@@ -86,6 +86,6 @@ internal sealed class RolloutOptions(ImmutableArray<Fault> faults)
     {
         var probe = _cluster.Read(parsed, driver, NodeSupport.EmptyPlan(settings), NodeSupport.FolderName);
         var node = await NodeSupport.ProbeAsync(probe, parsed.InvocationConfiguration.Output, stop);
-        return (probe.Engines.IsEmpty ? await NodeSupport.AskMachineAsync(driver.Driver, stop) : SeveralHosts, node);
+        return (probe.Engines.IsEmpty ? await NodeSupport.ProbeMachineAsync(driver.Driver, stop) : SeveralHosts, node);
     }
 }

@@ -64,7 +64,7 @@ internal sealed class ScenarioOptions
 
         if (Find(name) is { } scenario)
             return (scenario, null);
-        var defects = File.Exists(NodeBinary.Default) ? await NodeDefects.AskAsync(NodeBinary.Default, stop) : [];
+        var defects = File.Exists(NodeBinary.Default) ? await NodeDefects.ListAsync(NodeBinary.Default, stop) : [];
         var defect = defects.FirstOrDefault(defect => defect.IsNamed(name));
         var names = ScenarioCatalogue.All.Select(scenario => scenario.Name).Concat(defects.Select(one => one.Name));
         return defect is not null && Find(defect.Scenario) is { } shown

@@ -52,8 +52,8 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
             parsed, files, subject.Node, order.Kind.AnswersBase(order)?.Node, subject.SetupFor(scenario: null));
         if (AnswersStage.Choose(order, asked) is { } chosen)
             return order.ComparesAnswers ? new AnswersStage(chosen) : null;
-        var isAsked = _answers.All.Any(option => ProjectOptions.IsTyped(parsed, option))
-            || (files.AreTyped && !order.AllRuns.Any(run => files.AreSentBy(run.Plan)));
+        var isAsked = _answers.All.Any(option => ProjectOptions.IsOnCommandLine(parsed, option))
+            || (files.AreFromCommandLine && !order.AllRuns.Any(run => files.AreSentBy(run.Plan)));
         return !isAsked ? null : throw new BadInputException(
             "this campaign compares no answers: leave out --requests, or run twins, or rollout --dense for races.");
     }

@@ -33,7 +33,7 @@ internal sealed class SubjectOptions
     public async Task<ImmutableArray<CampaignSubject>> ReadAsync(ParseResult parsed, RunSubject? recorded, CancellationToken stop)
     {
         var (drivers, binary, image) = (parsed.GetValue(_driver), parsed.GetValue(_nodeBinary), parsed.GetValue(_image));
-        var isTyped = ProjectOptions.IsTyped(parsed, _nodeBinary) || ProjectOptions.IsTyped(parsed, _image);
+        var isTyped = ProjectOptions.IsOnCommandLine(parsed, _nodeBinary) || ProjectOptions.IsOnCommandLine(parsed, _image);
         if (!isTyped && recorded is not null
             && (!recorded.IsNamed || recorded.Node is not ['/', ..] || File.Exists(recorded.Node)))
             (binary, image) = (null, null);
@@ -50,7 +50,7 @@ internal sealed class SubjectOptions
             var node = _programs.AddTo(Subjects.Name(choice.Driver, binary, image, parsed.GetValue(_commit)), parsed);
             node = _upgrade.AddTo(
                 node with { Previous = recorded?.Driver == node.Driver ? recorded.Previous : null }, parsed);
-            subjects.Add(new CampaignSubject(choice, await NodeSupport.AskMachineAsync(choice.Driver, stop), node));
+            subjects.Add(new CampaignSubject(choice, await NodeSupport.ProbeMachineAsync(choice.Driver, stop), node));
         }
 
         return subjects.ToImmutable();

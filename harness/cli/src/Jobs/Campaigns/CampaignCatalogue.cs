@@ -22,7 +22,7 @@ internal static class CampaignCatalogue
     private const int MaxRounds = 50;
 
     /// <summary>The number of fault kinds that fit unshortened into a default-length plan.</summary>
-    private const int FaultsOfAPlan = 12;
+    private const int FaultsPerPlan = 12;
 
     /// <summary>
     /// The operations per second of the gate's fault-coverage plans. The default rollout covers the full rate.
@@ -35,7 +35,7 @@ internal static class CampaignCatalogue
     /// <summary>
     /// The maximum number of workloads per workload-coverage plan. More would reduce contention in each.
     /// </summary>
-    private const int WorkloadsOfAPlan = 2;
+    private const int WorkloadsPerPlan = 2;
 
     /// <summary>The duration of a workload-coverage plan, in seconds.</summary>
     private const int WorkloadTimeLimit = 30;
@@ -175,9 +175,9 @@ internal static class CampaignCatalogue
             .. usual.Settings.Groups is null ? [brief with { Groups = 3 }] : (CampaignPart[])[],
             .. planner.HasPreviousBuild ? [random with { Upgrades = true }] : (CampaignPart[])[],
             new() { Scenarios = [SwarmGenerator.Name], Seeds = GateSwarmSeeds },
-            .. Deal([.. faults], FaultsOfAPlan).Select((share, index) =>
+            .. SplitRoundRobin([.. faults], FaultsPerPlan).Select((share, index) =>
                 random with { Seeds = [(ulong)index + 2], Faults = share, SharesFaults = true, Rate = FaultPlanRate }),
-            .. Deal([.. workloads], WorkloadsOfAPlan).Select((mix, index) =>
+            .. SplitRoundRobin([.. workloads], WorkloadsPerPlan).Select((mix, index) =>
                 brief with { Seeds = [(ulong)index + 1], Mix = mix }),
         ])
         { Complete = true };
@@ -186,7 +186,7 @@ internal static class CampaignCatalogue
     /// <summary>
     /// Splits names into comma-separated groups, round-robin because similar and slow ones are adjacent.
     /// </summary>
-    private static IEnumerable<string> Deal(List<string> names, int most) => names.Index()
+    private static IEnumerable<string> SplitRoundRobin(List<string> names, int most) => names.Index()
         .GroupBy(name => name.Index % ((names.Count + most - 1) / most), name => name.Item)
         .Select(share => string.Join(',', share));
 

@@ -30,7 +30,7 @@ internal static class CampaignFile
             var definition = ConfigFile.Bind<CampaignDefinition>(ConfigFile.Read(path));
             if (definition is not { Parts.IsDefaultOrEmpty: false, AllowSkip.IsDefault: false }
                 || definition.AllowSkip.Any(string.IsNullOrEmpty)
-                || !definition.Parts.All(IsWhole))
+                || !definition.Parts.All(IsWellFormed))
                 throw new BadInputException($"{path} is not a campaign file: it needs parts, each with scenarios and seeds; for example {Example}");
             return definition.Parts.Select(FindIgnoredKey).FirstOrDefault(key => key is not null) is { } ignored
                 ? throw new BadInputException($"{path}: \"{ignored}\" applies only to random plans: add \"{CampaignPart.Random}\" to the scenarios of that part, or remove the key.")
@@ -71,7 +71,7 @@ internal static class CampaignFile
             ? part with { Scenarios = [.. part.Scenarios, .. builtIn.Select(name => $"-{name}")] }
             : part;
 
-    private static bool IsWhole(CampaignPart? part) =>
+    private static bool IsWellFormed(CampaignPart? part) =>
         part is { Scenarios.IsDefaultOrEmpty: false, Seeds.IsDefaultOrEmpty: false, Workloads.IsDefault: false }
         && !part.Scenarios.Concat(part.Workloads).Any(string.IsNullOrEmpty);
 

@@ -32,7 +32,7 @@ internal static class CampaignIdentity
         if (order.Points is { } points)
         {
             var aimed =
-                points.Delayed.Select(point => point.Site.Name).Concat(order.Subjects[0].WordsFor(upgrades: false));
+                points.Delayed.Select(point => point.Site.Name).Concat(order.Subjects[0].GetReplayArguments(upgrades: false));
             identity["options or diff"] = Digest(JsonSerializer.SerializeToUtf8Bytes(aimed));
         }
 

@@ -228,7 +228,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
     private CampaignRun New(string name, Plan plan, IReadOnlyList<string> words)
     {
         // --groups 1 only keeps swarm plans from drawing more. A part that asks for several still gets them.
-        var common = subject.WordsFor(plan.Settings.Upgrades)
+        var common = subject.GetReplayArguments(plan.Settings.Upgrades)
             .Where(word => word != "--groups=1" || name == SwarmGenerator.Name)
             .Concat(PlanPrograms.Locate(plan, subject.Node).Values.Select(path => $"{PlanPrograms.Flag}={path}"));
         var command = ShellWords.Join([Executable.Name, .. words, .. common, .. subject.Requests.ListArguments(plan)]);

@@ -43,7 +43,7 @@ internal static class CampaignReports
         // The next night reads the output of a merge.
         points.Write(folder.Root);
 
-        if (points.Change is not { } change || !isWhole || !Annotations.AreRead)
+        if (points.Change is not { } change || !isWhole || !Annotations.IsGitHubActions)
             return;
         foreach (var line in Annotations.Format(change))
             await output.WriteLineAsync(line);

@@ -10,7 +10,7 @@ internal static class CampaignSchedule
     /// <summary>The over-planning factor for swarm plans, so that a fast machine does not run out of them.</summary>
     private const double Surplus = 1.4;
 
-    private static readonly TimeSpan LeastForSwarm = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan MinSwarmBudget = TimeSpan.FromSeconds(90);
 
     /// <param name="budget">The time of each shard.</param>
     /// <exception cref="BadInputException">The budget is too short for any run.</exception>
@@ -52,7 +52,7 @@ internal static class CampaignSchedule
         ];
         if (!runs.IsEmpty)
             return (runs, [.. skipped]);
-        var least = others.Count == 0 ? LeastForSwarm : NightChoice.LeastFor(others);
+        var least = others.Count == 0 ? MinSwarmBudget : NightChoice.LeastFor(others);
         throw new BadInputException(
             $"--budget {budget.TotalSeconds:0}s has no room for any run: give at least {least.TotalSeconds:0}s.");
     }

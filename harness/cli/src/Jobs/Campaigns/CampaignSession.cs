@@ -58,7 +58,7 @@ internal static class CampaignSession
         var campaign = await BeginAsync(order, folder, output, signals.Stop);
         var shared = CampaignIdentity.SharedByShards(order, identity);
         ShardFile.Write(folder, campaign, order.Shard, shared);
-        signals.Answer = again => output.WriteLine(again ? "Aborting." : Stopping);
+        signals.OnSignal = again => output.WriteLine(again ? "Aborting." : Stopping);
 
         // Before it was resumed, the campaign may have had another base.
         File.Delete(Path.Combine(folder.Root, CostReport.FileName));
@@ -83,7 +83,7 @@ internal static class CampaignSession
         if (!signals.Stop.IsCancellationRequested && (!result.LacksRuns || (context.HasFailed && order.FailsFast)))
         {
             folder.Close();
-            Reduce(result, output, signals.Stop);
+            CompressPassedRuns(result, output, signals.Stop);
         }
 
         await output.WriteLineAsync();
@@ -131,7 +131,7 @@ internal static class CampaignSession
     }
 
     /// <summary>Compresses the runs that passed. A failure loses no data and does not affect the verdict.</summary>
-    private static void Reduce(CampaignResult result, TextWriter output, CancellationToken stop)
+    private static void CompressPassedRuns(CampaignResult result, TextWriter output, CancellationToken stop)
     {
         using var progress = Heartbeat.Start("compressing the runs that passed", Console.Error);
         try

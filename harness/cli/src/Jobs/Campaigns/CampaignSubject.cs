@@ -35,7 +35,7 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
 
     /// <summary>Returns the <c>rollout</c> or <c>scenario</c> arguments that select this build and setup.</summary>
     /// <param name="upgrades">Whether the run begins on the previous build.</param>
-    public IEnumerable<string> WordsFor(bool upgrades) =>
+    public IEnumerable<string> GetReplayArguments(bool upgrades) =>
     [
         .. ReplayCommand.Options(upgrades ? Recorded : Recorded with { Previous = null }),
         .. Setup.Arguments,

@@ -100,7 +100,7 @@ internal sealed class DirectedRuns(CampaignOrder order, PointTargets targets, Ca
                 .Select(outcome => new SweepRun(outcome, ReadTimeline(outcome))),
         ])
     {
-        PowerObstacle = _subject.Machine.PowerObstacle,
+        PowerLossUnsupportedReason = _subject.Machine.PowerObstacle,
         MaxOpen = order.Campaign.FillsBudget ? CrashTrigger.Writes.PerRun : int.MaxValue,
         TriesSstSnapshots = targets.IsSweep || order.Campaign.FillsBudget,
         TriesEveryTrigger = targets.IsSweep,

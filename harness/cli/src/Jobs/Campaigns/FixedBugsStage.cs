@@ -104,6 +104,6 @@ internal sealed class FixedBugsStage : ICampaignStage
         Verdict = result.Verdict,
         Source = issue.Source,
         Details = [.. result.Details],
-        Replay = ShellWords.Join([Executable.Name, "repro", issue.Id, .. _subject.WordsFor(upgrades: false)]),
+        Replay = ShellWords.Join([Executable.Name, "repro", issue.Id, .. _subject.GetReplayArguments(upgrades: false)]),
     };
 }

@@ -13,7 +13,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>The instrumentation points at which one shard injects delays and kills.</summary>
 internal sealed record PointTargets(PointTable Table)
 {
-    private const int DelayedRunsOfANight = 2, DelayedRunSeconds = 45;
+    private const int DelayedRunsPerNight = 2, DelayedRunSeconds = 45;
 
     /// <summary>Whether this is the <c>crash-sweep</c> campaign.</summary>
     public bool IsSweep { get; private init; }
@@ -96,7 +96,7 @@ internal sealed record PointTargets(PointTable Table)
             {
                 return PointReport.Read(folder) is { } report ? new PointReport { Swept = report.Swept } : null;
             }
-            catch (Exception damage) when (ShardSearch.IsDamage(damage))
+            catch (Exception damage) when (ShardSearch.IsReadFailure(damage))
             {
                 // Its disk calls are swept again.
                 return null;
@@ -111,11 +111,11 @@ internal sealed record PointTargets(PointTable Table)
     {
         var swept = ReadSwept(order);
         var day = (ulong)DateOnly.FromDateTime(DateTime.UtcNow).DayNumber;
-        var first = ((day * (ulong)order.Shard.Count) + (ulong)order.Shard.Number) * DelayedRunsOfANight;
+        var first = ((day * (ulong)order.Shard.Count) + (ulong)order.Shard.Number) * DelayedRunsPerNight;
         var part = new CampaignPart
         {
             Scenarios = [CampaignPart.Random],
-            Seeds = [.. Enumerable.Range(0, DelayedRunsOfANight).Select(turn => first + (ulong)turn)],
+            Seeds = [.. Enumerable.Range(0, DelayedRunsPerNight).Select(turn => first + (ulong)turn)],
             TimeLimit = DelayedRunSeconds,
         };
         var runs = new CampaignPlanner(order.Subjects[0], faults).Plan(part);

@@ -17,8 +17,8 @@ namespace Elastickv.Jepsen.Cli.Jobs.Costs;
 /// <summary>A cluster for benchmarks, without faults or proxied links.</summary>
 internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
 {
-    private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan StepLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan StepTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// Environment variables that make the reference node JIT-optimize during warm-up rather than during measurement.
@@ -108,7 +108,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
             _control, RolloutCalls.Create(cluster, _control), timeline, new PhaseLog(timeline), TimeProvider.System);
         foreach (var action in actions)
         {
-            var isDone = await driver.TakeAsync(action, StepLimit, () => { }, cancellationToken);
+            var isDone = await driver.TakeAsync(action, StepTimeout, () => { }, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
             if (!isDone)
                 throw new ClusterException(
@@ -117,7 +117,7 @@ internal sealed class BenchCluster(ICluster cluster) : IAsyncDisposable
     }
 
     public async Task<IPEndPoint> FindLeaderAsync(CancellationToken cancellationToken) =>
-        (await _control.FindLeaderAsync(LeaderLimit, cancellationToken))?.Redis ?? throw new ClusterException(
+        (await _control.FindLeaderAsync(LeaderTimeout, cancellationToken))?.Redis ?? throw new ClusterException(
             "the cluster has no leader: investigate with elastickv-jepsen rollout --faults none.");
 
     /// <summary>Returns the nodes' total CPU seconds, or NaN if unavailable.</summary>

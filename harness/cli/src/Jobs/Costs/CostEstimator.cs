@@ -32,7 +32,7 @@ internal static class CostEstimator
             Limit = measure.Limit,
         };
         return ratio.Status == BudgetStatus.Unresolved
-            ? ratio with { SecondsToDecide = Predict(ratio, duration) }
+            ? ratio with { SecondsToDecide = EstimateSecondsToDecide(ratio, duration) }
             : ratio;
     }
 
@@ -40,7 +40,7 @@ internal static class CostEstimator
     /// Checks whether every point estimate is within budget. If so at half time, further rounds are unlikely to show a
     /// violation.
     /// </summary>
-    public static bool SeemsKept(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
+    public static bool IsWithinBudgets(IEnumerable<CostMeasure> measures, List<LoadPair> rounds) => measures.All(measure =>
     {
         var (baseline, candidate) = Pool(measure, rounds.FindAll(pair => pair.Load == measure.Load));
         return measure.Limit is not { } limit
@@ -81,7 +81,7 @@ internal static class CostEstimator
     /// Estimates the seconds needed for a decision at 80 % power, as intervals narrow with the square root of time.
     /// Null if above the maximum duration.
     /// </summary>
-    private static double? Predict(CostRatio ratio, TimeSpan duration)
+    private static double? EstimateSecondsToDecide(CostRatio ratio, TimeSpan duration)
     {
         var limit = ratio.Limit!.Value;
         var end = limit < ratio.Ratio ? ratio.Low : ratio.High;

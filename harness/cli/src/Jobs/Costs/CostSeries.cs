@@ -57,7 +57,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         bool GoesOn()
         {
             var elapsed = clock.Elapsed;
-            if (elapsed >= Duration && !CostEstimator.SeemsKept(request.Measures, pairs))
+            if (elapsed >= Duration && !CostEstimator.IsWithinBudgets(request.Measures, pairs))
                 Duration = request.Duration;
             return elapsed < Duration;
         }
@@ -133,7 +133,7 @@ internal sealed class CostSeries(CostRequest request, BenchCluster baseline, Ben
         }
 
         var before = await cluster.ReadCpuAsync(stop);
-        var result = await Task.Run(() => new ClosedLoad(leader, request.Clients, TurnTime).Run(next, stop), stop);
+        var result = await Task.Run(() => new ClosedLoopLoad(leader, request.Clients, TurnTime).Run(next, stop), stop);
         var cpu = await cluster.ReadCpuAsync(stop) - before;
         return result.Refused == 0
             ? new LoadTotals(result.Times.Length, result.Elapsed.TotalSeconds, cpu)

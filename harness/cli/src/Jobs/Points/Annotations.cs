@@ -9,7 +9,7 @@ internal static class Annotations
     /// <summary>GitHub's limit on warnings shown per step.</summary>
     private const int Max = 10;
 
-    public static bool AreRead => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
+    public static bool IsGitHubActions => Environment.GetEnvironmentVariable("GITHUB_ACTIONS") == "true";
 
     public static IEnumerable<string> Format(ChangeReport change) => change.ListMissedRanges().Take(Max).Select(range =>
         $"::warning file={Escape(range.Point.File)},line={range.Point.Line},endLine={range.LastLine},"

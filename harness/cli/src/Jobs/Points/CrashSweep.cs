@@ -32,7 +32,7 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         .ToLookup(attempt => attempt.Key, attempt => attempt.Run);
 
     /// <summary>The reason that power loss cannot be simulated here; null if it can.</summary>
-    public string? PowerObstacle { get; init; }
+    public string? PowerLossUnsupportedReason { get; init; }
 
     /// <summary>The maximum number of disk calls in progress, so that a short budget completes some.</summary>
     public int MaxOpen { get; init; } = int.MaxValue;
@@ -101,9 +101,9 @@ internal sealed class CrashSweep(SweepPlans plans, ImmutableArray<Point> places,
         return
         [
             .. kills,
-            PowerObstacle is null
+            PowerLossUnsupportedReason is null
                 ? Assess(place, kill with { PowerLoss = true }, first, retries: true)
-                : Skip(CrashMode.PowerLoss, PowerObstacle),
+                : Skip(CrashMode.PowerLoss, PowerLossUnsupportedReason),
             ChooseSecondKill(name, first) is { } second
                 ? Assess(place, kill with { Then = second }, first, retries: true)
                 : Skip(CrashMode.SecondKill, "its recovery executed no disk call"),

@@ -36,17 +36,17 @@ internal sealed class SweepPlans(PlanSettings usual)
     {
         var triggers = Triggers.Remove(CrashTrigger.FirstStart).OrderBy(trigger => trigger != CrashTrigger.Rollout);
         foreach (var trigger in triggers.Where(trigger => !trigger.NeedsSstSnapshots))
-            Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+            InjectDuringTrigger(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
         script.WaitForSnapshot();
         foreach (var label in FewWrites)
-            Surround(script.Grow(FewEntries), new RecordDiskCalls { Label = label }, CrashTrigger.Writes, FewEntries);
+            InjectDuringTrigger(script.Grow(FewEntries), new RecordDiskCalls { Label = label }, CrashTrigger.Writes, FewEntries);
     });
 
     public Plan CreateSstSurvey(ulong seed) => Create(seed, hasSstSnapshots: true, script =>
     {
         script.RollOut();
         foreach (var trigger in Triggers.Where(trigger => trigger.NeedsSstSnapshots))
-            Surround(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
+            InjectDuringTrigger(script, new RecordDiskCalls { Label = trigger.Name }, trigger, trigger.SurveyEntries);
     });
 
     public Plan CreateKills(ulong seed, CrashTrigger trigger, IEnumerable<KillAtPoint> kills) =>
@@ -64,14 +64,14 @@ internal sealed class SweepPlans(PlanSettings usual)
             if (trigger != CrashTrigger.Rollout)
                 script.RollOut();
             foreach (var kill in kills)
-                Surround(script, kill, trigger, entries: 0).Grow(EntriesAfterKill);
+                InjectDuringTrigger(script, kill, trigger, entries: 0).Grow(EntriesAfterKill);
         }
 
         // What a recovery has written must also survive the next start.
         script.Do(new Kill(), 0, FaultTarget.Follower(1));
     }
 
-    private static Script Surround(Script script, Fault fault, CrashTrigger trigger, int entries)
+    private static Script InjectDuringTrigger(Script script, Fault fault, CrashTrigger trigger, int entries)
     {
         var id = script.Begin(fault, trigger.Target);
         trigger.Provoke(script, FaultTarget.SameAs(id));

@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Points;
 /// <summary>Parses a unified diff, rejecting merge diffs, patch series and damaged hunks.</summary>
 internal static partial class UnifiedDiff
 {
-    private const string Nothing = "/dev/null";
+    private const string DevNull = "/dev/null";
 
     [GeneratedRegex(
         @"^@@ -[0-9]+(,(?<old>[0-9]{1,9}))? \+(?<first>[0-9]{1,9})(,(?<new>[0-9]{1,9}))? @@",
@@ -33,7 +33,7 @@ internal static partial class UnifiedDiff
         {
             if (diff[at] is ['+', '+', '+', ' ', .. var name])
             {
-                var isDeleted = ReadPath(name) == Nothing && at > 0 && diff[at - 1].Length > 4;
+                var isDeleted = ReadPath(name) == DevNull && at > 0 && diff[at - 1].Length > 4;
                 files.Add(new FileChange(isDeleted ? ReadPath(diff[at - 1][4..], "a/") : ReadPath(name)));
             }
             else if (files is [.., var file] && Hunk.Match(diff[at]) is { Success: true } hunk)

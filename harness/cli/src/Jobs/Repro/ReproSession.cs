@@ -26,7 +26,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
         Introduce(issue);
         var result = await build.ProvokeAsync(issue, stop);
         if (result.Verdict == Verdict.Valid && IsOpenBug(issue))
-            Say(issue.Reproduction?.Seen is null ? Unconfirmed : Unproven);
+            PrintWrapped(issue.Reproduction?.Seen is null ? Unconfirmed : Unproven);
         return Conclude(issue, result);
     }
 
@@ -37,7 +37,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     {
         var files = new ReproFiles(Known);
         var time = issues.Aggregate(TimeSpan.Zero, (sum, issue) => sum + files.Estimate(issue));
-        Say($"Trying {issues.Count} reproductions, for {Round(time)}. Ctrl-C shows the results so far.");
+        PrintWrapped($"Trying {issues.Count} reproductions, for {Round(time)}. Ctrl-C shows the results so far.");
         var rows = new List<(KnownIssue Issue, ReproResult Result)>();
         foreach (var issue in issues)
             rows.Add((issue, await TryAmongOthersAsync(issue, $"[{rows.Count + 1}/{issues.Count}] ")));
@@ -88,7 +88,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
             return new(Verdict.Unknown, "the command was stopped");
         }
 
-        Say($"  {NameStatus(issue, result)}: {result.Reason}");
+        PrintWrapped($"  {NameStatus(issue, result)}: {result.Reason}");
         if (result.Verdict != Verdict.Valid && !IsOpenBug(issue))
             Print(Indent(result));
         return result;
@@ -110,7 +110,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
     }
 
     /// <summary>Prints the line with the verdict.</summary>
-    public void End(string text) => Say($"{text.TrimEnd('.')}.{Mark}");
+    public void End(string text) => PrintWrapped($"{text.TrimEnd('.')}.{Mark}");
 
     private static string NameStatus(KnownIssue issue, ReproResult result) => result.Verdict switch
     {
@@ -122,7 +122,7 @@ internal sealed class ReproSession(IReproducer build, TextWriter output, Cancell
 
     private bool IsOpenBug(KnownIssue issue) => !PlainReproductions.Includes(issue) && !Known.Dropped.Contains(issue.Id);
 
-    private void Say(string text) => Print(TextLayout.Fit(text));
+    private void PrintWrapped(string text) => Print(TextLayout.Fit(text));
 
     public void Print(params IEnumerable<string> lines)
     {

@@ -140,11 +140,11 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         {
             var plan = CreatePlan(number);
             var run = await LaunchAsync(
-                plan, Seek(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), without, stop);
+                plan, WithIssueActive(issue with { Nodes = [], Scenario = plan.Scenario?.Name }), without, stop);
             var result = tally.Add(run.Verdict, plan.Steps.OfType<FaultBeginStep>().Select(step => step.Fault.Name));
             if (result is not null && tally.FindProof(run.Verdict) is { } proof)
             {
-                var verdict = UnfixedCauses.NameSought(run.Verdict, issue);
+                var verdict = UnfixedCauses.LabelReproTarget(run.Verdict, issue);
                 AtomicFile.Write(run.Folder.Verdict, stream => VerdictFile.Write(verdict, stream));
                 RunJudge.WriteReports(without.ApplyTo(StoredRun.Load(run.Folder.Root, FaultCatalogue.All)), verdict);
                 return result with { Details = [.. Describe(run, proof), await KeepAsync(run, stop)] };
@@ -171,7 +171,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     /// Returns the known issues with this entry active even if fixed. It keeps its position, which sets its matching
     /// priority.
     /// </summary>
-    private KnownIssueChoice Seek(KnownIssue issue) =>
+    private KnownIssueChoice WithIssueActive(KnownIssue issue) =>
         (Known with { Listed = [.. Known.Listed.Select(one => one.Id == issue.Id ? issue : one)] })
         .WithFixed(Known.Dropped.Remove(issue.Id, StringComparer.Ordinal));
 

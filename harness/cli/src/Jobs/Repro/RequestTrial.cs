@@ -49,7 +49,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
         {
             var result = await SendRoundAsync(round, stop);
             if (result.Verdict == Verdict.Invalid && !_hasLostAnswer)
-                RefuseLeftovers(round);
+                ThrowIfRoundsInterfere(round);
             (clean, misses) = result.Verdict == Verdict.Valid ? (clean + 1, 0) : (clean, misses + 1);
             if (result.Verdict == Verdict.Invalid || _hasLostAnswer)
                 return result with { Reason = $"{result.Reason} in round {round}" };
@@ -66,7 +66,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
     /// Throws if a failure may come from earlier rounds' data, because the file reuses names. A race that passed twice
     /// is exempt.
     /// </summary>
-    private void RefuseLeftovers(int round)
+    private void ThrowIfRoundsInterfere(int round)
     {
         if (file.SharesNames && round > 1 && (round == 2 || file.Rows.TrueForAll(row => row.Sides.Count == 1)))
         {
@@ -99,7 +99,7 @@ internal sealed class RequestTrial(RequestFile file, RequestCluster cluster)
             hasRaced &= sent.Overlapped;
             if (row.HalfCloses && ReplyPattern.HasError(reply))
                 break;
-            if (row.Judge(reply, space) is not Verdict.Valid and var verdict)
+            if (row.Check(reply, space) is not Verdict.Valid and var verdict)
             {
                 return verdict == Verdict.Invalid
                     ? End(verdict, "a reply was wrong", Format(row.Narrow(reply, space)))

@@ -11,12 +11,12 @@ namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 internal sealed class ScenarioTally(KnownIssue issue, int? runs)
 {
     /// <summary>The passing runs required for an issue without a countable trigger.</summary>
-    private const int UsualRuns = 3;
+    private const int DefaultRuns = 3;
 
     /// <summary>The excess of inconclusive over passing runs at which the result becomes unknown.</summary>
     private const int MaxExcessMisses = 3;
 
-    private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : UsualRuns);
+    private readonly int? _neededRuns = runs ?? issue.Reproduction?.Runs ?? (HasTrigger(issue) ? null : DefaultRuns);
 
     private int _clean, _misses, _tries;
     private string? _sign;

@@ -18,7 +18,7 @@ internal static class Bisection
     private const int MaxExcessMisses = 3;
 
     /// <summary>The number of reproductions, or of runs, after which measuring a reproduction rate stops.</summary>
-    private const int Sightings = 3, MaxMeasuredRuns = 30;
+    private const int TargetReproductions = 3, MaxMeasuredRuns = 30;
 
     public static async Task<int> RunAsync(
         SeriesRequest series, Func<RolloutRequest, Task<RunSample>> run, TextWriter output)
@@ -68,7 +68,7 @@ internal static class Bisection
         async Task MeasureAsync(RolloutRequest bad)
         {
             var count = 0;
-            for (var left = MaxMeasuredRuns - rate.Runs; count < left && rate.Shown < Sightings; count++)
+            for (var left = MaxMeasuredRuns - rate.Runs; count < left && rate.Shown < TargetReproductions; count++)
             {
                 var label = $"measuring the rate on the build that failed, run {count + 1}";
                 var one = sought.Count([await SeriesText.ShowAsync(label, () => run(bad), output)]);

@@ -36,7 +36,7 @@ internal sealed class BuildComparer : IDisposable
         (_against, _faults, _output, _stop) = (against, faults, output, signals.Stop);
         _end = CancellationTokenSource.CreateLinkedTokenSource(signals.Stop);
         _end.CancelAfter(against.Budget);
-        signals.Answer = _ => output.WriteLine(SeriesText.Stopping);
+        signals.OnSignal = _ => output.WriteLine(SeriesText.Stopping);
     }
 
     /// <summary>How many clusters run at the same time.</summary>

@@ -14,7 +14,7 @@ internal static class DecisionRule
     public const double Significance = 0.02;
 
     /// <summary>The share of the error rate for each of the two tests of a cause that both builds show.</summary>
-    private const double SharedShare = 0.25;
+    private const double SharedCauseAlphaFraction = 0.25;
 
     private const int DamageFactor = 3;
 
@@ -49,13 +49,13 @@ internal static class DecisionRule
         {
             if (theirs.Shown == 0)
                 return Statistics.Fisher(ours, theirs) <= significance ? CauseStatus.New : CauseStatus.Undecided;
-            if (Statistics.Fisher(ours, theirs) <= significance * SharedShare)
+            if (Statistics.Fisher(ours, theirs) <= significance * SharedCauseAlphaFraction)
                 return CauseStatus.MoreFrequent;
             IReadOnlyCollection<RunSample> suspects = candidateRuns.Count == 0 ? [first] : candidateRuns;
             var seen = cause.Count(suspects);
             var seemsWorse = IsFarMoreDamage(seen.Findings, theirs.Findings, isListed)
-                && cause.MeasureDamage(suspects)[0] > cause.MeasureDamage(baseRuns)[^1];
-            if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedShare)
+                && cause.ListFindingCounts(suspects)[0] > cause.ListFindingCounts(baseRuns)[^1];
+            if (seemsWorse && Statistics.Separation(ours.Shown, theirs.Shown) <= significance * SharedCauseAlphaFraction)
                 return CauseStatus.MoreDamage;
 
             // The pairs would not suffice to prove a smaller difference, or the damage of a rare cause.

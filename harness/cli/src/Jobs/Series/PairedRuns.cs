@@ -42,7 +42,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
 
     private readonly List<RunSample> _candidate = [];
     private readonly List<RunSample> _base = [];
-    private readonly List<Question> _questions = [];
+    private readonly List<CauseUnderTest> _questions = [];
 
     public IReadOnlyList<RunSample> Candidate => _candidate;
 
@@ -76,7 +76,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         || DecisionRule.IsFarMoreFrequent(question.Answer.Candidate, question.Answer.Base));
 
     public bool IsDone => Interruption is not null || (!LacksRepeats
-        && (IsLast || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsGivenUp) && !NeedsTestedRun)));
+        && (HasReachedRunLimit || IsWorse || fix?.Count(_candidate).Shown > 0 || (Open.All(IsGivenUp) && !NeedsTestedRun)));
 
     /// <summary>Whether the comparison has ended with every cause decided.</summary>
     public bool IsDecided => IsDone && !Open.Any();
@@ -88,7 +88,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// </summary>
     private int Pairs => _candidate.Count - (repeat == 1 ? 1 : 0);
 
-    private bool IsLast => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs)
+    private bool HasReachedRunLimit => _base.Count >= Math.Max(repeat, DecisionRule.MaxPairs)
         && (Pairs >= DecisionRule.MaxPairs || _base.Count >= 2 * DecisionRule.MaxPairs);
 
     private bool IsTested => _candidate.Exists(run => run.IsConclusive);
@@ -96,7 +96,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     private bool NeedsTestedRun => !IsTested && !IsTestedElsewhere && repeat == 1 && _candidate.Count < RunsToTest
         && _candidate.TrueForAll(run => run.LastingDoubt is null);
 
-    private IEnumerable<Question> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
+    private IEnumerable<CauseUnderTest> Open => _questions.Where(question => question.Answer.Verdict == Verdict.Unknown);
 
     /// <summary>
     /// Checks whether a build may run out of turn in a spare job. While time allows, the candidate waits for the base's
@@ -119,7 +119,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         {
             var cause = SoughtCause.Of(symptom);
             if (!_questions.Exists(other => (other.Cause.Name, other.Seen.Known) == (cause.Name, symptom.Known)))
-                _questions.Add(new Question(cause, _candidate.Count, symptom));
+                _questions.Add(new CauseUnderTest(cause, _candidate.Count, symptom));
         }
 
         _candidate.Add(run);
@@ -153,7 +153,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
                 .Concat(FindFixes())
                 .OrderBy(cause => cause.Status),
         ];
-        var (verdict, reason) = Judge(causes.FirstOrDefault());
+        var (verdict, reason) = DecideVerdict(causes.FirstOrDefault());
         if (verdict != Verdict.Valid || IsTested || fix is not null)
             return new BuildComparison(verdict, reason, causes);
         reason = _questions.Count == 0
@@ -162,7 +162,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         return new BuildComparison(Verdict.Unknown, reason, causes) { Untested = true };
     }
 
-    private (Verdict Verdict, string Reason) Judge(ComparedCause? gravest) => gravest switch
+    private (Verdict Verdict, string Reason) DecideVerdict(ComparedCause? gravest) => gravest switch
     {
         { Status: CauseStatus.NotFixed } => (Verdict.Invalid, "not fixed"),
         { Verdict: Verdict.Invalid } => (Verdict.Invalid, "the candidate is worse than the base"),
@@ -186,7 +186,7 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
         _ => (Verdict.Valid, "the candidate is no worse than the base"),
     };
 
-    private ComparedCause Answer(Question question)
+    private ComparedCause Answer(CauseUnderTest question)
     {
         var (first, others) = (_candidate[question.FirstRun], _candidate.ToList());
         others.RemoveAt(question.FirstRun);
@@ -199,11 +199,11 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
             return answer;
         var isFading = IsLate(question) && !KeepsShowing(question);
         if (answer.Base.Shown > 0)
-            return IsLast || isFading ? answer with { Status = CauseStatus.Shared } : answer;
+            return HasReachedRunLimit || isFading ? answer with { Status = CauseStatus.Shared } : answer;
 
         var isRare = isFading || IsRare(question);
         var otherRuns = group.ListOtherRuns(this);
-        if (question.Cause.MeasureDamage(otherRuns) is [.., var most] && (isRare || IsKnownAlike(question, most)))
+        if (question.Cause.ListFindingCounts(otherRuns) is [.., var most] && (isRare || IsKnownAlike(question, most)))
         {
             var rate = question.Cause.Count(otherRuns) with { Runs = otherRuns.Count + answer.Base.Runs };
             return answer with { Status = CauseStatus.SharedElsewhere, Base = rate };
@@ -239,54 +239,54 @@ internal sealed class PairedRuns(ComparisonGroup group, int repeat, SoughtCause?
     /// <summary>
     /// Checks whether known issues explain a symptom. For a finding count, they must explain its whole run.
     /// </summary>
-    private bool IsListed(Question question) => question.Seen.IsCount
+    private bool IsListed(CauseUnderTest question) => question.Seen.IsCount
         ? _candidate[question.FirstRun].Symptoms.All(symptom => symptom.IsAccepted)
         : question.Seen.IsAccepted;
 
-    private bool MayComeFromSharedProgram(Question question) =>
+    private bool MayComeFromSharedProgram(CauseUnderTest question) =>
         SharedProgram is not null && !question.Seen.IsAccepted && _base.Exists(question.Cause.IsShownBy);
 
-    private bool IsShownElsewhere(Question question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
+    private bool IsShownElsewhere(CauseUnderTest question) => group.ListOtherRuns(this).Exists(question.Cause.IsShownBy);
 
     /// <summary>Checks whether a symptom is a known issue without far more findings than on the base.</summary>
-    private bool IsKnownAlike(Question question, int findingsOfBase) => IsListed(question)
+    private bool IsKnownAlike(CauseUnderTest question, int findingsOfBase) => IsListed(question)
         && !DecisionRule.IsFarMoreDamage(question.Cause.Count(_candidate).Findings, findingsOfBase, isListed: true);
 
     /// <summary>
     /// Checks whether a few non-recurring findings are chance effects of known races that the base also shows, in
     /// cached results or, once time is short, in any run.
     /// </summary>
-    private bool IsStrayEffect(Question question, List<RunSample> baseRuns) =>
+    private bool IsStrayEffect(CauseUnderTest question, List<RunSample> baseRuns) =>
         !question.Seen.EffectOf.IsEmpty && CountRecurrences(question) == 0
         && IsKnownAlike(question, findingsOfBase: 0)
         && question.Seen.EffectOf.All(issue => baseRuns.Exists(
             run => (run.IsStored || IsLate(question)) && run.Symptoms.Any(one => one.Known == issue)));
 
-    private int CountRecurrences(Question question) => _candidate.Count(question.Cause.IsShownBy) - 1;
+    private int CountRecurrences(CauseUnderTest question) => _candidate.Count(question.Cause.IsShownBy) - 1;
 
     /// <summary>
     /// Checks whether the cause recurred in at least two thirds of the candidate's other runs, if any.
     /// </summary>
-    private bool KeepsShowing(Question question) => 3 * CountRecurrences(question) >= 2 * (_candidate.Count - 1);
+    private bool KeepsShowing(CauseUnderTest question) => 3 * CountRecurrences(question) >= 2 * (_candidate.Count - 1);
 
     /// <summary>Checks whether another run would exceed the budget share for this kind of cause.</summary>
-    private bool IsLate(Question question) =>
+    private bool IsLate(CauseUnderTest question) =>
         group.Elapsed + Seconds > group.Budget * (question.Seen.IsAccepted ? AcceptedShare : OtherShare);
 
     /// <summary>
     /// Checks whether a cause gets no more runs. It stays undecided unless the base shows it under another plan.
     /// </summary>
-    private bool IsGivenUp(Question question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
+    private bool IsGivenUp(CauseUnderTest question) => IsOutOfReach(question) || MayComeFromSharedProgram(question)
         || (CountRecurrences(question) == 0 && _candidate.Count > (IsLate(question) ? LateRunsToRecur : RunsToRecur));
 
-    private bool IsRare(Question question) => DecisionRule.IsRare(
+    private bool IsRare(CauseUnderTest question) => DecisionRule.IsRare(
         CountRecurrences(question),
         _candidate.Count(question.Cause.Counts) - 1,
         question.Seen.IsAccepted);
 
-    private bool IsOutOfReach(Question question) => _base.Count >= RunsToGiveUp && !_base.Exists(question.Cause.Counts);
+    private bool IsOutOfReach(CauseUnderTest question) => _base.Count >= RunsToGiveUp && !_base.Exists(question.Cause.Counts);
 
-    private sealed record Question(SoughtCause Cause, int FirstRun, Symptom Seen)
+    private sealed record CauseUnderTest(SoughtCause Cause, int FirstRun, Symptom Seen)
     {
         public ComparedCause Answer { get; set; } = new(Cause.Name, CauseStatus.Undecided, default, default);
     }

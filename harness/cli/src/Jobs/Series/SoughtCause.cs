@@ -38,12 +38,12 @@ internal sealed record SoughtCause(string Name, Func<Symptom, bool> Matches, Imm
             select $"its end without another cause of {symptom.Signature}");
 
     /// <summary>Returns the cause's finding count in each run that shows it, ascending.</summary>
-    public int[] MeasureDamage(IEnumerable<RunSample> runs) =>
+    public int[] ListFindingCounts(IEnumerable<RunSample> runs) =>
         [.. runs.Where(IsShownBy).Select(run => run.Symptoms.Where(Matches).Max(symptom => symptom.Findings)).Order()];
 
     public Tally Count(IReadOnlyCollection<RunSample> runs)
     {
-        var damage = MeasureDamage(runs);
+        var damage = ListFindingCounts(runs);
         return new Tally(damage.Length, runs.Count(Counts), damage.ElementAtOrDefault(damage.Length / 2));
     }
 }

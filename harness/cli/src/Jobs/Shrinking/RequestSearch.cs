@@ -37,7 +37,7 @@ internal static class RequestSearch
         using var owned = part as IDisposable;
         if (part is not (RedisModelWorkload or ServiceWorkload) || finding.Operations.IsEmpty
             || !File.Exists(order.Folder.History)
-            || RecordedRequest.Cut(HistoryReader.ReadFile(order.Folder.History).History, finding)
+            || RecordedRequest.Extract(HistoryReader.ReadFile(order.Folder.History).History, finding)
                 is not [_, ..] requests)
         {
             return false;

@@ -28,7 +28,7 @@ internal static class ShrinkSession
         var node = order.Subject.Node with { Digest = await Subjects.DigestAsync(order.Subject.Node, engine: null, signals.Stop) };
         if (order.Folder.ReadSubject() is { } recorded && SubjectText.Change(recorded, node) is { } change)
             await output.WriteLineAsync(change);
-        signals.Answer = _ => output.WriteLine("\nStopping: the running cluster is removed, which takes a few seconds. The same command resumes the search.");
+        signals.OnSignal = _ => output.WriteLine("\nStopping: the running cluster is removed, which takes a few seconds. The same command resumes the search.");
         var began = TimeProvider.System.GetTimestamp();
         var hasRequests = await RequestSearch.RunAsync(order, order.Budget / 4, output, signals.Stop);
         var left = order.Budget - TimeProvider.System.GetElapsedTime(began);
@@ -37,7 +37,7 @@ internal static class ShrinkSession
         if (journal.Entries.Count > 0)
             await output.WriteLineAsync($"resuming: {journal.Entries.Count} finished so far, recorded in {journalPath}");
         var store = Path.GetFullPath(Path.Combine(order.Folder.Root, "..", ".."));
-        Tries.RemoveOf(journalPath, store);
+        Tries.RemoveLeftovers(journalPath, store);
         var sought = Identify(order);
         var launcher = new RunLauncher(faults);
         var progress =

@@ -34,7 +34,7 @@ internal static class ShrunkTest
             var reference = Subjects.Name(Driver.Process, binary: null, image: null, commit: null);
             await using var correct = new RequestHost(plain, reference, RandomPlans.Defaults, $"{disks.Path}/a");
             await using var tested = new RequestHost(own, order.Subject.Node, settings, $"{disks.Path}/b");
-            var judged = await RightReplies.AddAsync(
+            var judged = await ExpectedReplies.AddAsync(
                 own.Rows,
                 (row, space) => correct.SendAsync(row, space, stop),
                 (row, space) => tested.SendAsync(row, space, stop));

@@ -16,7 +16,7 @@ internal static class Tries
     /// <summary>
     /// Deletes one search's leftover runs. The caller must hold its journal, since searches share the store.
     /// </summary>
-    public static void RemoveOf(string journal, string store)
+    public static void RemoveLeftovers(string journal, string store)
     {
         var all = new DirectoryInfo(Path.Combine(store, Name));
         foreach (var run in all.Exists ? all.GetDirectories().Select(folder => new RunFolder(folder.FullName)).Where(run => IsOf(run, journal)) : [])

@@ -90,11 +90,11 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
             var answer = await _cluster.SendAsync(request, _client, stop);
             if (ExitWatcher.FindExit(_cluster.Watched) is { } exit)
                 return [ExitWatcher.Lose(request, exit)];
-            return [answer is null ? Reply.Lose(request, "timeout") : filter.Accept(request, answer)];
+            return [answer is null ? Reply.CreateLost(request, "timeout") : filter.Accept(request, answer)];
         }
         catch (Exception failure) when (failure is ClusterException or GrpcException or FormatException)
         {
-            return [Reply.Lose(request, failure.Message)];
+            return [Reply.CreateLost(request, failure.Message)];
         }
     }
 }

@@ -102,7 +102,7 @@ internal sealed class ClusterTwin(RunSubject subject, PlanSettings settings, str
             while (Volatile.Read(ref lost) is [] && Interlocked.Increment(ref next) is var at && at < batch.Count)
             {
                 var own = await SendToAsync(cluster, steering, batch[at].Sequence, batch[at].Space, stop);
-                replies[at] = own is [var first, ..] && !IsUp(cluster) ? [Reply.Lose(first.Sent, "an exit")] : own;
+                replies[at] = own is [var first, ..] && !IsUp(cluster) ? [Reply.CreateLost(first.Sent, "an exit")] : own;
                 if (replies[at] is [.., { IsLost: true }])
                     Volatile.Write(ref lost, replies[at]);
             }

@@ -63,5 +63,5 @@ internal static class ExitWatcher
         NodeStops.ReadError(exit.ExitCode, exit.Output, exit.LastLine ?? "");
 
     public static Reply Lose(Request sent, NodeError error) =>
-        Reply.Lose(sent, $"the node exited: {error.Signature}") with { Exit = error };
+        Reply.CreateLost(sent, $"the node exited: {error.Signature}") with { Exit = error };
 }

@@ -34,7 +34,7 @@ internal sealed class RedisOracle(string? searchPath)
     /// <summary>
     /// Sends a sequence to a fresh server and returns its replies; empty if the server is unavailable.
     /// </summary>
-    public async Task<List<Reply>> AskAsync(RequestSequence sequence, CancellationToken stop)
+    public async Task<List<Reply>> SendAsync(RequestSequence sequence, CancellationToken stop)
     {
         var places = (searchPath ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
         var program = ((string[])[Program, "valkey-server"])
@@ -69,7 +69,7 @@ internal sealed class RedisOracle(string? searchPath)
             if (!_knowsChannels || !server.Exited.IsCompleted)
                 return Fail($"it did not start: {server.LastLine}");
             _knowsChannels = false;
-            return await AskAsync(sequence, stop);
+            return await SendAsync(sequence, stop);
         }
         finally
         {

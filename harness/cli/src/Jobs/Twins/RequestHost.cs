@@ -42,7 +42,7 @@ internal sealed class RequestHost : IAsyncDisposable
         {
             _sender ??= await ConnectAsync(stop);
             return _sender is null
-                ? new(row, [[Reply.Lose(request, "every node is down")]])
+                ? new(row, [[Reply.CreateLost(request, "every node is down")]])
                 : await _sender.SendAsync(row, space, stop);
         }
 

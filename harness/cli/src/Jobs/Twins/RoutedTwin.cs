@@ -25,7 +25,7 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         }
         catch (Exception failure) when (IsFailedStart(failure, sequence))
         {
-            return [.. sequence.Requests.Take(1).Select(request => Reply.Lose(request, failure.Message))];
+            return [.. sequence.Requests.Take(1).Select(request => Reply.CreateLost(request, failure.Message))];
         }
     }
 
@@ -39,7 +39,7 @@ internal sealed class RoutedTwin(RunSubject subject, PlanSettings settings, stri
         catch (Exception failure) when (IsFailedStart(failure, batch[0].Sequence))
         {
             // The first is then sent alone, which reports the failure.
-            return [[Reply.Lose(new("", ""), failure.Message)], .. batch.Skip(1).Select(_ => new List<Reply>())];
+            return [[Reply.CreateLost(new("", ""), failure.Message)], .. batch.Skip(1).Select(_ => new List<Reply>())];
         }
     }
 

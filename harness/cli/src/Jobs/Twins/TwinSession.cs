@@ -26,7 +26,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             : $"Comparing the answers of {report.Candidate} and {report.Baseline}";
         await output.WriteLineAsync($"{subject} for about "
             + $"{(int)request.Duration.TotalSeconds} s: {ErrorLine.Of(request.Node.Node)}, seed {request.Seed}");
-        TableReader.AddFurther(request.Tables);
+        TableReader.AddExtendedSections(request.Tables);
         using var disks = TemporaryFolder.Create("twins");
         var redis = new RedisOracle(Environment.GetEnvironmentVariable("PATH"));
         var judge = new DifferenceJudge
@@ -37,7 +37,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
             Fails = one => request.BeginReport().Fails(one) && request.Approved?.Covers(one) != true,
             Writer = new ReproductionWriter(request.Settings),
             Proven = request.Proven,
-            AskRedis = redis.AskAsync,
+            AskRedis = redis.SendAsync,
         };
         report = await new TwinSession(request, judge, disks.Path, output).CompareAsync(report, stop);
         if (redis.Problem is { } problem && request.Base is not null)
@@ -70,7 +70,7 @@ internal sealed class TwinSession(TwinRequest request, DifferenceJudge judge, st
 
     private async Task<TwinReport> CompareAsync(TwinReport empty, CancellationToken stop)
     {
-        var file = TwinSetup.FindAnswers(request);
+        var file = TwinSetup.GetResponseCachePath(request);
         var stored = file is null ? null : StoredAnswers.Read(file);
         var lives = request.LivesDuration > TimeSpan.Zero
             ? await LifeSession.RunAsync(request, empty, stored, Print, stop)

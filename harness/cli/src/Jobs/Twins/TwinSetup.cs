@@ -52,7 +52,7 @@ internal static class TwinSetup
     }
 
     /// <summary>Returns the path of the base build's cached responses; null if caching is off.</summary>
-    public static string? FindAnswers(TwinRequest request)
+    public static string? GetResponseCachePath(TwinRequest request)
     {
         if (request is not { BaseFolder: { } folder, Base: { } build, BaselineSettings: var settings })
             return null;

@@ -14,7 +14,7 @@ internal static class NodeDefects
 
     /// <summary>Returns all plantable defects, most severe first.</summary>
     /// <exception cref="BadInputException">The executable did not list them.</exception>
-    public static async Task<ImmutableArray<PlantedDefect>> AskAsync(string binary, CancellationToken stop)
+    public static async Task<ImmutableArray<PlantedDefect>> ListAsync(string binary, CancellationToken stop)
     {
         try
         {

@@ -45,10 +45,10 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         var known = listed
             .UnionBy(
                 KnownIssueLists.Combine([.. new RunLists(run.Folder).FindAll()]), one => one.Id, StringComparer.Ordinal)
-            .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => Names(cause, issue)))
+            .Where(issue => LawfulEntry.Is(issue) || verdict.Causes.Any(cause => IsAttributedTo(cause, issue)))
             .ToImmutableArray();
         var unlisted = verdict.Causes.FirstOrDefault(cause =>
-            cause.Known is not null && !known.Any(issue => Names(cause, issue)));
+            cause.Known is not null && !known.Any(issue => IsAttributedTo(cause, issue)));
         if (run.IsPruned)
             Report($"{folder} cannot be checked with the draft, because its disks were removed.");
         else if (unlisted is not null)
@@ -73,7 +73,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
         return isAccepted && refused.Count == 0;
     }
 
-    private static bool Names(Cause cause, KnownIssue issue) =>
+    private static bool IsAttributedTo(Cause cause, KnownIssue issue) =>
         cause.Known?.StartsWith($"{issue.Id} ", StringComparison.Ordinal) == true;
 
     private bool Check(string folder, ImmutableArray<KnownIssue> known, bool mayWiden, CancellationToken cancellationToken)
@@ -94,7 +94,7 @@ internal sealed class DraftSession(ImmutableArray<Fault> faults, IReadOnlyList<K
                 return true;
             var isValid = outcome.Verdict == Verdict.Valid;
             Report($"The draft accepts {folder}{(isValid ? "" : ", but the run then exits with 2")}.");
-            var drafted = verdict.Causes.Where(cause => drafts.Any(issue => Names(cause, issue)));
+            var drafted = verdict.Causes.Where(cause => drafts.Any(issue => IsAttributedTo(cause, issue)));
             foreach (var line in isValid ? [] : DraftAdvice.ExplainUndecided(run, outcome, drafted))
                 Report(line);
             if (_runs.Count == 1 && HasBugs)

@@ -10,7 +10,7 @@ namespace Elastickv.Jepsen.Cli.Launch.KnownIssues;
 internal static class QuarantineNames
 {
     /// <summary>The checkers of consistency and availability that belong to no workload.</summary>
-    private static readonly string[] OfEveryRun =
+    private static readonly string[] CommonCheckers =
         ["availability", "envelopes", "live", "persistent-errors", "progress", "replicas", "shards"];
 
     private static IEnumerable<string> Workloads => WorkloadCatalogue.All.Select(kind => kind.Name);
@@ -54,6 +54,6 @@ internal static class QuarantineNames
         };
         var plan = new Plan { Version = Plan.CurrentVersion, Seed = 1, Settings = settings, Steps = [] };
         using var workload = WorkloadCatalogue.Create(plan, TimeProvider.System);
-        return [.. workload.Checkers.Select(checker => checker.Name).Union(OfEveryRun, StringComparer.Ordinal)];
+        return [.. workload.Checkers.Select(checker => checker.Name).Union(CommonCheckers, StringComparer.Ordinal)];
     }
 }

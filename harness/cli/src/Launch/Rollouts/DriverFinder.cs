@@ -28,7 +28,7 @@ internal static class DriverFinder
         try
         {
             using var engine = await EngineClient.ConnectAsync(EngineAddress.FromEnvironment(), TimeProvider.System, cancellationToken);
-            return await AskAsync(engine, request, cancellationToken);
+            return await ChooseWithEngineAsync(engine, request, cancellationToken);
         }
         catch (EngineException) when (request is { Driver: null, Image: null })
         {
@@ -40,19 +40,19 @@ internal static class DriverFinder
         }
     }
 
-    private static async Task<DriverChoice> AskAsync(EngineClient engine, DriverRequest request, CancellationToken cancellationToken)
+    private static async Task<DriverChoice> ChooseWithEngineAsync(EngineClient engine, DriverRequest request, CancellationToken cancellationToken)
     {
         var found = $"Docker Engine {engine.ServerVersion} at {engine.Address}";
         if (request.Image is { } image)
             return new DriverChoice(Driver.Docker, $"--image {image}, {found}");
-        var missing = await MissingAsync(engine, cancellationToken);
+        var missing = await FindImageProblemAsync(engine, cancellationToken);
         if (request.Driver == DriverRequest.Docker)
             return new DriverChoice(Driver.Docker, missing is null ? found : $"{found}; note that {missing}");
         return missing is null ? new DriverChoice(Driver.Docker, found) : new DriverChoice(Driver.Process, $"{Fallback} (for containers, run make images)");
     }
 
     /// <summary>Describes a missing or outdated default image; null if the images match this build.</summary>
-    private static async Task<string?> MissingAsync(EngineClient engine, CancellationToken cancellationToken)
+    private static async Task<string?> FindImageProblemAsync(EngineClient engine, CancellationToken cancellationToken)
     {
         foreach (var name in (string[])[DockerClusterOptions.DefaultImage, DockerClusterOptions.DefaultToolbox])
         {

@@ -20,7 +20,7 @@ internal static class FaultNames
     /// Checks whether a <c>--faults</c> value uses <c>all</c>, a group or an exclusion, so that a plan may use a
     /// subset.
     /// </summary>
-    public static bool LeavesChoice(string value, ImmutableArray<Fault> faults) =>
+    public static bool AllowsSubset(string value, ImmutableArray<Fault> faults) =>
         Split(value).Any(name => name == Everything || name[0] == Without || faults.Any(fault => fault.Group == name));
 
     /// <summary>Returns the selected faults that <c>--faults</c> names individually rather than by group.</summary>

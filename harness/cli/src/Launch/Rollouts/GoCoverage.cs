@@ -30,7 +30,7 @@ internal static class GoCoverage
         try
         {
             var metadata = source.GetFiles("covmeta.*");
-            var counters = Array.FindAll(source.GetFiles("covcounters.*"), IsWhole);
+            var counters = Array.FindAll(source.GetFiles("covcounters.*"), HasFooter);
             foreach (var file in metadata.Concat(counters))
                 file.MoveTo(Path.Combine(OutputFolder.Create(target), file.Name), overwrite: true);
             source.Delete(recursive: true);
@@ -49,7 +49,7 @@ internal static class GoCoverage
     /// <summary>
     /// Checks a counter file's footer, because one truncated file makes <c>covdata</c> reject the folder.
     /// </summary>
-    private static bool IsWhole(FileInfo counters) =>
+    private static bool HasFooter(FileInfo counters) =>
         counters.Length > FooterLength
         && File.ReadAllBytes(counters.FullName).AsSpan()[^FooterLength..].StartsWith(CounterMagic);
 }

@@ -12,7 +12,7 @@ internal static class KeptCluster
     {
         // An interrupted run has already consumed the first Ctrl-C.
         var end = signals.Stop.IsCancellationRequested ? signals.Abandon : signals.Stop;
-        signals.Answer = _ => output.WriteLine("Removing the cluster: a few seconds.");
+        signals.OnSignal = _ => output.WriteLine("Removing the cluster: a few seconds.");
         await output.WriteLineAsync();
         await output.WriteLineAsync("The nodes are still running; they were only paused while their disks were captured:");
         foreach (var node in cluster.Nodes)

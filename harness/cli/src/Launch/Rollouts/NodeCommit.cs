@@ -13,11 +13,11 @@ internal static class NodeCommit
     private const int BufferSize = 1 << 20;
 
     /// <summary>Returns the suite's commit for the default image, otherwise null.</summary>
-    public static string? OfImage(string image) => image == DockerClusterOptions.DefaultImage ? Own : null;
+    public static string? OfImage(string image) => image == DockerClusterOptions.DefaultImage ? SuiteCommit : null;
 
     /// <summary>Returns the commit that a binary was built from, or null if unknown.</summary>
     public static string? OfBinary(string path) =>
-        path == NodeBinary.Default ? Own
+        path == NodeBinary.Default ? SuiteCommit
         : ReadAfter(path, "vcs.revision="u8, HashLength) is { } text && text.All(char.IsAsciiHexDigitLower) ? text
         : null;
 
@@ -26,7 +26,7 @@ internal static class NodeCommit
     public static string? OfLabels(IReadOnlyDictionary<string, string> labels) =>
         labels.GetValueOrDefault("org.opencontainers.image.revision") is { Length: > 0 } commit ? commit : null;
 
-    private static string? Own => typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', 2) is [_, var commit] ? commit : null;
+    private static string? SuiteCommit => typeof(NodeCommit).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', 2) is [_, var commit] ? commit : null;
 
     private static string? ReadAfter(string path, ReadOnlySpan<byte> stamp, int length)
     {

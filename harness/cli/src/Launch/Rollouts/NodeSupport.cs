@@ -69,7 +69,7 @@ internal sealed record NodeSupport(NodeAbilities Abilities, NodeProfile Profile)
     }
 
     /// <summary>Probes this machine's fault-injection capabilities.</summary>
-    public static async Task<MachineAbilities> AskMachineAsync(Driver driver, CancellationToken stop)
+    public static async Task<MachineAbilities> ProbeMachineAsync(Driver driver, CancellationToken stop)
     {
         if (driver == Driver.Process)
             return MachineAbilities.OfProcesses with { PowerObstacle = await VolumeProbe.ObstacleAsync() };

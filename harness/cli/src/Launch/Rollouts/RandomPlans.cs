@@ -32,7 +32,7 @@ internal static class RandomPlans
     public static Plan Generate(ulong seed, PlanSettings settings, string wanted, Driver driver, ImmutableArray<Fault> faults)
     {
         settings = AddKeyParts(settings) with { Faults = FaultNames.Parse(wanted, driver, faults) };
-        if (FaultNames.LeavesChoice(wanted, faults))
+        if (FaultNames.AllowsSubset(wanted, faults))
             settings = FaultChoice.Choose(seed, settings with { NamedFaults = FaultNames.NamedIn(wanted, settings.Faults) }, faults);
         return PlanGenerator.Generate(seed, settings, faults);
     }

@@ -37,7 +37,7 @@ internal sealed class RequestFiles
     }
 
     /// <summary>Whether the files were given on the command line rather than in the project file.</summary>
-    public bool AreTyped { get; init; }
+    public bool AreFromCommandLine { get; init; }
 
     public List<string> Texts { get; } = [];
 
@@ -66,7 +66,7 @@ internal sealed class RequestFiles
     /// <exception cref="BadInputException">The plan uses none of the files on the command line.</exception>
     public void CheckUsedBy(Plan plan, TextWriter output)
     {
-        if (AreTyped && !AreSentBy(plan))
+        if (AreFromCommandLine && !AreSentBy(plan))
         {
             throw new BadInputException(DescribeUnsent([plan]).FirstOrDefault()
                 ?? "--requests has no race rows, and a run sends no others: add some, or run twins.");

@@ -34,7 +34,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         await output.WriteLineAsync(PlanText.Of(request.Plan));
 
         var display = new ProgressDisplay(output, request.IsVerbose);
-        signals.Answer = again => display.Say(StopText.Of(RunStage.Starting, again));
+        signals.OnSignal = again => display.WriteLine(StopText.Of(RunStage.Starting, again));
         var subject = await Subjects.DescribeAsync(request, signals.Stop);
         await output.WriteLineAsync(Subjects.Announce(new Provenance([subject], Started: null)));
         var store = new RunStore(request.Store);
@@ -50,7 +50,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             IsVerbose = request.IsVerbose,
         };
         RunVerdict? verdict = null;
-        await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.Say, signals.Stop))
+        await using (var cluster = await ClusterFactory.CreateAsync(request, folder, display.WriteLine, signals.Stop))
         {
             PlanFile.Write(request.Plan, folder.Plan);
             new RunLists(folder).Write(request.KnownIssues);
@@ -85,7 +85,7 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
         // An interrupted run is still checked; only an aborted one gets no verdict.
         Task<RunVerdict> JudgeAsync()
         {
-            signals.Answer = again => display.Say(StopText.WhileJudging(folder.Root, again));
+            signals.OnSignal = again => display.WriteLine(StopText.WhileJudging(folder.Root, again));
             return ending.JudgeAsync(signals.Abandon);
         }
     }
@@ -116,16 +116,16 @@ internal sealed class RolloutRun(RunPurpose purpose, ImmutableArray<Fault> fault
             Actions = new ScenarioActions(folder, PlanPrograms.Locate(request.Plan, request.Subject)),
             WriteHistory = history.Append,
             WriteTimeline = Write,
-            StageBegan = stage => display.Say(StageText.Of(stage)),
+            StageBegan = stage => display.WriteLine(StageText.Of(stage)),
         });
-        signals.Answer = again => display.Say(StopText.Of(runner.Snapshot().Stage, again));
+        signals.OnSignal = again => display.WriteLine(StopText.Of(runner.Snapshot().Stage, again));
         await display.ShowAsync(runner.Snapshot, runner.RunAsync(new Interruption(signals.Stop, signals.Abandon)));
 
         void Write(RunEvent happened)
         {
             timeline.Append(happened);
             if (happened.Data is ActionEnded)
-                display.Say(TextLayout.Clip($"step {happened.Name} {happened.Detail}"));
+                display.WriteLine(TextLayout.Clip($"step {happened.Name} {happened.Detail}"));
             foreach (var finding in early.Add(happened))
                 display.ShowFinding(finding, mayBeKnown: !request.KnownIssues.Bugs.IsEmpty);
         }

@@ -8,13 +8,13 @@ namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 /// </summary>
 internal static class StopText
 {
-    private static readonly string Third = $"A third Ctrl-C exits at once; {Executable.Name} clean then removes what is left.";
+    private static readonly string ThirdInterruptHint = $"A third Ctrl-C exits at once; {Executable.Name} clean then removes what is left.";
 
     /// <param name="again">Whether this is the second Ctrl-C.</param>
     public static string Of(RunStage stage, bool again) => (stage, again) switch
     {
-        (_, true) => $"Giving up: removing the cluster without disk captures or a verdict (a few seconds). {Third}",
-        (RunStage.Starting, _) => $"Stopping: no client has written yet, so there is nothing to check. Removing the cluster (a few seconds). {Third}",
+        (_, true) => $"Giving up: removing the cluster without disk captures or a verdict (a few seconds). {ThirdInterruptHint}",
+        (RunStage.Starting, _) => $"Stopping: no client has written yet, so there is nothing to check. Removing the cluster (a few seconds). {ThirdInterruptHint}",
         (RunStage.Running, _) => "Stopping: healing the faults, reading every key and capturing the disks for a verdict (usually 10 to 30 s). Press Ctrl-C again to skip this and only clean up.",
         _ => "The plan is done; finishing the final reads and disk captures for a verdict (usually 5 to 20 s). Press Ctrl-C again to skip this and only clean up.",
     };

@@ -103,8 +103,8 @@ internal static class AuditJson
         json.WriteNumber("id", key.Id);
         json.WriteString("purpose", key.Purpose == Checker.Formats.Envelopes.KeyPurpose.Storage ? "storage" : "raft");
         json.WriteBoolean("active", key.IsActive);
-        json.WriteNumber("openedRows", report.Looked("envelopes", EnvelopeChecker.OpenedRows(key.Id)));
-        json.WriteNumber("openedEntries", report.Looked("envelopes", EnvelopeChecker.OpenedEntries(key.Id)));
+        json.WriteNumber("openedRows", report.GetCounter("envelopes", EnvelopeChecker.OpenedRows(key.Id)));
+        json.WriteNumber("openedEntries", report.GetCounter("envelopes", EnvelopeChecker.OpenedEntries(key.Id)));
         json.WriteEndObject();
     }
 

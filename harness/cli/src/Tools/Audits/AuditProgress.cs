@@ -32,7 +32,7 @@ internal sealed class AuditProgress(AuditRequest request)
     }
 
     /// <summary>Runs one checker and records its result. Running out of memory does not stop later checkers.</summary>
-    public void Ask(IChecker checker, RunRecord run, CancellationToken cancellationToken)
+    public void RunChecker(IChecker checker, RunRecord run, CancellationToken cancellationToken)
     {
         lock (_lock)
             _stage = checker.Name;

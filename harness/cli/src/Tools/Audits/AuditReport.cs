@@ -49,7 +49,7 @@ internal sealed record AuditReport(
     }
 
     /// <summary>Returns a checker's named counter, or 0 if it has none.</summary>
-    public long Looked(string checker, string name) =>
+    public long GetCounter(string checker, string name) =>
         Verdict.Results.FirstOrDefault(result => result.Checker == checker)?.Looked.GetValueOrDefault(name) ?? 0;
 
     private static IEnumerable<Finding> All(RunVerdict verdict) => verdict.Results.SelectMany(result => result.Findings);

@@ -65,7 +65,7 @@ internal static class AuditRun
             canaries = [.. canaries.Select(canary => canary with { Type = CanaryType.Conditional })];
         using var captures = Captures.Read(request, cancellationToken);
         if (request.KeyService is null)
-            captures.MustNotHold(request.Kek);
+            captures.ThrowIfContainsKek(request.Kek);
         var run = new RunRecord
         {
             History = new History([]),
@@ -89,7 +89,7 @@ internal static class AuditRun
             run = run with { PhasesReached = facts.Phases };
         progress.Begin(captures.All, run, facts);
         foreach (var checker in DiskAudit.Checkers)
-            progress.Ask(checker, run, cancellationToken);
+            progress.RunChecker(checker, run, cancellationToken);
     }
 
     private static ImmutableArray<Canary> ReadCanaries(string path)

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Audits;
 /// </summary>
 internal static class AuditText
 {
-    private const int MostFindings = 5;
+    private const int MaxFindings = 5;
 
     public static void Write(AuditReport report, TextWriter output)
     {
@@ -52,15 +52,15 @@ internal static class AuditText
     private static IEnumerable<string> Group(FindingGroup group)
     {
         yield return $"{group.Meaning ?? "Other"} ({group.Kind})";
-        foreach (var finding in group.Findings.Take(MostFindings))
+        foreach (var finding in group.Findings.Take(MaxFindings))
         {
             yield return $"  - {finding.Message}";
             if (Place(finding) is { Length: > 0 } place)
                 yield return $"    {place}";
         }
 
-        if (group.Findings.Length > MostFindings)
-            yield return Invariant($"  - and {group.Findings.Length - MostFindings} more; --json lists them");
+        if (group.Findings.Length > MaxFindings)
+            yield return Invariant($"  - and {group.Findings.Length - MaxFindings} more; --json lists them");
     }
 
     /// <summary>Formats a finding's node, file, offset, key and writing operations. Empty if it has no file.</summary>
@@ -79,21 +79,21 @@ internal static class AuditText
     {
         foreach (var (capture, image) in report.Captures)
             yield return Invariant($"{image.QualifiedNode,-6} {image.Label,-10} {image.Files.Length,5} files  {image.Files.Sum(file => file.Length) / 1e6,8:0.0} MB  {capture.Paths}");
-        yield return Invariant($"searched  {report.Looked("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for {report.Looked("canary-scan", "canaries")} values and {report.Looked("canary-scan", "secrets")} keys in every encoding");
+        yield return Invariant($"searched  {report.GetCounter("canary-scan", "bytes") / 1e6:0.0} MB, excluding holes, for {report.GetCounter("canary-scan", "canaries")} values and {report.GetCounter("canary-scan", "secrets")} keys in every encoding");
         yield return Invariant($"store     {Envelopes("row-files")} files with {Envelopes("rows")} rows: {Envelopes("clear-rows")} cleartext, {Envelopes("tombstones")} tombstones, {Envelopes("sealed-rows")} encrypted, of which {Envelopes("opened-rows")} decrypted");
         if (!report.Run.Canaries.IsEmpty)
             yield return Invariant($"values    {Envelopes("values-compared")} rows compared with what clients wrote to their keys, {Envelopes("newest-values-compared")} of them the newest of their key");
         yield return Invariant($"Raft log  {Envelopes("wal-files")} files with {Envelopes("wal-entries")} entries: {Envelopes("sealed-entries")} encrypted, of which {Envelopes("opened-entries")} decrypted");
-        yield return Invariant($"nonces    {report.Looked("nonces", "nonces")} distinct, from {report.Looked("nonces", "writers")} registered writers");
-        yield return Invariant($"replicas  {report.Looked("replicas", "rows-compared")} rows compared between nodes in {report.Looked("replicas", "state-pairs")} pairs of stores");
+        yield return Invariant($"nonces    {report.GetCounter("nonces", "nonces")} distinct, from {report.GetCounter("nonces", "writers")} registered writers");
+        yield return Invariant($"replicas  {report.GetCounter("replicas", "rows-compared")} rows compared between nodes in {report.GetCounter("replicas", "state-pairs")} pairs of stores");
         yield return Invariant($"bytes     {Bytes("parsed")} parsed, {Bytes("left-behind")} expected leftovers, {Bytes("unexplained")} unexplained");
         if ((Envelopes("backup-snapshots"), Envelopes("dump-files")) is not (0, 0) and var (snapshots, dumped))
             yield return Invariant($"backups   {snapshots} snapshots, {dumped} files of logical dumps");
-        if (report.Looked("sidecars", "nodes") > 0)
-            yield return Invariant($"sidecars  {report.Looked("sidecars", "sidecars")} with {report.Looked("sidecars", "wrapped-keys")} wrapped keys");
+        if (report.GetCounter("sidecars", "nodes") > 0)
+            yield return Invariant($"sidecars  {report.GetCounter("sidecars", "sidecars")} with {report.GetCounter("sidecars", "wrapped-keys")} wrapped keys");
 
-        long Bytes(string name) => report.Looked("bytes", name);
-        long Envelopes(string name) => report.Looked("envelopes", name);
+        long Bytes(string name) => report.GetCounter("bytes", name);
+        long Envelopes(string name) => report.GetCounter("envelopes", name);
     }
 
     private static IEnumerable<string> Keys(AuditReport report)
@@ -103,7 +103,7 @@ internal static class AuditText
             var active = key.IsActive ? "active" : "rotated";
             var opened = key.Purpose == KeyPurpose.Storage ? EnvelopeChecker.OpenedRows(key.Id) : EnvelopeChecker.OpenedEntries(key.Id);
             var things = key.Purpose == KeyPurpose.Storage ? "rows" : "log entries";
-            yield return Invariant($"key {key.Id,-10} {(key.Purpose == KeyPurpose.Storage ? "storage" : "raft"),-8} {active,-8} decrypted {report.Looked("envelopes", opened)} {things}");
+            yield return Invariant($"key {key.Id,-10} {(key.Purpose == KeyPurpose.Storage ? "storage" : "raft"),-8} {active,-8} decrypted {report.GetCounter("envelopes", opened)} {things}");
         }
     }
 

@@ -24,7 +24,7 @@ internal sealed record Capture(string Node, ImmutableArray<DiskPart> Parts)
     /// <summary>
     /// Checks whether a part belongs to this capture. A second data folder or sidecar starts a later capture instead.
     /// </summary>
-    public bool Lacks(DiskPart part) => !(part.HasData && HasData) && !(part.HasSidecar && HasSidecar);
+    public bool CanInclude(DiskPart part) => !(part.HasData && HasData) && !(part.HasSidecar && HasSidecar);
 
     /// <summary>
     /// Merges the parts into one disk image. The files of a separate sidecar folder go under <c>encryption/</c>.

@@ -29,13 +29,13 @@ internal sealed class Captures : IDisposable
         var captures = new Captures(new DiskPaths(request.UnpackedBytes, stop));
         try
         {
-            MustDiffer(request.Disks);
+            RejectDuplicates(request.Disks);
             foreach (var disk in request.Disks)
                 captures.Add(disk.Node, captures._paths.Open("--disk", disk));
             foreach (var process in request.Processes)
                 captures.AddDeleted(process);
             foreach (var sidecar in request.Sidecars)
-                captures.Name(sidecar);
+                captures.SetSidecar(sidecar);
             captures.Arrange();
             return captures;
         }
@@ -47,7 +47,7 @@ internal sealed class Captures : IDisposable
     }
 
     /// <exception cref="BadInputException">The KEK file is among the captured files.</exception>
-    public void MustNotHold(string kek)
+    public void ThrowIfContainsKek(string kek)
     {
         foreach (var part in All.SelectMany(entry => entry.Capture.Parts).Where(part => part.Holds(kek)))
             throw new BadInputException(
@@ -57,7 +57,7 @@ internal sealed class Captures : IDisposable
     public void Dispose() => _paths.Dispose();
 
     /// <summary>Rejects a repeated path, which would duplicate a capture or compare a node with itself.</summary>
-    private static void MustDiffer(IEnumerable<NodePath> disks)
+    private static void RejectDuplicates(IEnumerable<NodePath> disks)
     {
         var seen = new Dictionary<string, NodePath>(StringComparer.Ordinal);
         foreach (var disk in disks)
@@ -88,7 +88,7 @@ internal sealed class Captures : IDisposable
             _ofNode[node] = captures = [];
         }
 
-        if (captures.Count > 0 && captures[^1].Lacks(part))
+        if (captures.Count > 0 && captures[^1].CanInclude(part))
             captures[^1] = captures[^1] with { Parts = captures[^1].Parts.Add(part) };
         else
             captures.Add(new Capture(node, [part]));
@@ -108,7 +108,7 @@ internal sealed class Captures : IDisposable
         captures[^1] = captures[^1] with { Parts = captures[^1].Parts.Add(new DiskPart($"deleted files of process {pid}", Folder: null, [.. files])) };
     }
 
-    private void Name(NodePath sidecar)
+    private void SetSidecar(NodePath sidecar)
     {
         if (!_ofNode.TryGetValue(sidecar.Node, out var captures))
             throw new BadInputException(

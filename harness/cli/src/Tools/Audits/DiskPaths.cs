@@ -10,7 +10,7 @@ internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : I
 {
     private const int HeaderSize = 512;
 
-    private static readonly ImmutableArray<(string Name, byte[] Magic)> OtherPackings =
+    private static readonly ImmutableArray<(string Name, byte[] Magic)> UnsupportedFormats =
         [("bzip2", "BZh"u8.ToArray()), ("zip", "PK\x03\x04"u8.ToArray())];
 
     private readonly List<TarImage> _archives = [];
@@ -20,7 +20,7 @@ internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : I
     {
         try
         {
-            return WithArchivedBackups(OfOneNode(option, argument, Read(option, argument)));
+            return WithArchivedBackups(SelectNode(option, argument, Read(option, argument)));
         }
         catch (InvalidDataException exception) when (exception.InnerException is OverflowException)
         {
@@ -102,7 +102,7 @@ internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : I
         }
     }
 
-    private static DiskPart OfOneNode(string option, NodePath argument, DiskPart part)
+    private static DiskPart SelectNode(string option, NodePath argument, DiskPart part)
     {
         var inner = part;
         while (inner.OnlyFolder is { } folder)
@@ -125,7 +125,7 @@ internal sealed class DiskPaths(long? unpackedBytes, CancellationToken stop) : I
         var head = buffer[..stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false)];
         if (TarImage.Begins(head))
             return true;
-        foreach (var (name, magic) in OtherPackings)
+        foreach (var (name, magic) in UnsupportedFormats)
         {
             if (head.StartsWith(magic))
                 throw new BadInputException(

@@ -19,5 +19,5 @@ internal static class ValueTable
     (
         phase,
         report.Run.Canaries.Count(canary => canary.Phase == phase),
-        Columns.Select(column => report.Looked("canary-scan", CanaryScanChecker.FoundName(phase, column.Place))).ToImmutableArray()));
+        Columns.Select(column => report.GetCounter("canary-scan", CanaryScanChecker.FoundName(phase, column.Place))).ToImmutableArray()));
 }

@@ -15,7 +15,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 /// <param name="lasts">The duration, counted from when all are connected.</param>
 internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients, TimeSpan lasts)
 {
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
 
     /// <exception cref="BadInputException">The node does not answer.</exception>
     public async Task<LoadResult> RunAsync(Func<int, RespCommand> next, CancellationToken cancellationToken)
@@ -23,7 +23,7 @@ internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients
         var all = Enumerable.Range(0, clients).Select(_ => RedisClients.Create(kind, server, TimeProvider.System)).ToList();
         try
         {
-            await Task.WhenAll(all.Select((client, number) => AskAsync(client, next(number), cancellationToken)));
+            await Task.WhenAll(all.Select((client, number) => SendAsync(client, next(number), cancellationToken)));
             var started = Stopwatch.GetTimestamp();
             var times = await Task.WhenAll(all.Select((client, number) => Task.Run(() => DriveAsync(client, () => next(number), started, cancellationToken), cancellationToken)));
             var elapsed = Stopwatch.GetElapsedTime(started);
@@ -42,7 +42,7 @@ internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients
         while (Stopwatch.GetElapsedTime(started) < lasts)
         {
             var sent = Stopwatch.GetTimestamp();
-            if ((await AskAsync(client, next(), cancellationToken)).IsError)
+            if ((await SendAsync(client, next(), cancellationToken)).IsError)
                 refused++;
             else
                 times.Add(Stopwatch.GetTimestamp() - sent);
@@ -51,16 +51,16 @@ internal sealed class ClientLoad(IPEndPoint server, ClientKind kind, int clients
         return (times, refused);
     }
 
-    private async Task<RespReply> AskAsync(IRedisClient client, RespCommand command, CancellationToken cancellationToken) =>
-        await client.ExchangeAsync(command, AnswerLimit, cancellationToken) switch
+    private async Task<RespReply> SendAsync(IRedisClient client, RespCommand command, CancellationToken cancellationToken) =>
+        await client.ExchangeAsync(command, ReplyTimeout, cancellationToken) switch
         {
             RespExchange.Answered answered => answered.Reply,
-            RespExchange.NotSent { Reason: var reason } => throw BrokeOff(reason),
-            RespExchange.NoAnswer { Reason: var reason } => throw BrokeOff(reason),
+            RespExchange.NotSent { Reason: var reason } => throw CreateLoadFailure(reason),
+            RespExchange.NoAnswer { Reason: var reason } => throw CreateLoadFailure(reason),
             _ => throw new UnreachableException(),
         };
 
-    private BadInputException BrokeOff(string reason) =>
+    private BadInputException CreateLoadFailure(string reason) =>
         new(
             $"the node at {server} failed under load ({reason}): investigate with elastickv-jepsen rollout --faults "
             + "none.");

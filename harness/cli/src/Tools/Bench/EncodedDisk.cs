@@ -8,7 +8,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 internal static class EncodedDisk
 {
     private const int Chunk = 1 << 20;
-    private const int BytesOfALine = 57;
+    private const int BytesPerLine = 57;
 
     public static void Write(string path, long bytes, Random random)
     {
@@ -21,7 +21,7 @@ internal static class EncodedDisk
     private static byte[] NewChunk(Random random)
     {
         var text = new StringBuilder();
-        var line = new byte[BytesOfALine];
+        var line = new byte[BytesPerLine];
         while (text.Length < Chunk)
         {
             random.NextBytes(line);

@@ -11,7 +11,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 internal static class ManyFiles
 {
     private const int Files = 102;
-    private const int OperationsAFile = 85;
+    private const int OperationsPerFile = 85;
     private static readonly string[] Check = ["check", "--model", "register", "--independent", "yes"];
 
     public static async Task MeasureAsync(TextWriter output, CancellationToken cancellationToken)
@@ -39,7 +39,7 @@ internal static class ManyFiles
     {
         var path = Path.Combine(folder, $"{seed}.log");
         using var file = File.Create(path);
-        foreach (var operation in new SyntheticRegisters(seed) { Operations = OperationsAFile, Clients = 5, DistinctValues = 5, CasShare = 0.5 }.Make())
+        foreach (var operation in new SyntheticRegisters(seed) { Operations = OperationsPerFile, Clients = 5, DistinctValues = 5, CasShare = 0.5 }.Make())
             file.Write(HistoryText.Line(operation, HistoryFormat.JepsenLog));
         return path;
     }

@@ -82,7 +82,7 @@ internal sealed class NodeBench(NodeBenchOptions options, TextWriter output)
         var leader = await cluster.FindLeaderAsync(stop);
         return kind is { } library
             ? await new ClientLoad(leader, library, options.Clients, lasts).RunAsync(next, stop)
-            : await Task.Run(() => new ClosedLoad(leader, options.Clients, lasts).Run(next, stop), stop);
+            : await Task.Run(() => new ClosedLoopLoad(leader, options.Clients, lasts).Run(next, stop), stop);
     }
 
     private static (LoadResult Sets, LoadResult Gets) Sum(List<(LoadResult Sets, LoadResult Gets)> turns) =>

@@ -16,7 +16,7 @@ internal sealed class PeakMemory
     }
 
     /// <summary>The peak growth in resident memory, in bytes.</summary>
-    public long Beyond => Read("VmHWM:") - _before;
+    public long GrowthBytes => Read("VmHWM:") - _before;
 
     /// <summary>Returns a process's peak resident memory in bytes, or 0 if it has exited.</summary>
     public static long Of(int process)

@@ -101,7 +101,7 @@ internal sealed class ScanBench(ScanBenchOptions options, TextWriter output)
     {
         var memory = new PeakMemory();
         Scan(run, cancellationToken);
-        return memory.Beyond;
+        return memory.GrowthBytes;
     }
 
     /// <summary>Creates the scan input for one file. It includes a KEK to search for, as a real audit does.</summary>

@@ -5,7 +5,7 @@ namespace Elastickv.Jepsen.Cli.Tools.Bench;
 /// <summary>Formats the scan benchmark's table, with actual and target ratios to <c>grep</c> and <c>cat</c>.</summary>
 internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTime grep)
 {
-    private const double WantedOfCat = 0.5;
+    private const double TargetRatioToCat = 0.5;
 
     public string Head() =>
         Text($"{options.Megabytes} MB in the page cache, {Environment.ProcessorCount} processors, ")
@@ -20,7 +20,7 @@ internal sealed class ScanReport(ScanBenchOptions options, ScanTime cat, ScanTim
     {
         var (ofGrep, ofCat) = (grep.Elapsed / scan.Elapsed, cat.Elapsed / scan.Elapsed);
         return Row(name, scan, Environment.ProcessorCount)
-            + Text($"   {ofGrep:0.00} x grep ({share:0.00}), {ofCat:0.00} x cat ({share * WantedOfCat:0.000}); ")
+            + Text($"   {ofGrep:0.00} x grep ({share:0.00}), {ofCat:0.00} x cat ({share * TargetRatioToCat:0.000}); ")
             + Text($"{memory / 1e6:0} MB besides the value list (200)\n");
     }
 

@@ -132,7 +132,7 @@ internal static class CheckRun
     {
         try
         {
-            return await new HistoryJudge(order.Model, order.Limits, TimeProvider.System).JudgeAsync(input, order.Request with { ClocksUntil = ClockRecord.Beside(file) }, stop);
+            return await new HistoryJudge(order.Model, order.Limits, TimeProvider.System).JudgeAsync(input, order.Request with { ClocksUntil = ClockRecord.FindFirstClockChange(file) }, stop);
         }
         catch (MalformedInputException e) when (e.InnerException is MalformedHistoryException)
         {

@@ -12,7 +12,7 @@ internal static class ClockRecord
     /// Returns the run time, in nanoseconds, up to which no node's clock was changed; null without a readable timeline.
     /// </summary>
     /// <param name="history">A file in the run's folder or its <c>histories</c> subfolder.</param>
-    public static long? Beside(string history)
+    public static long? FindFirstClockChange(string history)
     {
         var folder = Path.GetDirectoryName(Path.GetFullPath(history));
         var timeline = new[] { folder, Path.GetDirectoryName(folder) }.OfType<string>().Select(near => Path.Combine(near, Timeline)).FirstOrDefault(File.Exists);

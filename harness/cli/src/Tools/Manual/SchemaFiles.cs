@@ -30,7 +30,7 @@ internal static class SchemaFiles
                 fields["is"] = OneOf([form.Is]);
             if (form.Field is not null)
                 fields[form.Field] = form.Field == "max-bytes"
-                    ? new() { ["type"] = "integer", ["minimum"] = 0, ["maximum"] = InventoryLine.MostMetadataBytes }
+                    ? new() { ["type"] = "integer", ["minimum"] = 0, ["maximum"] = InventoryLine.MaxMetadataBytes }
                     : Of(form.Field == "writes" ? typeof(string[]) : typeof(string));
             var line = Record([]);
             (line["properties"], line["required"]) = (fields, List(fields.Select(one => one.Key)));

@@ -11,46 +11,46 @@ namespace Elastickv.Jepsen.Cli.Tools.Sensitivity;
 internal sealed class Matrix
 {
     /// <summary>The number of most severe defects, listed first, that need the higher detection rate.</summary>
-    private const int Gravest = 12;
+    private const int SevereDefectCount = 12;
 
-    private const double BarOfGravest = 19.0 / 20;
-    private const double BarOfOthers = 9.0 / 10;
-    private const double BarOfSound = 1;
+    private const double MinSevereDetectionRate = 19.0 / 20;
+    private const double MinDetectionRate = 9.0 / 10;
+    private const double MinCorrectPassRate = 1;
 
     private readonly ImmutableArray<MatrixRow> _defects;
-    private readonly ImmutableArray<MatrixRow> _sound;
+    private readonly ImmutableArray<MatrixRow> _correct;
 
     /// <param name="known">All defects, most severe first.</param>
     public Matrix(ImmutableArray<PlantedDefect> known, IEnumerable<TrialOutcome> outcomes)
     {
         var rows = outcomes.GroupBy(outcome => outcome.Trial.Row, StringComparer.Ordinal).Select(row => row.ToImmutableArray()).ToList();
-        _defects = [.. rows.Where(row => row[0].Trial.Defect is not null).Select(row => new MatrixRow(row, known.IndexOf(row[0].Trial.Defect!) < Gravest ? BarOfGravest : BarOfOthers))];
-        _sound = [.. rows.Where(row => row[0].Trial.Defect is null).Select(row => new MatrixRow(row, BarOfSound))];
+        _defects = [.. rows.Where(row => row[0].Trial.Defect is not null).Select(row => new MatrixRow(row, known.IndexOf(row[0].Trial.Defect!) < SevereDefectCount ? MinSevereDetectionRate : MinDetectionRate))];
+        _correct = [.. rows.Where(row => row[0].Trial.Defect is null).Select(row => new MatrixRow(row, MinCorrectPassRate))];
     }
 
     /// <summary>
     /// Whether every defect met its detection rate with the expected checker, and no false positive occurred.
     /// </summary>
-    public bool Holds => _defects.Concat(_sound).All(row => row.Holds);
+    public bool Holds => _defects.Concat(_correct).All(row => row.Holds);
 
     /// <summary>The defects below their required detection rate, in <c>--only</c> syntax.</summary>
     public string Missed => string.Join(' ', _defects.Where(row => !row.Holds).Select(row => row.Trial.Row));
 
     /// <summary>The scenarios with a false positive.</summary>
-    public string Blamed => string.Join(' ', _sound.Where(row => !row.Holds).Select(row => row.Trial.Scenario.Name));
+    public string FalsePositives => string.Join(' ', _correct.Where(row => !row.Holds).Select(row => row.Trial.Scenario.Name));
 
     /// <summary>The scenarios in which every run of the correct node was unknown.</summary>
-    public string Undecided => string.Join(' ', _sound.Where(row => row.Unknown == row.Outcomes.Length).Select(row => row.Trial.Scenario.Name));
+    public string Undecided => string.Join(' ', _correct.Where(row => row.Unknown == row.Outcomes.Length).Select(row => row.Trial.Scenario.Name));
 
     /// <summary>Whether any trial ran and no scenario on the correct node had only unknown verdicts.</summary>
-    public bool IsDecided => _defects.Length + _sound.Length > 0 && Undecided.Length == 0;
+    public bool IsDecided => _defects.Length + _correct.Length > 0 && Undecided.Length == 0;
 
     public void Write(TextWriter output)
     {
         if (!_defects.IsEmpty)
             WriteDefects(output);
-        if (!_sound.IsEmpty)
-            WriteSound(output);
+        if (!_correct.IsEmpty)
+            WriteCorrectNode(output);
     }
 
     private void WriteDefects(TextWriter output)
@@ -72,14 +72,14 @@ internal sealed class Matrix
         }
     }
 
-    private void WriteSound(TextWriter output)
+    private void WriteCorrectNode(TextWriter output)
     {
         output.WriteLine();
         output.WriteLine(
             "| scenario without defects | runs without a false positive | unknown | checkers that failed (runs) | "
             + "median time | |");
         output.WriteLine("|---|---|---|---|---|---|");
-        foreach (var row in _sound)
+        foreach (var row in _correct)
             output.WriteLine($"| {row.Trial.Scenario.Name} | {row.Expected} of {row.Outcomes.Length} | {row.Unknown} | {string.Join(", ", row.Alarms)} | {Seconds(row.Median)} | {Mark(row)} |");
     }
 

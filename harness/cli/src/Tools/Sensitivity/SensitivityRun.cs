@@ -22,7 +22,7 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
     {
         var records = (results?.Entries ?? []).GroupBy(record => (record.Row, record.Seed)).ToDictionary(same => same.Key, same => same.Last());
         var outcomes = new List<TrialOutcome>();
-        signals.Answer = _ => output.WriteLine(SeriesText.Stopping);
+        signals.OnSignal = _ => output.WriteLine(SeriesText.Stopping);
         foreach (var trial in trials)
         {
             if (records.TryGetValue((trial.Row, trial.Seed), out var record))
@@ -47,8 +47,8 @@ internal sealed class SensitivityRun(ImmutableArray<PlantedDefect> known, Func<T
         // Scripts match the start of these three lines.
         if (matrix.Missed.Length > 0)
             await output.WriteLineAsync($"\nmissed: {matrix.Missed}");
-        if (matrix.Blamed.Length > 0)
-            await output.WriteLineAsync($"\nblamed in: {matrix.Blamed}\n(invalid although no defect was planted)");
+        if (matrix.FalsePositives.Length > 0)
+            await output.WriteLineAsync($"\nblamed in: {matrix.FalsePositives}\n(invalid although no defect was planted)");
         if (matrix.Undecided.Length > 0)
             await output.WriteLineAsync($"\nundecided in: {matrix.Undecided}\n(every run there was unknown)");
         if (trials.IsEmpty)

@@ -11,7 +11,7 @@ internal static class EngineDial
     /// TCP keep-alive idle time and interval in seconds, and probe count. They detect a dead host during long-running
     /// calls.
     /// </summary>
-    private const int AskAfter = 5, AskEvery = 2, Asks = 3;
+    private const int KeepAliveIdleSeconds = 5, KeepAliveIntervalSeconds = 2, KeepAliveProbes = 3;
 
     /// <exception cref="IOException">The socket file or <c>ssh</c> is missing.</exception>
     /// <exception cref="SocketException">The connection failed.</exception>
@@ -43,9 +43,9 @@ internal static class EngineDial
     private static void KeepAlive(Socket socket)
     {
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, AskAfter);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, AskEvery);
-        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, Asks);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveIdleSeconds);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, KeepAliveIntervalSeconds);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, KeepAliveProbes);
     }
 
     /// <summary>
@@ -56,6 +56,6 @@ internal static class EngineDial
     {
         string[] user = address.Endpoint.UserInfo.Length > 0 ? ["-l", address.Endpoint.UserInfo] : [];
         string[] port = address.Endpoint.Port > 0 ? ["-p", address.Endpoint.Port.ToString(CultureInfo.InvariantCulture)] : [];
-        return ["-o", "BatchMode=yes", "-o", "ConnectTimeout=30", "-o", $"ServerAliveInterval={AskAfter}", "-T", .. user, .. port, "--", address.Host, "docker", "system", "dial-stdio"];
+        return ["-o", "BatchMode=yes", "-o", "ConnectTimeout=30", "-o", $"ServerAliveInterval={KeepAliveIdleSeconds}", "-T", .. user, .. port, "--", address.Host, "docker", "system", "dial-stdio"];
     }
 }

@@ -16,7 +16,7 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
     /// <summary>How long an ordinary call may take, on a loaded machine with a slow disk.</summary>
     private static readonly TimeSpan CallLimit = TimeSpan.FromSeconds(45);
 
-    private static readonly string TooLate = $"no answer within {CallLimit.TotalSeconds:0} s";
+    private static readonly string TimeoutReason = $"no answer within {CallLimit.TotalSeconds:0} s";
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
@@ -33,7 +33,7 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
         {
             var response = await base.SendAsync(request, either.Token);
             var stream = await response.Content.ReadAsStreamAsync(either.Token);
-            var answer = new TimedStream(stream, waits || follows ? Timeout.InfiniteTimeSpan : CallLimit, time, e => isStream && e is not null ? e : NoAnswer(path, e is null ? TooLate : e.Message, e));
+            var answer = new TimedStream(stream, waits || follows ? Timeout.InfiniteTimeSpan : CallLimit, time, e => isStream && e is not null ? e : NoAnswer(path, e is null ? TimeoutReason : e.Message, e));
             response.Content = new TimedContent(response.Content, answer);
             if (throwsRefusals && response.StatusCode >= HttpStatusCode.BadRequest)
                 throw new EngineException(response.StatusCode, await MessageAsync(response, either.Token));
@@ -45,7 +45,7 @@ internal sealed class EngineGuard(HttpMessageHandler inner, EngineAddress addres
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw NoAnswer(path, TooLate, e);
+            throw NoAnswer(path, TimeoutReason, e);
         }
     }
 

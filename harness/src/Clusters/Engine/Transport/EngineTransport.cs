@@ -38,7 +38,7 @@ internal sealed class EngineTransport(TimeProvider time, bool throwsRefusals, Ac
         var scheme = address.Certificates is null ? "http" : "https";
         var endpoint = address.Socket is null && !address.IsSsh ? new UriBuilder(scheme, address.Host, address.Port).Uri : new Uri("http://docker/");
         HttpMessageHandler guarded = returnLimit is { } limit
-            ? new HostReturn(new EngineGuard(handler, address, time, throwsRefusals, () => { }), limit, time, lost)
+            ? new HostRetryHandler(new EngineGuard(handler, address, time, throwsRefusals, () => { }), limit, time, lost)
             : new EngineGuard(handler, address, time, throwsRefusals, lost);
         return new ResolvedTransport(guarded, endpoint);
     }

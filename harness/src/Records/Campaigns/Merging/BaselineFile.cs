@@ -42,7 +42,7 @@ public static class BaselineFile
         {
             throw new StoreException($"--baseline: {exception.Message}", exception);
         }
-        catch (Exception exception) when (ShardSearch.IsDamage(exception))
+        catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
         {
             throw new StoreException(
                 $"--baseline {path} is not a campaign's verdict: {exception.Message} Name a campaign folder or the output of merge.", exception);

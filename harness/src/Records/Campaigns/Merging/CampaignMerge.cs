@@ -51,7 +51,7 @@ public static class CampaignMerge
 
     /// <summary>Returns a key that deduplicates attempts across copies of a campaign folder.</summary>
     private static (string, double, string?) Attempt(CampaignOutcome outcome) =>
-        (outcome.Run.Id, outcome.Entry.Seconds, outcome.Entry.Folder is { } folder ? RunPlaces.Label(folder) : null);
+        (outcome.Run.Id, outcome.Entry.Seconds, outcome.Entry.Folder is { } folder ? RunLocator.Label(folder) : null);
 
     private static List<string> Missing(List<StoredShard> shards)
     {

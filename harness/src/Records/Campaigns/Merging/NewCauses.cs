@@ -29,8 +29,8 @@ public static class NewCauses
             var found = new List<(RunFolder, RunVerdict)>();
             foreach (var recorded in ListRuns(campaign))
             {
-                var run = new RunFolder(RunPlaces.Locate(campaign, recorded));
-                var file = Array.Find([run.Verdict, RunPlaces.VerdictCopy(campaign, recorded)], File.Exists);
+                var run = new RunFolder(RunLocator.Locate(campaign, recorded));
+                var file = Array.Find([run.Verdict, RunLocator.VerdictCopy(campaign, recorded)], File.Exists);
                 using var stream = File.OpenRead(file ?? throw Missing(recorded));
                 if (OfRun(VerdictFile.Read(stream, file))
                     is { Verdict: Verdict.Invalid, Causes.IsEmpty: false } verdict)
@@ -39,7 +39,7 @@ public static class NewCauses
 
             return found;
         }
-        catch (Exception exception) when (exception is not StoreException && ShardSearch.IsDamage(exception))
+        catch (Exception exception) when (exception is not StoreException && ShardSearch.IsReadFailure(exception))
         {
             throw new StoreException(
                 $"cannot read the campaign in {path}: {exception.Message} Name one of its runs.", exception);
@@ -49,7 +49,7 @@ public static class NewCauses
     private static List<string> ListRuns(CampaignFolder campaign)
     {
         if (File.Exists(campaign.Order))
-            return [.. RunPlaces.Entries(campaign).OrderBy(run => run.Seconds)
+            return [.. RunLocator.Entries(campaign).OrderBy(run => run.Seconds)
                 .Select(run => run.Folder).OfType<string>()];
         using var merged = JsonDocument.Parse(File.ReadAllBytes(campaign.Verdict));
         return
@@ -62,5 +62,5 @@ public static class NewCauses
     }
 
     private static StoreException Missing(string run) => new(
-        $"the campaign's run {RunPlaces.Label(run)} is not here: unpack its shard's store, and name STORE/latest.");
+        $"the campaign's run {RunLocator.Label(run)} is not here: unpack its shard's store, and name STORE/latest.");
 }

@@ -22,7 +22,7 @@ internal static class OldShard
     {
         var order = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order))!;
         var summary = new OldSummary(folder);
-        ImmutableArray<CampaignOutcome> outcomes = [.. RunPlaces.Entries(folder).Select(entry => Outcome(folder, entry, summary, faults))];
+        ImmutableArray<CampaignOutcome> outcomes = [.. RunLocator.Entries(folder).Select(entry => Outcome(folder, entry, summary, faults))];
         var runs = outcomes.Select(outcome => outcome.Run).Concat(summary.NotRun.Select(Outline)).DistinctBy(run => run.Id, StringComparer.Ordinal);
 
         // Those versions asked only that a complete campaign had all its runs, and it was not over before it had.
@@ -41,13 +41,13 @@ internal static class OldShard
         var run = Outline(entry.Id);
         if (entry.Folder is not { } recorded)
             return new CampaignOutcome(run, entry, Judgement: null);
-        var plan = new RunFolder(RunPlaces.Locate(folder, recorded)).Plan;
+        var plan = new RunFolder(RunLocator.Locate(folder, recorded)).Plan;
         run = run with
         {
             Plan = File.Exists(plan) ? PlanFile.Read(plan, faults) : run.Plan,
             Command = summary.CommandOf(recorded) ?? ReplayCommand.Rollout(plan, subject: null),
         };
-        var outcome = RunPlaces.Outcome(folder, run, entry);
+        var outcome = RunLocator.Outcome(folder, run, entry);
         if (summary.RowOf(entry) is not var (verdict, why))
             return outcome;
         return outcome.Judgement is null

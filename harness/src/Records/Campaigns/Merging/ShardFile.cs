@@ -47,7 +47,7 @@ public static class ShardFile
     /// <summary>Copies the verdict of a run into the campaign's folder.</summary>
     public static void KeepVerdict(CampaignFolder folder, RunFolder run)
     {
-        var copy = RunPlaces.VerdictCopy(folder, run.Root);
+        var copy = RunLocator.VerdictCopy(folder, run.Root);
         Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
         AtomicFile.Write(copy, stream => stream.Write(File.ReadAllBytes(run.Verdict)));
     }
@@ -73,9 +73,9 @@ public static class ShardFile
             RequiredPromises = content.RequiredPromises ?? [],
         };
         var outcomes =
-            from entry in RunPlaces.Entries(folder)
+            from entry in RunLocator.Entries(folder)
             join run in campaign.Runs on entry.Id equals run.Id
-            select RunPlaces.Outcome(folder, run, entry) with { AcceptsKnown = campaign.AcceptsKnown };
+            select RunLocator.Outcome(folder, run, entry) with { AcceptsKnown = campaign.AcceptsKnown };
         return new StoredShard(
             folder, content.Origin, new CampaignResult(campaign, [.. outcomes]).WithComparisons(folder));
 

@@ -25,7 +25,7 @@ internal static class ShardSearch
     }
 
     /// <summary>Checks whether an exception indicates a corrupt or unreadable stored file.</summary>
-    public static bool IsDamage(Exception exception) => exception
+    public static bool IsReadFailure(Exception exception) => exception
         is JsonException or FormatException or OverflowException or KeyNotFoundException or InvalidOperationException
         or IOException or UnauthorizedAccessException;
 
@@ -38,7 +38,7 @@ internal static class ShardSearch
         {
             return File.Exists(ShardFile.PathIn(folder)) ? ShardFile.Read(folder, faults) : OldShard.Read(folder, faults);
         }
-        catch (Exception exception) when (IsDamage(exception))
+        catch (Exception exception) when (IsReadFailure(exception))
         {
             throw new StoreException(
                 $"cannot read the campaign in {folder.Root}: {exception.Message} Copy the folder again, or leave it out.", exception);

@@ -36,7 +36,7 @@ internal static class SubjectFile
                 ? new Provenance([.. content.Subjects.OfType<RunSubject>()], content.Started)
                 : Reconstruct(folder);
         }
-        catch (Exception exception) when (ShardSearch.IsDamage(exception))
+        catch (Exception exception) when (ShardSearch.IsReadFailure(exception))
         {
             return Provenance.Unrecorded;
         }
@@ -49,7 +49,7 @@ internal static class SubjectFile
         var order = JsonSerializer.Deserialize<Dictionary<string, string>>(File.ReadAllText(folder.Order)) ?? [];
         var runs = JournalFile.Read<CampaignEntry>(folder.Journal)
             .Where(entry => entry.Folder is not null)
-            .Select(entry => new RunFolder(RunPlaces.Locate(folder, entry.Folder!)))
+            .Select(entry => new RunFolder(RunLocator.Locate(folder, entry.Folder!)))
             .ToList();
         var subjects =
             from driver in new[] { RunSubject.ProcessDriver, RunSubject.DockerDriver }

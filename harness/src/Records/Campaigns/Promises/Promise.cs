@@ -64,5 +64,5 @@ internal sealed record Promise(string Id, string Section, string Text)
     public bool IsBrokenBy(KnownIssue issue) => issue.Breaks.Contains(Id)
         || (After is null && issue.Signature.Append(issue.Mechanism ?? "").Concat(issue.Consequences).Any(IsBrokenBy));
 
-    public bool IsMeantBy(Untested item) => item.Name == Id || item.Name == After || Needs.Contains(item.Name);
+    public bool DependsOn(Untested item) => item.Name == Id || item.Name == After || Needs.Contains(item.Name);
 }

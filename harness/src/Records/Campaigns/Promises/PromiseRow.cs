@@ -75,7 +75,7 @@ internal sealed record PromiseRow(
         var evidence = promise.AllEvidence.ToList();
         var provoked = runs.FindAll(run => Total(run) > 0
             && (promise.After is null || CampaignGap.Tested(run).Contains(promise.After, StringComparer.Ordinal)));
-        var counted = provoked.FindAll(run => !ListHelp(promise, run).Any());
+        var counted = provoked.FindAll(run => !ListMaskingFactors(promise, run).Any());
         var row = new PromiseRow(
             promise,
             promise.Limit is null ? PromiseStatus.Kept : PromiseStatus.Limited,
@@ -89,7 +89,7 @@ internal sealed record PromiseRow(
             return row;
         if (!evidence.TrueForAll(counter => provoked.Exists(run => Count(run, counter) > 0)))
             return row.ExplainGap(result);
-        var help = provoked.SelectMany(run => ListHelp(promise, run)).Distinct(StringComparer.Ordinal);
+        var help = provoked.SelectMany(run => ListMaskingFactors(promise, run)).Distinct(StringComparer.Ordinal);
         return row with { Status = PromiseStatus.NotTested, Why = $"it was tested only {string.Join("; ", help)}" };
 
         // Every run searches for values, even one in which nothing is encrypted.
@@ -98,17 +98,17 @@ internal sealed record PromiseRow(
     }
 
     /// <summary>Lists a run's workarounds, exclusions and repairs that could have masked a violation.</summary>
-    private static IEnumerable<string> ListHelp(Promise promise, CampaignOutcome run)
+    private static IEnumerable<string> ListMaskingFactors(Promise promise, CampaignOutcome run)
     {
         foreach (var used in run.Judgement!.Workarounds)
         {
-            if (HelpedPromises.List(used.Name).Contains(promise.Id))
+            if (MaskedPromises.List(used.Name).Contains(promise.Id))
                 yield return $"with the workaround {used.Name} for {used.Issue}";
         }
 
         foreach (var item in run.NotTested)
         {
-            if (item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported && promise.IsMeantBy(item))
+            if (item.Reason is UntestedReason.Avoided or UntestedReason.Unsupported && promise.DependsOn(item))
                 yield return $"with {item.Name} restricted: {item.Why}";
             if (item.Reason == UntestedReason.Quarantined && promise.AllEvidence.Any(one => one.Checker == item.Name))
                 yield return $"with the checker {item.Name} hidden by a known bug";
@@ -146,7 +146,7 @@ internal sealed record PromiseRow(
         var gaps = result.Campaign.Skipped.Select(skipped => skipped.Reason)
             .Concat(result.Campaign.Unsupported)
             .Concat(result.Outcomes.SelectMany(run => run.Judgement?.NotTested ?? []))
-            .Where(Promise.IsMeantBy)
+            .Where(Promise.DependsOn)
             .ToList();
         if (gaps.Find(gap => gap.Reason is UntestedReason.Unsupported or UntestedReason.NotApplicable) is { } lack)
             return this with { Status = PromiseStatus.Unsupported, Why = lack.Why };

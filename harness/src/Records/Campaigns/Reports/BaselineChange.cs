@@ -29,8 +29,8 @@ internal sealed record BaselineChange(
         if (result.Baseline is not { } baseline)
             return null;
         var now = CampaignCause.Of(result).Select(cause => cause.Record).ToList();
-        var present = now.ToLookup(cause => baseline.Causes.Any(earlier => cause.Continues(earlier, result.Campaign)));
-        var absent = baseline.Causes.Where(earlier => !now.Exists(cause => cause.Continues(earlier, result.Campaign)))
+        var present = now.ToLookup(cause => baseline.Causes.Any(earlier => cause.IsRecurrenceOf(earlier, result.Campaign)));
+        var absent = baseline.Causes.Where(earlier => !now.Exists(cause => cause.IsRecurrenceOf(earlier, result.Campaign)))
             .ToLookup(IsGone);
         return new BaselineChange([.. present[false]], [.. present[true]], [.. absent[true]], [.. absent[false]]);
 

@@ -84,7 +84,7 @@ internal sealed record CampaignCause(Cause Cause, CampaignOutcome Quickest, int 
             NotAccepted = cause.NotAccepted,
         };
         var status = result.Baseline is not { } baseline ? null
-            : baseline.Causes.Any(earlier => record.Continues(earlier, result.Campaign)) ? "still there" : New;
+            : baseline.Causes.Any(earlier => record.IsRecurrenceOf(earlier, result.Campaign)) ? "still there" : New;
         return new CampaignCause(cause, quickest, outcomes.Count, record, status)
         {
             Compared = FindComparison(cause, quickest),

@@ -34,12 +34,12 @@ public static class CampaignConclusion
         ];
         var lines = ListProblems(document.Problems, MaxLines - rest.Count).Concat(rest);
         return string.Concat(lines.Select(line => PrintableText.Of(line.ReplaceLineEndings(" ")))
-            .SelectMany(line => IsCopied(line) ? [line] : TextLayout.Fit(line))
+            .SelectMany(line => MustNotWrap(line) ? [line] : TextLayout.Fit(line))
             .Select(line => $"{line}\n"));
     }
 
     /// <summary>Checks whether a line holds a command or path, which must not be wrapped.</summary>
-    private static bool IsCopied(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
+    private static bool MustNotWrap(string line) => line.TrimStart().Split(' ')[0] is "replay:" or "Details:"
         || line.Contains("--allow-skip", StringComparison.Ordinal);
 
     private static IEnumerable<string> Advise(CampaignDocument document)

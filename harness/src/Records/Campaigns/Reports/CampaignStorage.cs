@@ -28,7 +28,7 @@ internal static class CampaignStorage
             }
             else
             {
-                DiskRemoval.Of(run);
+                DiskRemoval.Remove(run);
                 File.Delete(run.Canaries);
             }
 

@@ -30,7 +30,7 @@ public static class JUnitReport
             .Select(run => Skipped(run.Run.Subject, run.Reason.Why));
         var gaps = result.Gaps
             .Select(gap =>
-                Named(
+                CreateTestCase(
                     "not tested",
                     $"{gap.Item.Name} ({GapText.Reason(gap.Item.Reason)})",
                     Skip(GapText.Describe(gap))))
@@ -65,8 +65,8 @@ public static class JUnitReport
         var reasons = result.Incomplete.Concat(GapText.Remedy(result.Campaign, result.Gaps) is { } remedy ? [remedy] : []).ToList();
         if (result.LacksRuns)
             reasons.Add($"{CampaignHeadline.Plural(result.Left.Length, "run")} not carried out");
-        var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", Legal(string.Join("; ", reasons))));
-        return Suite(subject, [Named(subject, "complete", reasons.Count == 0 ? null : problem)], 0);
+        var problem = new XElement("error", new XAttribute("type", "incomplete"), new XAttribute("message", SanitizeXml(string.Join("; ", reasons))));
+        return Suite(subject, [CreateTestCase(subject, "complete", reasons.Count == 0 ? null : problem)], 0);
     }
 
     private static XElement? RequiredPromises(CampaignResult result)
@@ -75,16 +75,16 @@ public static class JUnitReport
         var problems = PromiseRow.ListUnmet(result).ToDictionary(
             row => row.Promise.Id,
             row => new XElement(
-                row.IsBroken ? "failure" : "error", new XAttribute("message", Legal($"{row.Label}: {row.Why}"))),
+                row.IsBroken ? "failure" : "error", new XAttribute("message", SanitizeXml($"{row.Label}: {row.Why}"))),
             StringComparer.Ordinal);
         return result.Campaign.RequiredPromises is { IsEmpty: false } ids
-            ? Suite(Subject, [.. ids.Select(id => Named(Subject, id, problems.GetValueOrDefault(id)))], 0)
+            ? Suite(Subject, [.. ids.Select(id => CreateTestCase(Subject, id, problems.GetValueOrDefault(id)))], 0)
             : null;
     }
 
     private static XElement Stage(StageReport stage)
     {
-        return Suite(stage.Name, [.. stage.Checks.Select(check => Named(stage.Name, check.Name, Report(check)))], 0);
+        return Suite(stage.Name, [.. stage.Checks.Select(check => CreateTestCase(stage.Name, check.Name, Report(check)))], 0);
 
         static XElement? Report(StageCheck check) => check.Verdict switch
         {
@@ -92,8 +92,8 @@ public static class JUnitReport
             Verdict.Valid => null,
             _ => new XElement(
                 check.Verdict == Verdict.Invalid ? "failure" : "error",
-                new XAttribute("message", Legal(check.Message)),
-                Legal(string.Join('\n', check.Details))),
+                new XAttribute("message", SanitizeXml(check.Message)),
+                SanitizeXml(string.Join('\n', check.Details))),
         };
     }
 
@@ -102,7 +102,7 @@ public static class JUnitReport
     {
         const string Subject = "baseline";
         return BaselineChange.Of(result) is { } change
-            ? Suite(Subject, [.. change.Lines.Prepend(change.Counts).Distinct(StringComparer.Ordinal).Select(line => Named(Subject, line, Skip("for information")))], 0)
+            ? Suite(Subject, [.. change.Lines.Prepend(change.Counts).Distinct(StringComparer.Ordinal).Select(line => CreateTestCase(Subject, line, Skip("for information")))], 0)
             : null;
     }
 
@@ -125,8 +125,8 @@ public static class JUnitReport
     private static IEnumerable<XElement> Comparisons(string subject, ImmutableArray<CampaignOutcome> outcomes) =>
         from worst in outcomes.Where(run => run.Comparison is not null).OrderByDescending(run => run.Verdict).Take(1)
         let kind = worst.Verdict == Verdict.Valid ? "skipped" : Kind(worst.Verdict, worst)
-        let message = new XAttribute("message", Legal(OutcomeText.Reason(worst)))
-        select Named(subject, "against-base", new XElement(kind, message));
+        let message = new XAttribute("message", SanitizeXml(OutcomeText.Reason(worst)))
+        select CreateTestCase(subject, "against-base", new XElement(kind, message));
 
     /// <summary>
     /// Creates the case for executing the runs. It carries their duration, because JUnit readers sum case times and
@@ -149,16 +149,16 @@ public static class JUnitReport
 
     private static XElement Skipped(string subject, string reason) => Suite(subject, [CarriedOut(subject, 0, [Skip(reason)])], 0);
 
-    private static XElement Skip(string reason) => new("skipped", new XAttribute("message", Legal(reason)));
+    private static XElement Skip(string reason) => new("skipped", new XAttribute("message", SanitizeXml(reason)));
 
-    private static XElement Named(string subject, string name, XElement? problem) =>
-        new("testcase", new XAttribute("classname", subject), new XAttribute("name", Legal(name)), problem);
+    private static XElement CreateTestCase(string subject, string name, XElement? problem) =>
+        new("testcase", new XAttribute("classname", subject), new XAttribute("name", SanitizeXml(name)), problem);
 
     private static XElement Case(string subject, string checker, ImmutableArray<CampaignOutcome> outcomes)
     {
         var answers = outcomes.SelectMany(outcome => outcome.Judgement!.Results.Where(result => result.Checker == checker).Select(result => (Outcome: outcome, Result: result))).ToList();
         var (worst, answer) = answers.MaxBy(entry => entry.Result.Verdict);
-        return Named(subject, checker, answer.Verdict == Verdict.Valid ? null : Problem(Kind(answer.Verdict, worst), answer, worst));
+        return CreateTestCase(subject, checker, answer.Verdict == Verdict.Valid ? null : Problem(Kind(answer.Verdict, worst), answer, worst));
     }
 
     /// <summary>Creates one case per scenario expectation, using its worst result across the runs.</summary>
@@ -168,11 +168,11 @@ public static class JUnitReport
         from expected in ExpectationOutcome.Of(outcome.Run.Plan.Scenario!, outcome.Judgement!)
         group (Outcome: outcome, Expected: expected) by expected.Expectation.Text into runs
         let worst = runs.MaxBy(run => (run.Expected.Verdict, run.Expected.Status != ExpectationStatus.Held))
-        select Named(subject, $"expectation: {runs.Key}", Problem(worst.Expected, worst.Outcome));
+        select CreateTestCase(subject, $"expectation: {runs.Key}", Problem(worst.Expected, worst.Outcome));
 
     private static XElement? Problem(ExpectationOutcome expected, CampaignOutcome outcome)
     {
-        var message = new XAttribute("message", Legal($"{expected.StatusName}: {string.Join(", ", expected.Reasons)}"));
+        var message = new XAttribute("message", SanitizeXml($"{expected.StatusName}: {string.Join(", ", expected.Reasons)}"));
         return expected.Status switch
         {
             ExpectationStatus.Held => null,
@@ -196,13 +196,13 @@ public static class JUnitReport
         return new XElement(
             kind,
             new XAttribute("type", answer.Findings.FirstOrDefault()?.Kind ?? VerdictName.Of(answer.Verdict)),
-            new XAttribute("message", Legal(OutcomeText.Reason(outcome))),
-            Legal($"{findings}\nreplay: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
+            new XAttribute("message", SanitizeXml(OutcomeText.Reason(outcome))),
+            SanitizeXml($"{findings}\nreplay: {outcome.Run.Command}\nrun: {outcome.Entry.Folder}"));
     }
 
     private static XElement Error(CampaignOutcome outcome) =>
-        new("error", new XAttribute("type", "suite"), new XAttribute("message", Legal(OutcomeText.Reason(outcome))), $"replay: {outcome.Run.Command}");
+        new("error", new XAttribute("type", "suite"), new XAttribute("message", SanitizeXml(OutcomeText.Reason(outcome))), $"replay: {outcome.Run.Command}");
 
     /// <summary>Replaces characters that are illegal in XML with <c>?</c>.</summary>
-    private static string Legal(string text) => string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : '?'));
+    private static string SanitizeXml(string text) => string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : '?'));
 }

@@ -54,7 +54,7 @@ public static class OutcomeText
     internal static string Describe(CampaignOutcome outcome) => $"{outcome.Run.Id}: {Reason(outcome)}";
 
     /// <summary>Formats a run's store-relative folder and its shard.</summary>
-    internal static string Place(CampaignOutcome outcome) =>
+    internal static string FormatLocation(CampaignOutcome outcome) =>
         (outcome.Entry.Folder is { } folder ? new RunFolder(folder).Label : "not stored")
         + (outcome.Shard is { } shard ? $" in shard {shard}" : "");
 

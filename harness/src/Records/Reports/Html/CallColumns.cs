@@ -23,8 +23,8 @@ internal sealed class CallColumns
         foreach (var call in calls.All)
         {
             var (invoked, completed) = (call.InvokeTime / 1000, call.CompleteTime / 1000);
-            _invokedAfter[place] = Limited(invoked - time);
-            _lasted[place] = call.CompleteIndex < 0 ? 0 : Limited(completed - invoked + 1);
+            _invokedAfter[place] = ClampToUInt32(invoked - time);
+            _lasted[place] = call.CompleteIndex < 0 ? 0 : ClampToUInt32(completed - invoked + 1);
             _process[place] = (uint)call.Process;
             _key[place] = Keys.NumberOf(call.Key);
             _function[place] = Functions.NumberOf(call.Function);
@@ -32,8 +32,8 @@ internal sealed class CallColumns
             _node[place] = Nodes.NumberOf(call.Node);
             _value[place] = Values.NumberOf(call.Value.IsNil ? null : call.Value.ToString());
             _error[place] = Errors.NumberOf(ErrorOf(history, call));
-            _invocation[place] = Limited(call.InvokeIndex - index);
-            _completion[place] = call.CompleteIndex < 0 ? 0 : Limited(call.CompleteIndex - call.InvokeIndex);
+            _invocation[place] = ClampToUInt32(call.InvokeIndex - index);
+            _completion[place] = call.CompleteIndex < 0 ? 0 : ClampToUInt32(call.CompleteIndex - call.InvokeIndex);
             (place, time, index) = (place + 1, time + _invokedAfter[place], index + _invocation[place]);
         }
     }
@@ -54,7 +54,7 @@ internal sealed class CallColumns
             PackedColumn.Write(stream, column);
     }
 
-    private static uint Limited(long number) => (uint)Math.Clamp(number, 0, uint.MaxValue);
+    private static uint ClampToUInt32(long number) => (uint)Math.Clamp(number, 0, uint.MaxValue);
 
     private static string? ErrorOf(History history, in Call call) =>
         call.Outcome != OperationType.Ok && call.CompleteIndex >= 0 && call.CompleteIndex < history.Count ? history[(int)call.CompleteIndex].Error : null;

@@ -88,7 +88,7 @@ internal sealed record PageContent
     public static PageContent Of(
         StoredRun run, RunVerdict verdict, ListedFindings findings, ReportedCalls calls, CallColumns columns)
     {
-        var places = new DiskPlaces(run.Disks);
+        var places = new DiskExcerpts(run.Disks);
         var troubles = FaultSpans.Of(run.Timeline, run.Plan, [.. verdict.Results.SelectMany(result => result.Violations)])
             .Concat(SilentHalts.Of(run.Timeline, verdict.Causes)).ToList();
         return new PageContent

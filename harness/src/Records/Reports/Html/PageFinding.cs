@@ -39,9 +39,9 @@ internal sealed record PageFinding
     public required IReadOnlyList<int> Calls { get; init; }
 
     /// <summary>The bytes around the finding's disk offset.</summary>
-    public DiskPlace? Bytes { get; init; }
+    public DiskExcerpt? Bytes { get; init; }
 
-    public static PageFinding Of(string checker, Finding finding, ReportedCalls calls, DiskPlaces places) => new()
+    public static PageFinding Of(string checker, Finding finding, ReportedCalls calls, DiskExcerpts places) => new()
     {
         Checker = checker,
         Kind = finding.Kind,

@@ -14,7 +14,7 @@ internal static class PageTemplate
 
     public static string Read() => Part("page.html")
         .Replace("/*style*/", string.Concat(Names(".css").Select(Part)), StringComparison.Ordinal)
-        .Replace("/*script*/", ScriptJoin.Of(Entry, Part), StringComparison.Ordinal);
+        .Replace("/*script*/", ScriptBundler.Of(Entry, Part), StringComparison.Ordinal);
 
     /// <summary>Lists the embedded page resources with the given suffix, sorted by name.</summary>
     public static IEnumerable<string> Names(string ending) => Home.GetManifestResourceNames()

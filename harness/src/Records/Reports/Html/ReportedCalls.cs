@@ -3,13 +3,13 @@ using Elastickv.Jepsen.Checker.Histories;
 namespace Elastickv.Jepsen.Harness.Records.Reports.Html;
 
 /// <summary>
-/// The operations shown in a report, in invocation order: the first <see cref="Most"/>, plus any later ones that
+/// The operations shown in a report, in invocation order: the first <see cref="MaxCalls"/>, plus any later ones that
 /// findings cite. Empty for a malformed history.
 /// </summary>
 internal sealed class ReportedCalls
 {
     /// <summary>The maximum number of operations that a browser displays smoothly.</summary>
-    public const int Most = 1_000_000;
+    public const int MaxCalls = 1_000_000;
 
     private readonly Dictionary<long, int> _named;
     private readonly List<int> _shown;
@@ -45,7 +45,7 @@ internal sealed class ReportedCalls
 
     /// <param name="named">Indices in the history that findings name.</param>
     /// <param name="most">How many operations are shown, besides those that are named.</param>
-    public static ReportedCalls Of(History history, IEnumerable<long> named, int most = Most)
+    public static ReportedCalls Of(History history, IEnumerable<long> named, int most = MaxCalls)
     {
         try
         {

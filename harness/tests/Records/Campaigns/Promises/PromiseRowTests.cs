@@ -103,8 +103,8 @@ public sealed class PromiseRowTests
     [Test]
     public void Workarounds_and_shipped_issues_name_existing_promises()
     {
-        Assert.That(Workaround.All.Where(name => HelpedPromises.List(name).IsEmpty), Is.Empty);
-        Assert.That(Workaround.All.SelectMany(one => HelpedPromises.List(one)).Except(PromiseCatalogue.Ids), Is.Empty);
+        Assert.That(Workaround.All.Where(name => MaskedPromises.List(name).IsEmpty), Is.Empty);
+        Assert.That(Workaround.All.SelectMany(one => MaskedPromises.List(one)).Except(PromiseCatalogue.Ids), Is.Empty);
         Assert.That(() => IssuePromises.CheckNames(KnownIssueFile.ReadShipped(), "shipped"), Throws.Nothing);
         Assert.That(
             () => IssuePromises.CheckNames([new("X", "") { Breaks = ["nonces-uniqe"] }], "mine"),

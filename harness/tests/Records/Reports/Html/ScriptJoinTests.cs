@@ -12,7 +12,7 @@ public class ScriptJoinTests
     };
 
     [Test]
-    public void Each_module_appears_once_after_its_imports() => Assert.That(ScriptJoin.Of("main.js", name => Modules[name]), Is.EqualTo(
+    public void Each_module_appears_once_after_its_imports() => Assert.That(ScriptBundler.Of("main.js", name => Modules[name]), Is.EqualTo(
         """
         const modules = {};
         modules["b.js"] = (() => {

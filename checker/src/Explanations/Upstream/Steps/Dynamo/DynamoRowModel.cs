@@ -60,7 +60,7 @@ internal sealed class DynamoRowModel : IRowModel
         if (_contents.TryGetValue(stored, out var contents))
             return contents;
 
-        var rows = stored.Owners.SelectMany(owner => stored[owner]).ToList();
+        var rows = stored.ClientKeys.SelectMany(owner => stored[owner]).ToList();
         var generations = rows.Where(row => RowName.Is(row.Key, RowFamily.Table))
             .ToDictionary(
                 row => RowName.TableOf(row.Key)!, row => StoredItems.ReadGeneration(row.Value), StringComparer.Ordinal);
@@ -94,7 +94,7 @@ internal sealed class DynamoRowModel : IRowModel
             if (outcomes.FindAll(one => KeepStored(one.Contents).Equals(stored)) is [var right, ..])
                 return new StepResult { Deviations = right.Deviations };
             if (isRepeat && before == after && !call.Exchange.IsRefused)
-                return StepResult.Right;
+                return StepResult.Correct;
 
             if (loose.Views.Count > 0 && FitsMix([old, .. loose.Views.Select(model.Read)], stored))
                 return new StepResult { IsApproximate = true };

@@ -43,7 +43,7 @@ internal sealed class RedisRowModel : IRowModel
     public bool IsInvisible(RowSet before, RowSet after, long time)
     {
         var now = time > _clocksUntil ? TimeRange.Any : new TimeRange(0, time / Millisecond);
-        return after.Owners.All(owner => Read(before, owner) is var old && Read(after, owner) is var next
+        return after.ClientKeys.All(owner => Read(before, owner) is var old && Read(after, owner) is var next
             && (old.IsLegal
                 ? next.Holds(old.Entry, now) && (old.Entry is not null || next.Entry?.IsEmptied != false)
                 : next.Texts.Order(StringComparer.Ordinal)

@@ -40,7 +40,7 @@ internal sealed class RedisStepCheck(RedisRowModel model, RedisCall call, RowSet
         var path = paths.Find(one => _keys.TrueForAll(key => IsStored(one, key)))
             ?? paths.FindLast(one => one.Deviations.Length == paths[0].Deviations.Length)!;
         var wrongKey = _keys.Find(key => !IsStored(path, key) && (path.Deviations.IsEmpty || StoresUnknown(key)));
-        var changesOther = after.Owners.Except(_keys.Select(RedisKeys.ToOwner), StringComparer.Ordinal)
+        var changesOther = after.ClientKeys.Except(_keys.Select(RedisKeys.ToOwner), StringComparer.Ordinal)
             .Any(owner => after[owner] != before[owner] && !loose.Owners.Contains(owner));
         return new StepResult
         {

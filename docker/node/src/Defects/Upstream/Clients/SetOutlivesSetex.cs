@@ -16,7 +16,7 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
 
     protected override IStoreReader Show(string command, ReadOnlySpan<byte> key, IStoreReader store) =>
         command is "ZCOUNT" or "ZSCORE" or "ZRANGEBYSCORE" or "ZREVRANGEBYSCORE" or "ZREMRANGEBYSCORE" or "ZPOPMIN"
-        && IsBuried(store, key)
+        && HasShadowedSet(store, key)
             ? new WithoutStrings(store)
             : store;
 
@@ -26,7 +26,7 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
         if (request.WordsOf("SETEX") is [_, var set, _, _]
             && Keyspace.TypeOf(view.Read, set.Span) == RedisType.SortedSet)
             return executor.Execute(request, new KeepingSets(rows));
-        if (request.WordsOf("ZPOPMIN") is not [_, var key] || !IsBuried(rows, key.Span)
+        if (request.WordsOf("ZPOPMIN") is not [_, var key] || !HasShadowedSet(rows, key.Span)
             || SortedSets.Length(view.Read, key.Span) > 1)
             return base.Execute(executor, request, new DeletingAllTypes(rows));
         var reply = base.Execute(executor, request, new KeepingSets(rows));
@@ -34,7 +34,7 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
         return reply;
     }
 
-    private static bool IsBuried(IStoreReader store, ReadOnlySpan<byte> key) =>
+    private static bool HasShadowedSet(IStoreReader store, ReadOnlySpan<byte> key) =>
         Strings.TryRead(new ReadView(store, 0), key, out _) && SortedSets.Length(new ReadView(store, 0), key) > 0;
 
     private sealed class WithoutStrings(IStoreReader store) : IStoreReader
@@ -60,7 +60,7 @@ internal sealed class SetOutlivesSetex() : MisreadRows("U-91")
     {
         public override void Delete(ReadOnlySpan<byte> userKey)
         {
-            if (userKey.StartsWith(StringRows) && IsBuried(this, userKey[StringRows.Length..]))
+            if (userKey.StartsWith(StringRows) && HasShadowedSet(this, userKey[StringRows.Length..]))
                 SortedSets.Remove(new WriteView(this, 0), userKey[StringRows.Length..]);
             base.Delete(userKey);
         }

@@ -23,7 +23,7 @@ internal sealed class GuardBeforeStoreRecovery() : Defect("U-85", "U-85")
         // Upstream's newcomers and restores have a store. This node's get theirs from a snapshot.
         if (Directory.Exists(store) || !options.IsDefaultGroup || options.SidecarPath.Length == 0
             || Directory.GetDirectories(options.DataDirectory, $"{Path.GetFileName(store)}-*").Length == 0
-            || NodeSeams.Sound.Sidecar(options.SidecarPath).Read() is not { StorageEnvelopeActive: true } sidecar)
+            || NodeSeams.Correct.Sidecar(options.SidecarPath).Read() is not { StorageEnvelopeActive: true } sidecar)
             return;
         var error = new EncryptionException(EncryptionError.LocalEpochRollback)
         {

@@ -21,7 +21,7 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
     public override Detector FoundBy => new("wiped-sidecar", "replicas");
 
     public override NodeSeams Plant(NodeSeams seams) =>
-        seams with { Payloads = Wrap, Commands = executor => new Blind(executor) };
+        seams with { Payloads = Wrap, Commands = executor => new KeylessExecutor(executor) };
 
     private static PayloadApplier Wrap(PayloadApplier apply, NodeCipher? cipher) => (index, payload, batch) =>
     {
@@ -56,7 +56,7 @@ internal sealed class KeylessApply() : Defect("keyless-apply", "D-58")
     /// Treats values without a loaded key as missing. Upstream's entries carry finished rows, so it never decrypts old
     /// values during apply.
     /// </summary>
-    private sealed class Blind(ICommandExecutor executor) : ICommandExecutor
+    private sealed class KeylessExecutor(ICommandExecutor executor) : ICommandExecutor
     {
         public ReadOnlyMemory<byte> Execute(Request request, IStoreTransaction transaction) =>
             executor.Execute(request, new SealedAsMissing(transaction));

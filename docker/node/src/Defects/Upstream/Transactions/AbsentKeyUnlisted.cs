@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class AbsentKeyUnlisted() : DraftDefect("U-94")
 {
-    protected override bool Takes(Request request) => request.Multi && request.Calls("GET", "EXISTS");
+    protected override bool Intercepts(Request request) => request.Multi && request.Calls("GET", "EXISTS");
 
     protected override RowRequest? ToEntry(Draft draft, DraftCommits commits)
     {

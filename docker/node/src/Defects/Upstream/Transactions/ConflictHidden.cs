@@ -10,7 +10,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class ConflictHidden() : DraftDefect("U-70")
 {
-    protected override bool Takes(Request request) =>
+    protected override bool Intercepts(Request request) =>
         (request.WordsOf("INCR") ?? request.WordsOf("HINCRBY")) is not null;
 
     protected override RowRequest? ToEntry(Draft draft, DraftCommits commits)

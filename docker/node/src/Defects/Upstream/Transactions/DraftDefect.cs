@@ -11,13 +11,13 @@ internal abstract class DraftDefect(string name) : Plantable(name)
     public override NodeSeams Plant(NodeSeams seams) => InterceptInOneGroup(seams, groups =>
     {
         var commits = DraftCommits.Of(groups);
-        return (request, stop) => Takes(request)
+        return (request, stop) => Intercepts(request)
             ? commits.TryAsync(request, draft => ToEntry(draft, commits), stop)
             : Task.FromResult<byte[]?>(null);
     });
 
     /// <summary>Checks whether this defect intercepts the request.</summary>
-    protected abstract bool Takes(Request request);
+    protected abstract bool Intercepts(Request request);
 
     /// <summary>Builds the draft's log entry, or returns null if the bug cannot affect it.</summary>
     protected abstract RowRequest? ToEntry(Draft draft, DraftCommits commits);

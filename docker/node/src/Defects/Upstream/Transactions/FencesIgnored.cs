@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class FencesIgnored() : DraftDefect("U-93")
 {
-    protected override bool Takes(Request request) => (request.WordsOf("SETNX") ?? request.WordsOf("XADD")) is not null;
+    protected override bool Intercepts(Request request) => (request.WordsOf("SETNX") ?? request.WordsOf("XADD")) is not null;
 
     protected override RowRequest? ToEntry(Draft draft, DraftCommits commits) => draft.ToRequest([]);
 }

@@ -18,7 +18,7 @@ internal sealed class LockHidden() : TwoPhaseDefect("U-71")
 
     protected override bool StopsAtLongerKeys => true;
 
-    protected override bool Takes(Request request) =>
+    protected override bool Intercepts(Request request) =>
         request.Calls("SADD", "SREM", "HSET", "HMSET", "HDEL", "ZADD", "ZREM")
         || (request.Multi && request.Calls("SET"));
 

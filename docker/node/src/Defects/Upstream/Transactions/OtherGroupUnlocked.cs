@@ -9,7 +9,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class OtherGroupUnlocked() : TwoPhaseDefect("U-66")
 {
-    protected override bool Takes(Request request) => request.Multi && request.Calls("GET", "EXISTS");
+    protected override bool Intercepts(Request request) => request.Multi && request.Calls("GET", "EXISTS");
 
     protected override bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups) =>
         parts.Values.Any(part => part.Writes.Count == 0);

@@ -10,7 +10,7 @@ namespace Elastickv.Node.Defects.Upstream.Transactions;
 /// </summary>
 internal sealed class ScriptReadsUnchecked() : DraftDefect("U-62")
 {
-    protected override bool Takes(Request request) => request.WordsOf("EVAL") is not null;
+    protected override bool Intercepts(Request request) => request.WordsOf("EVAL") is not null;
 
     /// <summary>
     /// Builds an entry with upstream's incomplete read set. Null if that set is complete or a scratch key is involved.

@@ -54,6 +54,6 @@ internal sealed class TwoPhaseCommit(LocalGroups groups)
     private bool IsUndisturbed(KeyValuePair<ulong, ShardPart> part)
     {
         using var view = groups.Shards[part.Key].Store.OpenSnapshot();
-        return ShardRules.IsUndisturbed(part.Value, view, view.Rows);
+        return ShardRules.IsValidIgnoringLocks(part.Value, view, view.Rows);
     }
 }

@@ -22,10 +22,10 @@ internal abstract class TwoPhaseDefect(string name) : Plantable(name)
     protected virtual bool StopsAtLongerKeys => false;
 
     public override NodeSeams Plant(NodeSeams seams) => Intercept(seams, groups => groups.Shards.Count > 1
-        ? (request, stop) => Takes(request) ? TryAsync(groups, request, stop) : Task.FromResult<byte[]?>(null)
+        ? (request, stop) => Intercepts(request) ? TryAsync(groups, request, stop) : Task.FromResult<byte[]?>(null)
         : null);
 
-    protected abstract bool Takes(Request request);
+    protected abstract bool Intercepts(Request request);
 
     /// <summary>Whether the bug can affect a request with these reads and writes. It may add rows.</summary>
     protected abstract bool Affects(SortedDictionary<ulong, ShardPart> parts, LocalGroups groups);

@@ -17,7 +17,7 @@ public sealed class AppendLostTests
         WriteInterceptor? race = null;
         var planted = DefectCatalogue.Plant(["U-08", "U-37"]);
         await using var cluster = new TestCluster(founders: 1);
-        cluster.Seams = NodeSeams.Sound with
+        cluster.Seams = NodeSeams.Correct with
         {
             Writes = groups => race = planted.Writes(groups with { Time = new FakeTimeProvider() }),
         };

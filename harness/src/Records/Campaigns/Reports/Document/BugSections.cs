@@ -66,7 +66,7 @@ internal static class BugSections
         {
             Label = "in the base",
             Tone = Tone.Warning,
-            Notes = [cause.Evidence, $"Run {OutcomeText.Place(cause.Quickest)}"],
+            Notes = [cause.Evidence, $"Run {OutcomeText.FormatLocation(cause.Quickest)}"],
             Meaning = null,
             Command = OutcomeText.PortableReplay(cause.Quickest),
         };

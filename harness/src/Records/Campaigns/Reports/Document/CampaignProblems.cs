@@ -37,7 +37,7 @@ internal static class CampaignProblems
     public static ReportItem Describe(CampaignCause cause) =>
         ReportItem.Problem(cause.Compared?.Verdict ?? cause.Quickest.Verdict, cause.Title) with
         {
-            Meaning = $"Run {OutcomeText.Place(cause.Quickest)}.",
+            Meaning = $"Run {OutcomeText.FormatLocation(cause.Quickest)}.",
             Notes = [cause.Evidence],
             Command = cause.Quickest.Run.Command,
         };
@@ -45,7 +45,7 @@ internal static class CampaignProblems
     private static ReportItem Describe(CampaignOutcome run) =>
         ReportItem.Problem(Verdict.Unknown, ShortText.Of(OutcomeText.Describe(run))) with
         {
-            Meaning = $"Run {OutcomeText.Place(run)}.",
+            Meaning = $"Run {OutcomeText.FormatLocation(run)}.",
             Notes = [.. UnknownReason.FindAll(run.Outcome).Take(1).Select(reason => $"Next: {reason.Next}")],
             Command = run.Run.Command,
         };

@@ -1,0 +1,19 @@
+using Elastickv.Jepsen.Checker.Histories;
+
+namespace Elastickv.Jepsen.Checker.Consistency.Linearizability.Models;
+
+/// <summary>A model that lets the search prune states that can never match a later observation.</summary>
+internal interface ILookahead<TState>
+{
+    /// <summary>
+    /// Checks whether a state matches an observation, or can come to match it without a resetting call (see
+    /// <see cref="Resets"/>).
+    /// </summary>
+    bool LeadsTo(TState state, in Call observation);
+
+    /// <summary>
+    /// Checks whether a call overwrites any state with one that can lead to the observation. Its result must not depend
+    /// on the old state, so that dead-end states are interchangeable.
+    /// </summary>
+    bool Resets(in Call call, in Call observation);
+}
