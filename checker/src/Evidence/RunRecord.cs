@@ -63,7 +63,7 @@ public sealed record RunRecord
     /// <summary>The ids of the steps whose scenario declares their exports encrypted.</summary>
     internal ImmutableArray<string> SealedExports { get; init; } = [];
 
-    /// <summary>What nodes and programs printed or replied outside the nodes' logs.</summary>
+    /// <summary>The output and replies of nodes and programs, excluding node logs.</summary>
     internal ImmutableArray<DiskImage> Outputs { get; init; } = [];
 
     /// <summary>The nodes' credential for the key service; empty if there is none.</summary>

@@ -53,7 +53,9 @@ internal sealed class StoppedNode(RunEvidence evidence, Finding stop)
         .SelectMany(capture => group.Disks.Where(image => image.Node == Node && image.Label == capture.Name))
         .FirstOrDefault();
 
-    /// <summary>Whether it ran again between the stop and a capture, and so may have changed the evidence.</summary>
+    /// <summary>
+    /// Checks whether the node restarted between its stop and a capture, possibly changing the evidence.
+    /// </summary>
     public bool RanBefore(DiskImage disk) => UntilRepair
         .TakeWhile(entry => entry.Kind != RunEventKind.Capture || entry.Name != disk.Label)
         .Any(entry => entry.Data is NodeStarted { Result: StartResult.Ready });

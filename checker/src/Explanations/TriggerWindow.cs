@@ -11,7 +11,7 @@ internal sealed record TriggerWindow(ImmutableArray<string> Nodes, long Begin, l
     /// <summary>The time at which the trigger's effect ends, in nanoseconds since the run began.</summary>
     public long Until { get; init; } = long.MaxValue;
 
-    /// <summary>When its effect ends on the nodes that first had to catch up.</summary>
+    /// <summary>The end time of the trigger's effect on each node that had to catch up.</summary>
     public IReadOnlyDictionary<string, long>? UntilOn { get; init; }
 
     /// <summary>The key that the event names; null if it concerns all.</summary>

@@ -11,10 +11,12 @@ internal sealed class KeyServiceChecker : IChecker
 {
     public const string Title = "key-service-calls";
 
-    /// <summary>Room for each node's health checks and token renewals.</summary>
+    /// <summary>The calls allowed per node and second, for health checks and token renewals.</summary>
     private const int CallsPerSecond = 1;
 
-    /// <summary>Clients must complete this multiple of the allowed calls, or a call for each read could pass.</summary>
+    /// <summary>
+    /// The minimum ratio of successful requests to allowed calls, so that one call per read is detected.
+    /// </summary>
     private const int Margin = 3;
 
     public string Name => Title;

@@ -5,10 +5,10 @@ using Elastickv.Jepsen.Nemesis.Keys;
 
 namespace Elastickv.Jepsen.Nemesis.Faults;
 
-/// <summary>Nodes that hold all their data keys must serve without the key service.</summary>
+/// <summary>Takes the key service down. Nodes that hold their data keys must keep serving.</summary>
 internal sealed record CutKeyService : KeyServiceFault<KeyServiceCounted>
 {
-    /// <summary>Longer than the 10 s after which requests that only time out are a violation.</summary>
+    /// <summary>The default outage length, above the 10 s after which continuous timeouts are a violation.</summary>
     public const double UsualSeconds = 13;
 
     private const int CountedSeconds = 5;

@@ -6,8 +6,8 @@ using Elastickv.Jepsen.Harness.Plans.Rollouts;
 
 namespace Elastickv.Jepsen.Nemesis.Keys;
 
-/// <summary>A change of the key service that running nodes must not notice.</summary>
-/// <typeparam name="TEvent">The event that shows that it took place.</typeparam>
+/// <summary>A key service fault that must not affect running nodes.</summary>
+/// <typeparam name="TEvent">The event that confirms the injection.</typeparam>
 internal abstract record KeyServiceFault<TEvent> : Fault
     where TEvent : EventData
 {

@@ -10,7 +10,9 @@ using Elastickv.Jepsen.Nemesis.Faults;
 
 namespace Elastickv.Jepsen.Nemesis.Scenarios;
 
-/// <summary>No run of the real node has recorded these states, so only the nightly has it.</summary>
+/// <summary>
+/// Tests key service outages and rotation. Nightly only, since the real node's behaviour is unrecorded.
+/// </summary>
 internal sealed class KeyServiceStates : Scenario
 {
     public const string Title = "key-service-states";

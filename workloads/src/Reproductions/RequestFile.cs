@@ -24,7 +24,7 @@ internal sealed class RequestFile
 
     public int? Groups { get; private set; }
 
-    /// <summary>After how many log entries a node takes a snapshot. By default it never gets that far.</summary>
+    /// <summary>The log entries between snapshots. The default is too high to be reached.</summary>
     public int SnapshotCount { get; private set; } = MaxSnapshotCount;
 
     public bool TakesSnapshots => SnapshotCount < MaxSnapshotCount;

@@ -19,8 +19,8 @@ internal static class QueueNoise
         && (request["Attributes"] ?? request["MessageAttributes"]) is JsonObject { Count: > 1 };
 
     /// <summary>
-    /// A batch is ordered by its random ids, so a receive may get any of its messages with one body. Pairs the id of
-    /// each with that of the first such message. A FIFO queue must keep their order.
+    /// Maps each message id in a non-FIFO batch to the first with identical content. Batches are ordered by random ids,
+    /// so a receive may return any of them.
     /// </summary>
     public static IEnumerable<(string Id, string First)> ListInterchangeable(Reply reply) =>
         from entry in (((reply.Raw as JsonObject)?[ReplyJson.Body] as JsonObject)?["Successful"] as JsonArray ?? [])

@@ -17,7 +17,7 @@ internal sealed record RequestSequence(RequestTable Table, ImmutableArray<Reques
 
     public SectionTier Tier { get; init; }
 
-    /// <summary>The name of the section whose rows it sends as they are written; null for any other.</summary>
+    /// <summary>The table section whose rows this sequence sends unchanged, or null.</summary>
     public string? Section { get; init; }
 
     /// <summary>

@@ -2,7 +2,7 @@ using Elastickv.Jepsen.Workloads.Requests;
 
 namespace Elastickv.Jepsen.Workloads.Twins;
 
-/// <summary>Counts the baseline's errors. Equal errors say little about the code that a request was made for.</summary>
+/// <summary>Counts the baseline's error replies, since matching errors test little of the intended code.</summary>
 internal sealed class ErrorShares
 {
     private readonly SortedDictionary<string, (int Errors, int All)> _routes = new(StringComparer.Ordinal);
@@ -22,7 +22,9 @@ internal sealed class ErrorShares
     public IEnumerable<string> List() => _routes.Concat(_sections).Where(one => one.Value.Errors > 0)
         .Select(one => $"  {one.Key}: {one.Value.Errors} of {one.Value.All} replies");
 
-    /// <summary>The routes on which two replies in three are errors. Many sections ask for errors on purpose.</summary>
+    /// <summary>
+    /// Describes routes where over two thirds of replies are errors. Sections are excluded, since many provoke errors.
+    /// </summary>
     public IEnumerable<string> ListRefusingRoutes() => _routes.Where(one => 3 * one.Value.Errors > 2 * one.Value.All)
         .Select(one => $"most {one.Key}, where {one.Value.Errors} of {one.Value.All} replies were errors");
 }

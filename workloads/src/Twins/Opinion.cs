@@ -17,9 +17,9 @@ internal sealed record Opinion
     /// <summary>The ID of the known issue that caused the baseline's wrong reply, if any.</summary>
     public string? Fixes { get; init; }
 
-    /// <summary>The bug that is marked as fixed, and gives the candidate its wrong answer.</summary>
+    /// <summary>The ID of the fixed bug that has regressed in the candidate, if any.</summary>
     public string? Returns { get; init; }
 
-    /// <summary>Whether the model finds no mistake in the candidate's replies. It may still be lenient.</summary>
+    /// <summary>Whether the model, which may be lenient, accepts the candidate's replies.</summary>
     public bool IsPlausible { get; init; }
 }

@@ -33,7 +33,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
     public RequestSequence Reduce(RequestSequence sequence) =>
         sequence.Without(request => IsLeftOut(sequence.Table, request));
 
-    /// <summary>Sends the sequences of each route together, and those that differ again to the same clusters.</summary>
+    /// <summary>Sends each route's sequences together, then resends differing ones to the same clusters.</summary>
     /// <param name="hasTime">Checked after each lost reply, because recovery needs new clusters.</param>
     /// <returns>How many sequences were left out for lack of time.</returns>
     public async Task<int> CompareTogetherAsync(List<RequestSequence> batch, Func<bool> hasTime, CancellationToken stop)
@@ -71,7 +71,7 @@ internal sealed class SequenceComparer(TwinPair pair, DifferenceJudge judge, Twi
         return left;
     }
 
-    /// <summary>Returns the trial that counted; null if its route has been given up.</summary>
+    /// <summary>Compares both builds on one sequence. Returns null if its route was abandoned.</summary>
     public async Task<Trial?> CompareAsync(RequestSequence sequence, CancellationToken stop)
     {
         if (!IsOpen(sequence.Route))

@@ -148,14 +148,14 @@ internal sealed class SuspectList(TwinPair pair, DifferenceJudge judge, TwinLedg
             || !ModelOpinion.Assess(suspect, judge.Known, judge.Listed).IsRejected);
     }
 
-    /// <summary>Whether it is a further effect of a fixed bug that is already reported as back.</summary>
+    /// <summary>Checks whether a difference is another effect of an already reported regression.</summary>
     private bool IsReturnShown(Suspect suspect, List<Suspect> confirmed) => _shrunk.Exists(one =>
         one.Opinion.Returns is { } id && (suspect.Opinion.Returns ?? id) == id && one.SharesTrigger(suspect)
         && confirmed.Exists(shown => shown.Opinion.Returns == id && shown.SharesTrigger(suspect)));
 
     /// <summary>
-    /// One changed error can show in every operation, and is shrunk once. An example that passes stands neither for a
-    /// new refusal nor for an error that the model rejects.
+    /// Checks whether a difference repeats a reported error change, and needs no shrinking. A passing example covers
+    /// neither new refusals nor errors that the model rejects.
     /// </summary>
     private bool IsGrouped(Suspect suspect) => suspect.ErrorChange is { } change && _reported.Exists(one =>
         one.ErrorChange == change && one.Opinion.Fixes is null

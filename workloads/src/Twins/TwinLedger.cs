@@ -48,13 +48,13 @@ internal sealed class TwinLedger(IReadOnlyList<RequestTable> tables)
             _unrepeatedErrors.TryAdd(error.Text, suspect);
     }
 
-    /// <summary>A server error that the baseline has given is not held against the candidate.</summary>
+    /// <summary>Records the baseline's server errors, which are then tolerated from the candidate.</summary>
     public void RecordServerErrors(List<Reply> baseline) =>
         _baselineErrors.UnionWith(baseline.Where(reply => reply.IsServerError).Select(reply => reply.Text));
 
     public void Doubt(Suspect suspect, string when) => _unconfirmed.Add(Describe(suspect, when));
 
-    /// <summary>The differences that load cannot explain, and that new clusters did not confirm.</summary>
+    /// <summary>Lists the unreproduced differences that load cannot explain.</summary>
     public IEnumerable<string> ListUnconfirmed() => _unconfirmed.Concat(_unrepeatedErrors
         .Where(one => !_baselineErrors.Contains(one.Key)).Select(one => Describe(one.Value, "but not in replays")));
 

@@ -26,7 +26,7 @@ internal sealed class StoredKey
 
     public List<TimeRange?> Deadlines { get; }
 
-    /// <summary>The deadline in the TTL index, which one in a header overrides.</summary>
+    /// <summary>The deadline in the TTL index, or null. A deadline in a value's header overrides it.</summary>
     public TimeRange? IndexedDeadline { get; }
 
     /// <summary>Whether the rows form exactly one intact value, or no value and no TTL.</summary>

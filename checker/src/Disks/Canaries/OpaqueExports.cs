@@ -11,14 +11,14 @@ using Elastickv.Jepsen.Checker.Verdicts;
 namespace Elastickv.Jepsen.Checker.Disks.Canaries;
 
 /// <summary>
-/// Finds exports in which the search may have missed values. Ciphertext and an unknown compression look alike, so only
-/// the node's own formats and ordinary text pass, unless the scenario declares the export sealed.
+/// Finds exports that may hide values from the leak scan. Ciphertext and unknown compression look alike, so only known
+/// formats and ordinary text pass, unless the scenario declares the export encrypted.
 /// </summary>
 internal static class OpaqueExports
 {
     private const int Window = 2 * RandomnessHeuristic.Shortest;
 
-    /// <summary>The random text that one export may have: room for a few checksums and ids.</summary>
+    /// <summary>The bytes of random-looking text allowed per export, for checksums and ids.</summary>
     private const int MaxRandomText = 512;
 
     private static readonly SearchValues<byte> Binary = SearchValues.Create(
@@ -26,7 +26,7 @@ internal static class OpaqueExports
         .. Enumerable.Range(1, 31).Where(code => code is not (>= '\a' and <= '\r' or '\e')).Select(code => (byte)code),
     ]);
 
-    /// <summary>Names the first such file of each export. One with a leak of values is known to be cleartext.</summary>
+    /// <summary>Reports each export's first opaque file, skipping exports already known to leak values.</summary>
     public static IEnumerable<Finding> Find(RunRecord run, List<Finding> leaks, CancellationToken stop) =>
         from image in run.Exports.Concat(run.Outputs.Where(output => output.Label is CaptureLabel.Printed))
         where !run.SealedExports.Contains(image.Node)
@@ -80,7 +80,9 @@ internal static class OpaqueExports
         return true;
     }
 
-    /// <summary>A gzip file ends with the length of its content, unless other data follows the stream.</summary>
+    /// <summary>
+    /// Reads the uncompressed length from a gzip trailer; null if not gzip. Trailing data makes it wrong.
+    /// </summary>
     private static long? ReadGzipLength(Stream stream, long size)
     {
         Span<byte> trailer = stackalloc byte[sizeof(uint)];

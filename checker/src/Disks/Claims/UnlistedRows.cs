@@ -7,12 +7,15 @@ using Elastickv.Jepsen.Checker.Formats.Rows;
 
 namespace Elastickv.Jepsen.Checker.Disks.Claims;
 
-/// <summary>A row with an unlisted prefix is inconclusive until a line says whether it is replicated.</summary>
+/// <summary>Reports rows whose key prefix is missing from the format inventory as inconclusive.</summary>
 internal static class UnlistedRows
 {
     public static string FindPrefix(StoredRow row) => RowSample.FindPrefix(Encoding.Latin1.GetString(row.UserKey.Span));
 
-    /// <summary>Reports such a row that is missing or differs. That may be a bug, so its line checks it.</summary>
+    /// <summary>
+    /// Reports a missing or differing row if its prefix is unlisted, suggesting an inventory entry that requires
+    /// replication.
+    /// </summary>
     public static bool TryReportDifference(ReplicaState state, StoredRow row, AuditNotes notes)
     {
         if (row.IsUnlisted)

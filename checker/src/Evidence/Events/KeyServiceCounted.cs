@@ -1,6 +1,6 @@
 namespace Elastickv.Jepsen.Checker.Evidence.Events;
 
-/// <summary>The calls of all nodes to the key service in the seconds before this event.</summary>
+/// <summary>An event that counts all nodes' key service calls over the preceding seconds.</summary>
 [EventType("key-service-counted")]
 internal sealed record KeyServiceCounted(long Calls, int Seconds) : EventData
 {

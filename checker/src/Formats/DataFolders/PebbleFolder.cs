@@ -51,7 +51,9 @@ internal static class PebbleFolder
             yield return $"the write-ahead log of its store, numbered {manifest.FirstLog:d6} or higher";
     }
 
-    /// <summary>The tables among <see cref="MissingContent"/>. Pebble writes a table before it lists it.</summary>
+    /// <summary>
+    /// Describes the tables that the manifest lists but the image lacks. Pebble writes tables before listing them.
+    /// </summary>
     /// <exception cref="IOException">The manifest cannot be read.</exception>
     public static IEnumerable<string> MissingTables(DiskImage image)
     {

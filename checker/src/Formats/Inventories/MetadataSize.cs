@@ -1,15 +1,17 @@
 namespace Elastickv.Jepsen.Checker.Formats.Inventories;
 
-/// <summary>Adds up the rows or files that one line matches, separately for each disk and Raft group.</summary>
+/// <summary>Sums the sizes of rows or files matching one format inventory entry, per disk and Raft group.</summary>
 internal sealed class MetadataSize
 {
-    /// <summary>More rows or files than this grow with the clients' data, so no line is offered for them.</summary>
+    /// <summary>The most rows or files for which an inventory entry is suggested. More indicate client data.</summary>
     private const int MaxOfferedItems = 8;
 
     private readonly Dictionary<(string Node, string Label, ulong? Group), (Dictionary<string, long> Items, long Sum)>
         _disks = [];
 
-    /// <summary>Returns the sum so far. An item that was overwritten counts once, at its largest.</summary>
+    /// <summary>
+    /// Adds an item and returns the disk's total bytes. Overwritten items count once, at their largest.
+    /// </summary>
     public long Add((string Node, string Label, ulong? Group) disk, string name, long bytes)
     {
         var (items, sum) = _disks.TryGetValue(disk, out var seen) ? seen : (new(StringComparer.Ordinal), 0L);
@@ -21,7 +23,7 @@ internal sealed class MetadataSize
         return sum + growth;
     }
 
-    /// <summary>Describes the items, with a line only if they are few and small enough for metadata.</summary>
+    /// <summary>Describes the unlisted items, suggesting an inventory entry only if they are few and small.</summary>
     public Unlisted Describe(string what, InventoryLine line) =>
         _disks.Values.All(disk => disk.Items.Count <= MaxOfferedItems)
         && line.WithRoomFor(_disks.Values.Select(disk => disk.Sum).DefaultIfEmpty().Max()) is { } limited

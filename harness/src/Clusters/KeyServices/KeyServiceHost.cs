@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Harness.Clusters.KeyServices;
 /// </summary>
 public sealed class KeyServiceHost : IAsyncDisposable
 {
-    /// <summary>Named like the KEK's file, so that it is never served.</summary>
+    /// <summary>The token's file name. Its KEK prefix keeps it from being served.</summary>
     internal const string TokenFile = "kek-token";
 
     private const string Region = "us-east-1";

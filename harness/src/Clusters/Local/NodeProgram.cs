@@ -100,7 +100,7 @@ internal sealed class NodeProgram(string path, ProcessRegistry registry, Immutab
         ImmutableArray<string> arguments, string folder, TimeSpan limit, CancellationToken cancellationToken) =>
         RunAsync(arguments, folder, limit, log: null, cancellationToken);
 
-    /// <summary>Also copies the output to a log, even if it is cancelled.</summary>
+    /// <summary>Runs the executable with a timeout, logging its output even if cancelled.</summary>
     public async Task<CommandResult> RunAsync(
         ImmutableArray<string> arguments, string folder, TimeSpan limit, LogFile? log,
         CancellationToken cancellationToken)

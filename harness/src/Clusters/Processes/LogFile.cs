@@ -27,7 +27,6 @@ public sealed class LogFile : IDisposable
         _limit = limit;
     }
 
-    /// <summary>Whether further lines are dropped.</summary>
     internal bool IsFull => _full;
 
     /// <summary>Adds one line, given without its line break.</summary>

@@ -10,7 +10,7 @@ internal sealed record ProgramStep : ActionStep
 
     public IReadOnlyList<string>? Args { get; init; }
 
-    /// <summary>Whether its export is meant to be ciphertext, so that unreadable bytes are expected.</summary>
+    /// <summary>Whether the program's export is encrypted, so unreadable bytes are expected.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Sealed { get; init; }
 

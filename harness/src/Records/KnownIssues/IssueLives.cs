@@ -3,14 +3,14 @@ using Elastickv.Jepsen.Checker.Disks.Lives;
 
 namespace Elastickv.Jepsen.Harness.Records.KnownIssues;
 
-/// <summary>Describes the lives in which a known issue occurs. See docs/lives.md.</summary>
-/// <param name="Trigger">A regular expression that the steps of such a life match.</param>
+/// <summary>Describes the node lifecycle tests that trigger a known issue. See docs/lives.md.</summary>
+/// <param name="Trigger">A regular expression matching those tests' steps.</param>
 internal sealed record IssueLives(string Trigger)
 {
     /// <summary>The violations that the bug causes: each a kind, optionally with a part of the detail.</summary>
     public ImmutableArray<string> Shows { get; init; } = [];
 
-    /// <summary>The shortest lives that show the bug, each as steps with commas between them.</summary>
+    /// <summary>The shortest lifecycle tests that show the bug, as comma-separated steps.</summary>
     public ImmutableArray<string> Shortest { get; init; } = [];
 
     public bool IsTriggeredBy(string life) => KnownIssue.Pattern(Trigger).IsMatch(life);

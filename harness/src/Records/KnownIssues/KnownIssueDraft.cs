@@ -71,7 +71,7 @@ public static class KnownIssueDraft
             ? $"{cause.Signature}: {cause.First.Diagnosis}" : cause.Signature!;
 
     /// <summary>
-    /// Whether an entry would accept lost or wrong data by a checker's general message alone, and so from any bug.
+    /// Checks whether a draft matches lost or wrong data by symptom alone, and so would hide other bugs.
     /// </summary>
     internal static bool IsTooGeneral(KnownIssue draft, Cause cause)
     {

@@ -111,7 +111,8 @@ public sealed record ExpectationOutcome(Expectation Expectation, Verdict Verdict
     }
 
     /// <summary>
-    /// The envelope checker also finds lost and repeated writes. Those violate their own rule, and none on encryption.
+    /// Moves the envelope checker's lost and repeated writes into separate outcomes, since they violate no encryption
+    /// expectation.
     /// </summary>
     private static CheckResult SplitAnomalies(CheckResult result, ImmutableArray<ExpectationOutcome>.Builder outcomes)
     {

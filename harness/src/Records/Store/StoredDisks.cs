@@ -53,7 +53,9 @@ internal static class StoredDisks
                : new DiskImage(step.Id, CaptureLabel.Exports, []) { Unseen = ["its folder is missing"] },
     ];
 
-    /// <summary>The timeline is among them, because it quotes the errors of admin calls and tools.</summary>
+    /// <summary>
+    /// Returns the output of node starts and steps, plus the timeline, which quotes admin and tool errors.
+    /// </summary>
     public static ImmutableArray<DiskImage> ListOutputs(StoredRun run) =>
     [
         .. from id in NodeIds.All(run.Plan.Settings.Nodes)

@@ -38,7 +38,7 @@ internal sealed class ApprovedChanges
         return PrintableText.Of($"{digest[..DigestLength]} {shown}: {FormatChange(old, now)}");
     }
 
-    /// <summary>Two replies in one short line, from the place where they part.</summary>
+    /// <summary>Formats two replies on one line, starting near their first difference.</summary>
     public static string FormatChange(string old, string now)
     {
         var start = Math.Max(0, old.AsSpan().CommonPrefixLength(now) - Context);

@@ -62,7 +62,9 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
     /// <summary>For each route and section, how many of the baseline's replies were errors.</summary>
     public ImmutableArray<string> ErrorShares { get; init; } = [];
 
-    /// <summary>Whether a doubt is about a reply that was seen, so that a second comparison cannot clear it.</summary>
+    /// <summary>
+    /// Whether a difference was observed but not reproduced. A later passing comparison cannot clear it.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasUnconfirmed { get; init; }
 
@@ -194,7 +196,7 @@ internal sealed record TwinReport(string Baseline, string Candidate, ulong Seed)
         ? ["nothing was compared"]
         : [.. Doubts, .. Protocols.Where(one => one.ReadBack == 0).Select(one => $"no {one.Name} value was read back")];
 
-    /// <summary>The first differences in full, and a line with its own replies for each of the others.</summary>
+    /// <summary>Formats the first differences in detail, and the rest on one line each.</summary>
     private IEnumerable<string> FormatExamples()
     {
         var ordered = Differences.OrderByDescending(Fails).ThenBy(one => one.Like is not null).ToList();

@@ -70,7 +70,9 @@ internal sealed class RepairEvidence(IClusterControl control, Timeline timeline)
         ? CaptureAsync(node, $"after_exit-{node.Node.Id}", MaxExitsOfNode)
         : Task.CompletedTask;
 
-    /// <summary>A newcomer without a snapshot may hold only the seed store.</summary>
+    /// <summary>
+    /// Captures a node's disk, unless it was tampered with or, on a joining node, may hold only the seed store.
+    /// </summary>
     private async Task CaptureAsync(SupervisedNode node, string prefix, int limit)
     {
         node.NeedsCapture = false;

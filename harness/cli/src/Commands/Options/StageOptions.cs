@@ -7,7 +7,6 @@ using Elastickv.Jepsen.Harness.Plans.Faults;
 
 namespace Elastickv.Jepsen.Cli.Commands.Options;
 
-/// <summary>The options of a campaign's stages, and the order of the stages.</summary>
 internal sealed class StageOptions(ImmutableArray<Fault> faults)
 {
     private readonly TwinOptions _answers = new();
@@ -16,7 +15,7 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
 
     public IEnumerable<Option> All => [.. _answers.All, _budgets, _duration];
 
-    /// <summary>The stages of one shard, the quickest proofs first.</summary>
+    /// <summary>Creates one shard's campaign stages, with the quickest checks first.</summary>
     /// <exception cref="BadInputException">An option is wrong, or is for a stage that the campaign lacks.</exception>
     public List<ICampaignStage> Read(ParseResult parsed, CampaignOrder order)
     {
@@ -32,7 +31,9 @@ internal sealed class StageOptions(ImmutableArray<Fault> faults)
         return [.. stages.OfType<ICampaignStage>()];
     }
 
-    /// <summary>Returns a stage of lives, unless a comparison of answers with the base already includes them.</summary>
+    /// <summary>
+    /// Returns the node lifecycle test stage; null if not needed or included in the comparison with the base build.
+    /// </summary>
     private AnswersStage? ReadLives(ParseResult parsed, CampaignOrder order)
     {
         if (!order.ComparesAnswers || order.Kind.AnswersBase(order) is not null)

@@ -12,7 +12,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <param name="Budget">How long all comparisons of the command may take.</param>
 internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
 {
-    /// <summary>The commit that the caller says it was built from; null if none was given.</summary>
+    /// <summary>The base build's commit as given by the user, or null.</summary>
     public string? NamedCommit { get; init; }
 
     /// <summary>
@@ -26,7 +26,7 @@ internal sealed record BaseBuild(RunSubject Node, TimeSpan Budget)
         IsBase = true,
     };
 
-    /// <summary>The name of a program that a plan would start for both builds; null if there is none.</summary>
+    /// <summary>Returns the name of an external program that both builds would share, or null.</summary>
     public string? FindSharedProgram(RolloutRequest request)
     {
         return request.Plan.Steps.Select(step => step switch

@@ -8,8 +8,8 @@ using Elastickv.Jepsen.Harness.Clusters.Points;
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
 /// <summary>
-/// The key of a base's stored results: its digest, unless the caller names its commit. The commit that Go stamps into
-/// a binary is no identity, because a worktree gets that of the checkout above it.
+/// Computes the cache key for a base build's results from its image label, user-supplied commit or digest. Go's
+/// embedded commit is unreliable: a worktree gets the enclosing checkout's.
 /// </summary>
 internal static class BuildKey
 {

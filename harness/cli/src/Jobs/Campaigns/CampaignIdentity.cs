@@ -84,7 +84,7 @@ internal static class CampaignIdentity
         return null;
     }
 
-    /// <summary>Lets an unfinished campaign resume of which nothing has changed but the build of the suite.</summary>
+    /// <summary>Makes the latest unfinished campaign resumable if only the suite's build has changed.</summary>
     /// <returns>A note for the user; null if there is no such campaign.</returns>
     public static string? AdoptFromOtherSuite(string store, IReadOnlyDictionary<string, string> identity)
     {

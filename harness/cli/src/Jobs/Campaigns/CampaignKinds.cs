@@ -5,10 +5,9 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Promises;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>The table of built-in campaigns.</summary>
 internal static class CampaignKinds
 {
-    /// <summary>A cluster keeps about two thirds of a core busy.</summary>
+    /// <summary>The concurrent runs per core at full load. A cluster uses about two thirds of one.</summary>
     private const double FullLoad = 1.5;
 
     private static readonly TimeSpan MinAnswers = TimeSpan.FromSeconds(25), MaxAnswers = TimeSpan.FromMinutes(10);

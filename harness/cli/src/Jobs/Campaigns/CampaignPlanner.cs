@@ -125,7 +125,7 @@ internal sealed class CampaignPlanner(CampaignSubject subject, ImmutableArray<Fa
         }
     }
 
-    /// <summary>The names of the runs that no part asks for.</summary>
+    /// <summary>Returns the names of runs that the campaign definition does not list.</summary>
     public ImmutableArray<string> ListAdded(CampaignDefinition definition, ImmutableArray<CampaignRun> runs)
     {
         var listed = definition.Parts.SelectMany(Runs).Select(run => run.Name);

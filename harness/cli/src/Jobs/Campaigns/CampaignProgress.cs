@@ -20,10 +20,10 @@ internal sealed class CampaignProgress(
     private readonly List<CampaignEntry> _attempts = [.. recorded];
     private readonly HashSet<string> _ended = new(recorded.Select(entry => entry.Id), StringComparer.Ordinal);
 
-    /// <summary>Whether the start of a first attempt gets no line.</summary>
+    /// <summary>Whether to omit the start line of first attempts.</summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>Gets each invalid run.</summary>
+    /// <summary>The callback for each invalid run.</summary>
     public required Action<CampaignOutcome> Failed { get; init; }
 
     public void Begins(CampaignRun run, int done, TimeSpan expected)

@@ -44,7 +44,6 @@ internal sealed record CampaignSubject(DriverChoice Driver, MachineAbilities Mac
     /// <param name="scenario">The scenario whose own known issues are not avoided; null to avoid all.</param>
     public Overrides SetupFor(string? scenario) => Setup.Avoiding(Known.FindAvoidances(Node, scenario));
 
-    /// <param name="name">The name of the run's folder in the store.</param>
     public RolloutRequest CreateRequest(Plan plan, string name, string store) => new()
     {
         Plan = plan,

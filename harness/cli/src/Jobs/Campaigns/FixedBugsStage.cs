@@ -32,7 +32,7 @@ internal sealed class FixedBugsStage : ICampaignStage
 
     public string Name => "fixed bugs";
 
-    /// <summary>Null if this shard has none to test.</summary>
+    /// <summary>Creates the stage, or returns null if this shard tests no fixed bugs.</summary>
     /// <exception cref="BadInputException">A file is missing.</exception>
     public static FixedBugsStage? Plan(CampaignOrder order) =>
         order.Kind.TestsFixedBugs && order.Shard.Number == order.Shard.Count
@@ -77,7 +77,7 @@ internal sealed class FixedBugsStage : ICampaignStage
         }
     }
 
-    /// <summary>Each file has its own node, so its first result stands.</summary>
+    /// <summary>Runs a bug's request file on a fresh cluster, so no retry is needed.</summary>
     private async Task<ReproResult> SendAsync(
         KnownIssue issue, RequestFile file, TimeSpan limit, CancellationToken stop)
     {

@@ -8,7 +8,7 @@ using Elastickv.Jepsen.Harness.Records.Judging;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 
-/// <summary>Carries out the scenarios and random plans of a campaign, and the runs that points add.</summary>
+/// <summary>Executes a campaign's scenarios, random plans and runs aimed at instrumentation points.</summary>
 internal sealed class RunsStage(ImmutableArray<Fault> faults) : ICampaignStage
 {
     public string Name => "runs";
@@ -40,7 +40,7 @@ internal sealed class RunsStage(ImmutableArray<Fault> faults) : ICampaignStage
             }.RunAsync(planned, budget, end.Token);
         }
 
-        // A base may show the same, but that does not excuse a fixed bug.
+        // A regression of a fixed bug fails even if the base shares it.
         void Fail(CampaignOutcome run)
         {
             context.HasFailed |= order.Against is null || run.Outcome.NewCauses.Any(cause => !cause.Unfixed.IsEmpty);

@@ -16,7 +16,7 @@ namespace Elastickv.Jepsen.Cli.Jobs.Campaigns;
 /// <summary>Bug reports in Markdown for the failures of a stored campaign that belong to no run.</summary>
 internal static class StageExplanations
 {
-    /// <param name="folder">That of a campaign or of a merge.</param>
+    /// <param name="folder">A campaign or merge folder.</param>
     /// <exception cref="BadInputException">Its verdict is damaged.</exception>
     public static List<string> List(string folder, KnownIssueChoice known)
     {

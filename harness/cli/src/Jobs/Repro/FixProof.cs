@@ -21,7 +21,7 @@ internal sealed class FixProof(ReproSession session, IReproducer build, IReprodu
 
     private KnownIssueChoice Known => session.Known;
 
-    /// <summary>The steps of a proof, with their usual times.</summary>
+    /// <summary>Describes the steps that verify a fix, with estimated durations.</summary>
     public static IEnumerable<string> ListSteps(KnownIssue issue, KnownIssueChoice known)
     {
         var (files, siblings) = (new ReproFiles(known), ListSiblings(issue, known));

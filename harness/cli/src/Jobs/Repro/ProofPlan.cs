@@ -15,13 +15,16 @@ using Elastickv.Jepsen.Workloads.Twins;
 
 namespace Elastickv.Jepsen.Cli.Jobs.Repro;
 
-/// <summary>What a fix must pass after its reproduction. It is derived from the entries of the fixed bugs.</summary>
-/// <param name="Protocols">Those in which the old and the new build are compared.</param>
+/// <summary>The checks that a bug fix must pass after its reproduction, derived from the known-issue entries.</summary>
+/// <param name="Protocols">The protocols on which both builds are compared.</param>
 /// <param name="Scenarios">The built-in scenarios that the new build runs with the bugs marked as fixed.</param>
-/// <param name="LeftOut">How many more scenarios their workarounds altered.</param>
+/// <param name="LeftOut">The number of omitted scenarios that the bugs' workarounds altered.</param>
 internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios, int LeftOut)
 {
-    /// <summary>Some workarounds alter every scenario with a restart. The gate runs them all.</summary>
+    /// <summary>
+    /// The most workaround-altered scenarios to run. Some workarounds alter every restart; the release gate runs them
+    /// all.
+    /// </summary>
     private const int MaxAltered = 6;
 
     private const string Redis = "dense-redis", Aws = "dense-aws", Cluster = "dense-cluster", Groups = "dense-groups";
@@ -48,7 +51,7 @@ internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios,
         .Where(name => name == issue.Scenario && name != issue.ReproducedBy)
         .Concat(issue.Reproduction?.MustPass ?? []);
 
-    /// <summary>The protocols of its requests or source files. A bug of consistency shows through Redis.</summary>
+    /// <summary>Returns the protocols of a bug's requests or source files. Consistency bugs default to Redis.</summary>
     private static IEnumerable<string> ListProtocols(KnownIssue issue, ReproFiles files)
     {
         if (files.FindRequests(issue) is { } file)
@@ -70,7 +73,10 @@ internal sealed record ProofPlan(List<string> Protocols, List<string> Scenarios,
     private static bool HasGroups(KnownIssue issue, ReproFiles files) =>
         (files.FindRequests(issue)?.Groups ?? files.FindUsualPlan(issue)?.Settings.GroupCount) > 1;
 
-    /// <summary>The most altered come first. The scenario of another open bug may end in that bug.</summary>
+    /// <summary>
+    /// Lists the scenarios that the fixed bugs' workarounds altered, most affected first. Skips reproductions, which
+    /// may hit an open bug.
+    /// </summary>
     private static IEnumerable<string> ListAltered(IReadOnlyList<KnownIssue> gone, KnownIssueChoice known)
     {
         var lifted = gone.Select(issue => issue.Avoid).OfType<Avoidance>().ToList();

@@ -10,7 +10,7 @@ internal sealed record ReproResult(Verdict Verdict, string Reason)
     /// <summary>The requests or steps that demonstrate the bug or explain the failed attempt.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
-    /// <summary>Whether it is invalid for a violation that no entry explains, and not for the bug itself.</summary>
+    /// <summary>Whether the run failed with an unknown violation instead of the targeted bug.</summary>
     public bool IsNewViolation { get; init; }
 
     public bool ShowsBug => Verdict == Verdict.Invalid && !IsNewViolation;

@@ -25,7 +25,7 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
     /// <summary>The number of rounds or runs that must pass; null for each reproduction's default.</summary>
     public int? Repeat { get; init; }
 
-    /// <summary>Whether it is one of the two builds in the proof of a fix.</summary>
+    /// <summary>Whether this build is being compared with another to verify a fix.</summary>
     public bool IsInProof { get; init; }
 
     private KnownIssueChoice Known => Template.KnownIssues;
@@ -77,7 +77,9 @@ internal sealed record Reproducer(RolloutRequest Template, Overrides Setup, Text
         return new(Verdict.Valid, $"the scenario {scenario} passed");
     }
 
-    /// <summary>As in a pull request, a fault may be left out for another bug, or because the build lacks it.</summary>
+    /// <summary>
+    /// Decides a run's outcome, accepting known issues and waiving avoided, unsupported or unavailable faults.
+    /// </summary>
     private static RunOutcome Decide(RunVerdict verdict) => new OutcomePolicy
     {
         AcceptsKnown = true,

@@ -16,8 +16,8 @@ using Elastickv.Jepsen.Harness.Records.Store;
 namespace Elastickv.Jepsen.Cli.Jobs.Series;
 
 /// <summary>
-/// Repeats the runs that have violations on both builds. Outside a pull request that includes accepted ones, because
-/// the base may have fixed a listed bug.
+/// Reruns plans with violations on the base and candidate builds. Outside pull requests this includes known issues,
+/// which the base may have fixed.
 /// </summary>
 internal sealed class BaseStage(CampaignOrder order, BaseBuild against, ImmutableArray<Fault> faults) : ICampaignStage
 {
@@ -25,7 +25,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
 
     public bool IsSkippedAfterFailure => true;
 
-    /// <summary>A resumed campaign keeps the comparisons that were decided.</summary>
+    /// <summary>Compares the builds, reusing conclusive comparisons when resuming.</summary>
     public async Task RunAsync(StageContext context)
     {
         var (result, folder, output, signals) = (context.Runs, context.Folder, context.Output, context.Signals);
@@ -85,7 +85,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
            select (isFinal ? final.Run.Id : $"{final.Run.Id} (first attempt)", attempt),
     ];
 
-    /// <summary>Whether the campaign cannot pass unless the base shows the same as this attempt.</summary>
+    /// <summary>Checks whether an attempt blocks the campaign unless the base build behaves the same.</summary>
     public static bool NeedsBase(CampaignOutcome attempt, CampaignResult result) => attempt.Verdict == Verdict.Invalid
         || (attempt.Outcome.LastingDoubt is null && result.Undecided.Any(run => run.Entry == attempt.Entry));
 
@@ -100,7 +100,7 @@ internal sealed class BaseStage(CampaignOrder order, BaseBuild against, Immutabl
         return new PlanComparison(first, runs, [order.CreateRequest(outcome.Run)], outcome.Policy, id);
     }
 
-    /// <summary>A build that is named as its own base is the base of the next pull requests.</summary>
+    /// <summary>Caches this build's results as the baseline for later pull requests.</summary>
     private async Task KeepAsBaseAsync(CampaignResult result, CancellationToken end)
     {
         var digest = await Subjects.DigestAsync(against.Node, engine: null, end);

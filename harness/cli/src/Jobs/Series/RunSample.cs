@@ -17,7 +17,6 @@ internal sealed record RunSample(
     /// <summary>The run's folder; null if it was deleted.</summary>
     public string? Folder { get; init; }
 
-    /// <summary>The message of its <see cref="RunOutcome.LastingDoubt"/>.</summary>
     public string? LastingDoubt { get; init; }
 
     /// <summary>Whether this sample came from the base build's result cache.</summary>

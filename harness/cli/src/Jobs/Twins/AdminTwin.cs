@@ -61,7 +61,7 @@ internal sealed class AdminTwin(RunSubject subject, PlanSettings settings, strin
             await runner.DisposeAsync();
     }
 
-    /// <summary>Takes a step of a life, unless the undamaged node already failed: the rest would prove nothing.</summary>
+    /// <summary>Runs one lifecycle test step, unless the node already failed without an injected fault.</summary>
     private async Task<JsonObject> TakeStepAsync(Life life, CancellationToken stop)
     {
         if (life is { Parent: { Fault: null }, Step.Verb: not "retry" }

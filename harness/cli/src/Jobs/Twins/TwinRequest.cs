@@ -57,19 +57,19 @@ internal sealed record TwinRequest(RunSubject Node, RunSubject? Base, Overrides 
     /// <summary>The protocols whose source the change touches.</summary>
     public IReadOnlyCollection<string> Touched { get; init; } = [];
 
-    /// <summary>What the report calls the two builds.</summary>
+    /// <summary>The builds' names in the report.</summary>
     public (string Base, string Node) Names { get; init; } = ("base", "candidate");
 
     /// <inheritdoc cref="DifferenceJudge.Proven"/>
     public Action<TwinDifference>? Proven { get; init; }
 
-    /// <summary>The bugs whose fix is being proved. The outcomes of their lives may change.</summary>
+    /// <summary>The bugs whose fixes are being verified. Their lifecycle test outcomes may change.</summary>
     public IReadOnlyList<KnownIssue> Proved { get; init; } = [];
 
-    /// <summary>Whether only lives are run. They need no base.</summary>
+    /// <summary>Whether only node lifecycle tests run, which need no base build.</summary>
     public bool IsLivesOnly { get; init; }
 
-    /// <summary>The budget of the lives, which come before the requests; zero if there are none.</summary>
+    /// <summary>The time budget for node lifecycle tests, which precede the requests; zero for none.</summary>
     public TimeSpan LivesDuration => IsLivesOnly ? Duration
         : Base is not null && Tables.Any(table => table.Protocol == RequestTable.Admin) ? Duration * 2 / 3
         : TimeSpan.Zero;

@@ -1,11 +1,10 @@
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Why a run is made, which decides what it leaves behind.</summary>
+/// <summary>A run's purpose, which determines its output and retention.</summary>
 /// <param name="IsShown">Whether it prints its progress and verdict, and becomes <c>latest</c>.</param>
 /// <param name="IsKept">Whether it is archived and compacted, and stays in the store even if it does not finish.</param>
 internal sealed record RunPurpose(bool IsShown, bool IsKept)
 {
-    /// <summary>The run that the user asked for.</summary>
     public static RunPurpose Single { get; } = new(IsShown: true, IsKept: true);
 
     public static RunPurpose Campaign { get; } = new(IsShown: false, IsKept: true);

@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Cli.Terminal;
 
 namespace Elastickv.Jepsen.Cli.Launch.Rollouts;
 
-/// <summary>Parses the options that take a time in seconds.</summary>
 internal static class SecondsOption
 {
     /// <summary>The name in help of a value that <see cref="ParseSeconds"/> reads.</summary>

@@ -2,7 +2,6 @@ using Elastickv.Jepsen.Checker.Histories.Formats;
 
 namespace Elastickv.Jepsen.Cli.Tools.Checks;
 
-/// <summary>The names of the formats of histories.</summary>
 internal static class FormatNames
 {
     public static readonly IReadOnlyDictionary<string, HistoryFormat> Formats = new Dictionary<string, HistoryFormat>(StringComparer.Ordinal)

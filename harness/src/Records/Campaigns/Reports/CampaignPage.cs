@@ -10,7 +10,7 @@ internal static class CampaignPage
 {
     public const string Name = "report.html";
 
-    /// <summary>More failures than this do not fit on the first screen, which then lists their names.</summary>
+    /// <summary>The most failures that fit on the first screen. More get an index.</summary>
     private const int MaxWithoutIndex = 2;
 
     public static string Format(CampaignResult result)
@@ -32,7 +32,7 @@ internal static class CampaignPage
             """);
     }
 
-    /// <summary>Another page beside the report: the state of the build, followed by some sections.</summary>
+    /// <summary>Renders a companion page with the build overview and the given sections.</summary>
     public static string Format(CampaignDocument document, List<ReportSection> sections) => Frame(
         document,
         FormatOverview(document, sections, Name) + string.Join('\n', sections.Select(one => Format(one, Name))));

@@ -7,7 +7,7 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The comparison of answers.</summary>
+/// <summary>The result of a campaign's differential test.</summary>
 internal sealed record AnswersResult(TwinReport Twins) : IStageResult
 {
     private const int MaxRequests = 3;
@@ -34,7 +34,9 @@ internal sealed record AnswersResult(TwinReport Twins) : IStageResult
             ? this
             : later;
 
-    /// <summary>One item for each pair of replies. A changed error is one failure, whichever request gets it.</summary>
+    /// <summary>
+    /// Lists the failing differences, grouped by cause and replies. A changed error counts once across requests.
+    /// </summary>
     public IEnumerable<ReportItem> ListFailures(RunSubject? node) =>
         from one in Twins.Differences.Where(Twins.Fails).OrderBy(one => (one.Like is not null, one.Inside is not null))
         let isError = one.Candidate.StartsWith("{\"error\":", StringComparison.Ordinal)

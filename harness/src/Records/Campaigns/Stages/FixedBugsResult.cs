@@ -5,7 +5,6 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The tests of the bugs that are marked as fixed.</summary>
 internal sealed record FixedBugsResult(ImmutableArray<FixedBug> Sent) : IStageResult
 {
     public StageReport Describe(CampaignResult result)

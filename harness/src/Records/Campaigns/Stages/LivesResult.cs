@@ -4,10 +4,9 @@ using Elastickv.Jepsen.Harness.Records.Twins;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>The result of lives that ran as a stage of their own. It is stored like a comparison of answers.</summary>
+/// <summary>The result of a campaign's node lifecycle tests, stored as a differential test report.</summary>
 internal sealed record LivesResult(AnswersResult Stored) : IStageResult
 {
-    /// <summary>The name of the stage and of its subfolder.</summary>
     public const string Name = "lives";
 
     public static LivesResult? Read(string folder) =>

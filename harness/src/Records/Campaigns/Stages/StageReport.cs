@@ -4,19 +4,19 @@ using Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Stages;
 
-/// <summary>What a stage adds to the verdict and the reports of its campaign.</summary>
-/// <param name="Name">Its JUnit suite.</param>
+/// <summary>A stage's contribution to its campaign's verdict and reports.</summary>
+/// <param name="Name">The JUnit suite name.</param>
 internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Checks)
 {
     public Verdict Verdict => Checks.Max(check => check.Verdict) ?? Verdict.Valid;
 
-    /// <summary>Its part of the headline; null for none.</summary>
+    /// <summary>The stage's part of the campaign headline, or null.</summary>
     public string? Clause { get; init; }
 
-    /// <summary>One line for the first screen; null for none.</summary>
+    /// <summary>One line for the report's overview, or null.</summary>
     public string? Summary { get; init; }
 
-    /// <summary>What failed or has no result, each under its own name.</summary>
+    /// <summary>The stage's failed and inconclusive items.</summary>
     public IEnumerable<ReportItem> Problems
     {
         get => field ?? Checks.Where(check => check.Verdict > Verdict.Valid)
@@ -24,12 +24,12 @@ internal sealed record StageReport(string Name, ImmutableArray<StageCheck> Check
         init;
     }
 
-    /// <summary>Its details in the page and in Markdown.</summary>
+    /// <summary>The stage's sections in HTML and Markdown reports.</summary>
     public IEnumerable<ReportSection> Sections { get; init; } = [];
 
-    /// <summary>Its details in <c>summary.txt</c>.</summary>
+    /// <summary>The stage's details in <c>summary.txt</c>.</summary>
     public IEnumerable<(string Title, List<string> Lines)> Lists { get; init; } = [];
 
-    /// <summary>Its fields of <c>verdict.json</c>. Null values are left out.</summary>
+    /// <summary>The stage's fields in <c>verdict.json</c>. Nulls are omitted.</summary>
     public IEnumerable<(string Name, object? Value)> Fields { get; init; } = [];
 }

@@ -44,10 +44,9 @@ internal static class SentValues
     }
 
     /// <summary>
-    /// Whether a key has the deadline that was sent with its string. A request that names no lifetime may only leave
-    /// one that was there before.
+    /// Checks that a string has the expiry that was sent. A request without a TTL may only preserve an existing one.
     /// </summary>
-    /// <param name="others">The request's keys before it.</param>
+    /// <param name="others">The prior state of the request's keys.</param>
     public static bool HasRightDeadline(RedisCall call, string key, StoredKey stored, IEnumerable<StoredKey> others)
     {
         var writes = call.Steps.RemoveAll(step => step.Command.IsReadOnly);

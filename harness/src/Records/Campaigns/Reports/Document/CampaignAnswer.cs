@@ -1,4 +1,4 @@
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>The answer to the question that a campaign asks, with its reason.</summary>
+/// <summary>The conclusion at the top of a campaign report.</summary>
 internal sealed record CampaignAnswer(string Title, string Reason, Tone Tone);

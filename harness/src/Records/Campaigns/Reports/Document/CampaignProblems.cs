@@ -4,7 +4,7 @@ using Elastickv.Jepsen.Harness.Records.Reports;
 
 namespace Elastickv.Jepsen.Harness.Records.Campaigns.Reports.Document;
 
-/// <summary>What keeps a campaign from passing: first what failed, then what has no result.</summary>
+/// <summary>Lists the problems that block a campaign: failures first, then inconclusive results.</summary>
 internal static class CampaignProblems
 {
     public static List<ReportItem> List(CampaignResult result)

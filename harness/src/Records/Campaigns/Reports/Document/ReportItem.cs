@@ -26,7 +26,7 @@ internal sealed record ReportItem(string Label, string Text, Tone Tone = Tone.Pl
     public static ReportItem Problem(Verdict verdict, string text) =>
         verdict == Verdict.Invalid ? new("failed", text, Tone.Bad) : new("unknown", text, Tone.Warning);
 
-    /// <summary>The lines below its text on a screen.</summary>
+    /// <summary>Returns the notes and replay command as indented lines.</summary>
     public IEnumerable<string> ListDetails() =>
         Notes.Concat(Command is null ? [] : [$"replay: {Command}"]).Select(line => $"   {line}");
 }
